@@ -58,6 +58,7 @@ class StaleCasesTest {
         next-removal                | during-the-read | 0 | 0
         next-addition               | base  | 1 | 99
         nil-after-additions         | base  | 1 | 199
+        zero-after-a-deletion       | base  | 1 | 99
         nil-from-a-deposed-leader   | base  | 2 | 3
         nil-before-a-later-addition | base  | 1 | 59
         concurrent-siblings         | base  | 2 | 799

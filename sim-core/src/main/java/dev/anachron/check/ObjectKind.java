@@ -20,11 +20,15 @@ public sealed interface ObjectKind {
     /** It is only written as a whole, or never changed. */
     record Register() implements ObjectKind {}
 
-    record Counter(Resets resets, boolean grows) implements ObjectKind {
-        /** A store may answer 0 for a counter without additions. After any addition, it never answers nil. */
+    record Counter(Resets resets, boolean grows, boolean deleted) implements ObjectKind {
+        /**
+         * A store may answer 0 for a counter without additions. After any addition, it never answers nil. If clients
+         * delete the counter, a 0 may be the sum before a deletion, and so is not nil.
+         */
         @Override
         public boolean shows(Value held, Value answer) {
-            return answer.equals(held) || (held.equals(Value.NIL) && answer.equals(Value.of(0)));
+            return answer.equals(held)
+                    || (!deleted && held.equals(Value.NIL) && answer.equals(Value.of(0)));
         }
     }
 
@@ -79,12 +83,14 @@ public sealed interface ObjectKind {
     static ObjectKind ofCommands(Stream<Command> commands) {
         Resets resets = Resets.NONE;
         boolean falls = false;
+        boolean deleted = false;
         List<Command> parts = new ArrayList<>();
         for (Command change : commands.toList()) {
             if (change instanceof Command.Write || change.conditional()) {
                 resets = Resets.WRITES;
             } else if (change instanceof Command.Delete) {
                 resets = resets == Resets.NONE ? Resets.DELETIONS : resets;
+                deleted = true;
             } else if (!change.readsOnly()) {
                 parts.add(change);
                 falls |= change instanceof Command.Remove || Operations.delta(change) < 0;
@@ -92,7 +98,7 @@ public sealed interface ObjectKind {
         }
         ObjectKind kind = new Register();
         for (Command part : parts) {
-            ObjectKind own = ofPart(part, resets, !falls && resets == Resets.NONE);
+            ObjectKind own = ofPart(part, resets, !falls && resets == Resets.NONE, deleted);
             if (kind instanceof Register || own instanceof Other) {
                 kind = own;
             } else if (kind.accumulates() && kind.getClass() != own.getClass()) {
@@ -102,9 +108,10 @@ public sealed interface ObjectKind {
         return kind;
     }
 
-    private static ObjectKind ofPart(Command change, Resets resets, boolean grows) {
+    private static ObjectKind ofPart(
+            Command change, Resets resets, boolean grows, boolean deleted) {
         if (change instanceof Command.Add) {
-            return new Counter(resets, grows);
+            return new Counter(resets, grows, deleted);
         } else if (change instanceof Command.Insert || change instanceof Command.Remove) {
             return new ItemSet(resets, grows);
         } else if (change instanceof Command.Append append) {

@@ -22,9 +22,9 @@ class ObjectKindTest {
     @CsvSource(delimiter = '|', textBlock = """
         a read x → nil [0,1]                          | Register[]
         a write x=1 [0,1]; a add x=1 [2,3] fail       | Register[]
-        a add x=1 [0,1] info                          | Counter[resets=NONE, grows=true]
-        a add x=1 [0,1]; a add x=-1 [2,3]             | Counter[resets=NONE, grows=false]
-        a write x=1 [0,1]; a add x=1 [2,3]            | Counter[resets=WRITES, grows=false]
+        a add x=1 [0,1] info                          | Counter[resets=NONE, grows=true, deleted=false]
+        a add x=1 [0,1]; a add x=-1 [2,3]             | Counter[resets=NONE, grows=false, deleted=false]
+        a write x=1 [0,1]; a add x=1 [2,3]            | Counter[resets=WRITES, grows=false, deleted=false]
         a insert x=1 [0,1]; a remove x=1 [2,3]        | ItemSet[resets=NONE, grows=false]
         a insert x=1 [0,1]; a delete x [2,3]          | ItemSet[resets=DELETIONS, grows=false]
         a insert x=1 [0,1]; a add x=1 [2,3]           | Mixed[]
@@ -53,5 +53,19 @@ class ObjectKindTest {
         Checker lost = NothingLost.ofCounters(Set.of(SimTime.millis(100)));
         assertThat(lost.check(run).status() == Status.INVALID).isEqualTo(wrong);
         assertThat(Staleness.of(run).stream().anyMatch(ReadStaleness::stale)).isEqualTo(wrong);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        a add x=5 [0,1]; a add x=-5 [2,3]; a delete x [4,5]; a read x → 0 [6,7]   | INVALID
+        a add x=5 [0,1]; a add x=-5 [2,3]; a delete x [4,5]; a read x → nil [6,7] | VALID
+        a write x=0 [0,1]; a delete x [2,3]; a read x → 0 [4,5]; a add x=1 [6,7]  | INVALID
+        a read x → 0 [0,1]; a write x=3 [2,3]; a add x=1 [4,5]                    | VALID
+        """)
+    void aSumOfZeroDoesNotShowADeletion(String lines, Status status) {
+        Dossier run = Dossier.ofClients(history(lines));
+        assertThat(Checkers.ALL.stream().filter(one -> one.name().equals("linearizable")))
+                .singleElement()
+                .satisfies(one -> assertThat(one.check(run).status()).isEqualTo(status));
     }
 }
