@@ -160,7 +160,7 @@ class ModelsReferenceTest {
                   compare-and-set, an addition, a `dequeue`) does not break them. But in a run, a refused compare-and-set
                   that found an older version can break `read-your-writes`.
                 - **Equal values.** A read that returns what its client knew breaks no promise, whichever version it has.
-                  Nil equals an empty set, list or text and, for the session guarantees, a counter's 0.
+                  Nil equals an empty set, list or text. It equals a counter's 0 only while no addition is due, and if nobody deletes the counter.
                 - **Values that were never written.** A read of a register that returns one breaks every model except
                   `convergence`, which only compares reads, and `safe`, if a write overlaps the read.
                 - **Eventual consistency.** Vogels demands that in the end all reads return the last value. `convergence`
@@ -174,7 +174,7 @@ class ModelsReferenceTest {
                   more: the store's order must also give every answer, and it does not if an addition was lost or made
                   twice. Then, and in a history without versions, the checker searches for an order, for the models
                   that need nothing else. In another session's view, a `dequeue` takes the item that is first
-                  there, even if it returned nothing: two clients that take the same item break `sequential`, but not `pram`. `regular` and `safe`
+                  there (any item, if the queue is unordered), even if it returned nothing: two clients that take the same item break `sequential`, but not `pram`. `regular` and `safe`
                   are promises about registers only.
                 - **Sets and lists with additions only.** `consistent-prefix` compares reads, in runs, too: of any two
                   reads, one must be a beginning of the other. Under `causal-convergence` a read shows everything that
