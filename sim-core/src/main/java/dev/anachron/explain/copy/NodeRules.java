@@ -7,6 +7,7 @@ import dev.anachron.explain.evidence.Exchange;
 import dev.anachron.explain.evidence.Reasons;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.ConsistencyLevel;
+import dev.anachron.spi.Fact;
 import dev.anachron.spi.Request;
 import dev.anachron.trace.Reason;
 import dev.anachron.trace.Span;
@@ -22,9 +23,6 @@ import java.util.stream.Stream;
 
 /** Tells by which rules and clocks nodes acted. */
 public record NodeRules(StoryBuilder story) {
-    private static final List<ConsistencyLevel> WITHOUT_CLOCK =
-            List.of(ConsistencyLevel.EVENTUAL, ConsistencyLevel.SESSION, ConsistencyLevel.LEADER);
-
     /** The rule by which the node of an operation served it. */
     Optional<Reason> of(Operation operation) {
         return last(
@@ -90,16 +88,25 @@ public record NodeRules(StoryBuilder story) {
     /** A node with a log looks at its clock for a read only to check a bound on staleness, or its lease. */
     void tellClockOfRead(NodeId node, Exchange read) {
         Sent asked = read.asked();
-        ConsistencyLevel level = asked != null && asked.message() instanceof Request request
-                ? request.level()
-                : ConsistencyLevel.STRONG;
+        boolean bounded = asked != null
+                && asked.message() instanceof Request request
+                && request.level().equals(ConsistencyLevel.BOUNDED);
+        Fact.Served served = read.account();
+        boolean leased = served != null && served.how() instanceof Fact.Served.UnderLease;
         long atNanos = read.answeredNanos();
-        // A lease is a duration, which a constant offset does not change.
-        if (level.equals(ConsistencyLevel.BOUNDED)
-                || (!WITHOUT_CLOCK.contains(level)
-                        && errorNanos(node, atNanos) != errorNanos(node, 0))) {
+        if (bounded || (leased && lostTime(node, atNanos))) {
             tellClock(node, atNanos);
         }
+    }
+
+    /** Only a clock that runs slow or is set back makes a lease last too long. */
+    private boolean lostTime(NodeId node, long untilNanos) {
+        long lastNanos = errorNanos(node, untilNanos);
+        return story.trace()
+                .of(ClockChanged.class)
+                .filter(clock -> clock.node().equals(node) && clock.atNanos() <= untilNanos)
+                .flatMap(clock -> Stream.of(Math.max(0, clock.atNanos() - 1), clock.atNanos()))
+                .anyMatch(nanos -> errorNanos(node, nanos) > lastNanos);
     }
 
     private long errorNanos(NodeId node, long atNanos) {

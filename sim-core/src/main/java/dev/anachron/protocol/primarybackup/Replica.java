@@ -16,6 +16,7 @@ import dev.anachron.spi.Request;
 import dev.anachron.spi.SessionStore;
 import dev.anachron.spi.internal.RuleLog;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -215,10 +216,17 @@ final class Replica {
      * another node.
      */
     boolean isWatched() {
-        long heard = watchersNanos.values().stream()
-                .filter(nanos -> nowNanos() < leaseUntilNanos(nanos))
-                .count();
-        return 2 * heard > rules.watchers();
+        long heardNanos = watchedNanos();
+        return heardNanos != Long.MIN_VALUE && nowNanos() < leaseUntilNanos(heardNanos);
+    }
+
+    /** The latest moment since which a majority of the watchers has heard it; {@link Long#MIN_VALUE} if none has. */
+    long watchedNanos() {
+        return watchersNanos.values().stream()
+                .sorted(Comparator.reverseOrder())
+                .skip(rules.watchers() / 2)
+                .findFirst()
+                .orElse(Long.MIN_VALUE);
     }
 
     // The log and the state

@@ -147,8 +147,13 @@ final class Requests {
         Store.Cell cell = replica.state().read(request.command().key());
         boolean primary = replica.role() instanceof Primary;
         Version applied = replica.applied();
+        Described basis = new Basis(primary, replica.epoch(), applied);
+        boolean leased = replica.rules.fencing() == Rules.Fencing.LEASE
+                && !request.level().equals(ConsistencyLevel.EVENTUAL);
         out.note(new Fact.Served(
-                request.client(), request.serial(), new Basis(primary, replica.epoch(), applied)));
+                request.client(),
+                request.serial(),
+                leased ? new Fact.Served.UnderLease(basis) : basis));
         out.reply(request, request.done(cell.value(), cell.version(), applied));
     }
 

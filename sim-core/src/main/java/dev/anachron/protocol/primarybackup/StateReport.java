@@ -67,10 +67,11 @@ final class StateReport {
                     : List.of(new Lease("trusts the primary", untilNanos, false, true));
         }
         int others = replica.context.majority() - 1;
-        if (!(role instanceof Primary primary) || others == 0) {
+        boolean byWatchers = replica.rules.failover() == Rules.Failover.WATCHERS;
+        if (!(role instanceof Primary primary) || (others == 0 && !byWatchers)) {
             return List.of();
         }
-        long heardNanos = primary.heardByNanos(others);
+        long heardNanos = byWatchers ? replica.watchedNanos() : primary.heardByNanos(others);
         return heardNanos == Long.MIN_VALUE
                 ? List.of()
                 : List.of(new Lease("lease", replica.leaseUntilNanos(heardNanos), false, false));

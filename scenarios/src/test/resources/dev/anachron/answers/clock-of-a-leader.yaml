@@ -1,0 +1,9 @@
+duration: 3s
+cluster: { protocol: raft, nodes: 3, settings: { reads: lease } }
+network: { latency: 1ms..5ms }
+clients:
+  - { name: reader, workload: { register: { reads: 100% } }, rate: 40/s }
+  - { name: writer, workload: { register: { reads: 0%, values: counted } }, rate: 10/s }
+faults:
+  - { at: 1s, for: 1500ms, partition: [[leader, reader], [others, writer]] }
+  - { at: 900ms, clock: { on: leader, drift: -90% } }
