@@ -31,6 +31,23 @@ class SweepAnswerTest {
     private Path folder;
 
     @Test
+    void theCurveOfAP99MarksTheMaximumOfFewRequests() throws IOException {
+        SweepRun sweep = SweepRun.of(folder, """
+                duration: 2s
+                cluster: { protocol: raft, nodes: 1 }
+                network: { latency: 1ms }
+                clients: [{ name: c, workload: { register: { reads: 100% } }, rate: 5/s }]
+                about: latency.read.p99
+                sweep: { seeds: 1..2, vary: { clients.c.rate: [10/s, 100/s] } }
+                """);
+
+        assertThat(sweep.said()).containsOnlyOnce("(max, ");
+        assertThat(sweep.out().resolve("report.html"))
+                .content()
+                .contains("“max” marks the slowest request", ">max</text>");
+    }
+
+    @Test
     void aSweepWithoutClientsShowsItsElections() throws IOException {
         SweepRun sweep =
                 SweepRun.of(folder, """

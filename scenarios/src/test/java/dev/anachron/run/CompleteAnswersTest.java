@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -127,6 +128,35 @@ class CompleteAnswersTest {
         assertThat(run.story(run.mostTelling().orElseThrow()))
                 .isNotEmpty()
                 .noneMatch(step -> step.text().contains("clock"));
+    }
+
+    @Test
+    void theStoryOfAReadNamesAClockOnlyIfItStretchedALease() throws Exception {
+        assertThat(story("clock-of-a-leader")).contains("the clock of n1 was");
+        assertThat(story("clock-of-a-leader", "cluster.settings.reads=local"))
+                .contains("stale read")
+                .doesNotContain("the clock of n1 was");
+        assertThat(story("clock-of-a-primary")).contains("the clock of n1 was");
+        assertThat(story("clock-of-a-primary", "cluster.settings.fencing=none"))
+                .contains("stale read")
+                .doesNotContain("the clock of n1 was");
+    }
+
+    @Test
+    void aP99OfFewRequestsIsCalledTheirMaximum() throws Exception {
+        String remark = "the maximum, since a p99 needs 100 requests";
+
+        assertThat(printed("clock-of-a-leader", "about=latency.write.p99")).contains(remark);
+        assertThat(printed("clock-of-a-leader", "about=latency.write.p99", "duration=20s"))
+                .contains("p99 write latency")
+                .doesNotContain(remark);
+    }
+
+    private static String story(String name, String... sets) throws Exception {
+        Judged run = report(name, sets).main();
+        return run.story(run.mostTelling().orElseThrow()).stream()
+                .map(step -> step.text())
+                .collect(Collectors.joining(" "));
     }
 
     @Test

@@ -13,11 +13,14 @@ import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.view.chart.Charts;
 import dev.anachron.picture.view.chart.Comparisons;
+import dev.anachron.picture.view.chart.OverviewChart;
 import dev.anachron.picture.view.chart.clock.LeasesChart;
 import dev.anachron.picture.view.chart.cluster.ClusterChart;
 import dev.anachron.picture.view.chart.latency.LatencyComparison;
 import dev.anachron.picture.view.chart.latency.LatencyDistributionChart;
+import dev.anachron.picture.view.chart.staleness.StalenessChart;
 import dev.anachron.picture.view.chart.staleness.StalenessComparison;
+import dev.anachron.picture.view.chart.staleness.StalenessDistributionChart;
 import dev.anachron.player.Film;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
@@ -74,6 +77,22 @@ class TruePicturesTest {
     @Test
     void aClientReliesOnItsLockUntilItsLastWrite() throws Exception {
         assertLate(ofCatalogue("gc-pause-lock").report().main(), "c1 · lock", 3.02, 3.3);
+    }
+
+    @Test
+    void aPrimaryHasItsLeaseFromTheWatchersIfTheyDecide() throws Exception {
+        Figure leases = new LeasesChart().draw(Shown.of("""
+                        duration: 3s
+                        cluster:
+                          protocol: primary-backup
+                          nodes: 6
+                          settings: { replication: async, fencing: lease, failover: watchers, watchers: 3 }
+                        clients: [{ name: c, workload: register, rate: 20/s }]
+                        faults: [{ at: 1s, loss: { share: 100%, from: n1, to: [n2, n3] } }]
+                        """).report().main());
+
+        assertThat(((Axis.Lanes) leases.y()).names()).contains("n1 · lease");
+        assertThat(late(leases)).isEmpty();
     }
 
     private static void assertLate(Judged judged, String lane, double from, double to) {
@@ -139,6 +158,24 @@ class TruePicturesTest {
         assertThat(texts(new LatencyDistributionChart()
                         .drawAmong(report.variants().get(0), report.variants())))
                 .contains("c1: read median 4.45 ms", "c2: read max 9.85 ms");
+    }
+
+    @Test
+    void freshReadsOfOneGroupDoNotDiluteThoseOfAnother() throws Exception {
+        Report report = ofCatalogue("dethroned-leader").report();
+        Figure distribution = new StalenessDistributionChart().draw(report.main());
+
+        assertThat(OverviewChart.of(report).columns().get(0).figures().get(1).title())
+                .startsWith("c1: 268 of 655 stale");
+        assertThat(texts(new StalenessChart().draw(report.main())))
+                .contains("c1: median 2.04 s")
+                .anyMatch(text -> text.contains("c1: 268 of 655, c2: 0 of 38"));
+        assertThat(distribution.series())
+                .singleElement()
+                .isInstanceOfSatisfying(Series.Line.class, line -> {
+                    assertThat(line.name()).isEqualTo("c1");
+                    assertThat(line.vertices().get(0).y()).isCloseTo(40.9, within(0.05));
+                });
     }
 
     @Test

@@ -8,6 +8,8 @@ import dev.anachron.report.Judged;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The client groups that a chart tells apart, by their names; the empty name means all clients. */
@@ -41,6 +43,25 @@ public record ClientGroups(List<String> names) {
         return names.contains(group)
                 ? COLOURS.get(names.indexOf(group) % COLOURS.size())
                 : Role.MARK;
+    }
+
+    /**
+     * Gives the numbers of each harmed group, since those of the others would dilute them.
+     *
+     * @param letters the room; if it does not suffice, the numbers are those of all groups together
+     */
+    public static String caption(
+            List<String> names,
+            Predicate<String> harmed,
+            Function<List<String>, String> numbers,
+            int letters) {
+        String apart = names.stream()
+                .filter(harmed)
+                .map(name -> name + ": " + numbers.apply(List.of(name)))
+                .collect(Collectors.joining("; "));
+        return names.size() == 1 || apart.isEmpty() || apart.length() > letters
+                ? numbers.apply(names)
+                : apart;
     }
 
     /** {@code tokyo: read}, or only the words if there is one group. */

@@ -90,6 +90,12 @@ final class CurveChart {
         } else if (!means.isEmpty()) {
             marks.add(SweepMarks.bar(role, band.getFirst(), band.getLast()));
         }
+        if (line.stream().anyMatch(Estimate::lacksP99)) {
+            // The labels of such points avoid bars, but not lines.
+            for (int i = 1; i < means.size(); i++) {
+                marks.add(SweepMarks.bar(role, means.get(i - 1), means.get(i)));
+            }
+        }
         marks.add(new Series.Line(name, role, false, dashed, means));
     }
 

@@ -229,6 +229,11 @@ public final class SweepCharts {
                     .forEach(line -> some.put(line.getKey(), line.getValue()));
             String below = Stream.of(
                             parts == 1 ? "" : "Part " + (part + 1) + " of " + parts,
+                            some.values().stream()
+                                            .flatMap(List::stream)
+                                            .anyMatch(Estimate::lacksP99)
+                                    ? "A p99 needs 100 requests; “max” marks the slowest request of a run"
+                                    : "",
                             warnings(summary, ofOutages))
                     .filter(text -> !text.isEmpty())
                     .collect(Collectors.joining(". "));

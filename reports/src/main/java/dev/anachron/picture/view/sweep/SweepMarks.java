@@ -55,6 +55,9 @@ final class SweepMarks {
         }
         String label =
                 hasNumber ? note : (note.isEmpty() ? "" : note + ": ") + Amounts.mean(estimate);
+        if (alone && hasNumber && estimate.lacksP99()) {
+            label = label.isEmpty() ? "max" : label + " (max)";
+        }
         Shape shape = shape(estimate, usual);
         points.add(new Series.Points(
                 "", role, shape, List.of(new Series.Point(at, shape != usual, label))));

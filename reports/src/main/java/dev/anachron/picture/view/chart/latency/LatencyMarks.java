@@ -102,8 +102,18 @@ public record LatencyMarks(Judged judged, ClientGroups groups, Axis.Numbers x, A
                 : 5 * one.sent().median().nanos();
     }
 
-    /** {@code 516 of 4,416 unanswered; 3 failed}. */
-    public String caption(List<String> names) {
+    /** {@code c1: 516 of 4,416 without result; 3 failed}. */
+    public String caption(List<String> names, int letters) {
+        return ClientGroups.caption(
+                names,
+                name -> accounts(List.of(name))
+                        .anyMatch(one ->
+                                !one.unanswered().isEmpty() || !one.refused().isEmpty()),
+                this::counts,
+                letters);
+    }
+
+    private String counts(List<String> names) {
         long sent = accounts(names).mapToLong(one -> one.sent().count()).sum();
         long unanswered =
                 accounts(names).mapToLong(one -> one.unanswered().size()).sum();

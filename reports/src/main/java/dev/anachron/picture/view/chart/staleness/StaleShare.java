@@ -12,7 +12,9 @@ import dev.anachron.history.Operation;
 import dev.anachron.report.Judged;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The staleness of the reads of a run, as every chart states it. Percentiles are those of the stale
@@ -72,12 +74,21 @@ record StaleShare(int reads, Quantiles stale, List<Operation> unanswered, String
                         + (anyStale() ? ", by up to " + stale.max().text() : "");
     }
 
-    /** The sentences for subtitle and caption. */
-    List<String> details() {
+    /**
+     * The sentences for subtitle and caption.
+     *
+     * @param groups the parts of these reads that the table shows apart, by name
+     */
+    List<String> details(Map<String, StaleShare> groups) {
         if (reads == 0) {
             return List.of();
         }
         return List.of(
+                groups.size() < 2 || !anyStale()
+                        ? ""
+                        : groups.entrySet().stream()
+                                .map(one -> one.getKey() + ": " + one.getValue().share())
+                                .collect(Collectors.joining(", ", "Stale reads of ", ".")),
                 unanswered.isEmpty()
                         ? ""
                         : Counts.grouped(unanswered.size(), "other read") + " " + fate + ".");

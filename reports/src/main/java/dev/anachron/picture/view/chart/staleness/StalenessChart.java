@@ -14,6 +14,7 @@ import dev.anachron.report.Judged;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** A mark for each read, at the height of the time since its value had been overwritten. */
 public final class StalenessChart extends AbstractChart implements Chart {
@@ -45,15 +46,21 @@ public final class StalenessChart extends AbstractChart implements Chart {
                             .map(read -> OverTime.seconds(read.invokedNanos()))
                             .toList()));
         }
-        if (share.stale().count() > 1) {
-            series.add(PercentileLines.labels(
-                    share.stale(), "stale reads:", Role.VIOLATION, marks.unit()));
-        }
+        Map<String, StaleShare> shares = marks.shares();
+        shares.forEach((group, own) -> {
+            if (own.stale().count() > 1) {
+                series.add(PercentileLines.labels(
+                        own.stale(),
+                        shares.size() > 1 ? group + ":" : "stale reads:",
+                        marks.colour(group),
+                        marks.unit()));
+            }
+        });
         return new Figure(
                 findingHeading(
                         TitleWords.namedAmong(judged, variants),
                         share.finding(),
-                        share.details(),
+                        share.details(shares),
                         share.notice()),
                 marks.x(),
                 marks.y(),

@@ -12,6 +12,7 @@ import dev.anachron.picture.figure.Series.Vertex;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
+import dev.anachron.picture.view.chart.ClientGroups;
 import dev.anachron.picture.view.chart.Durations;
 import dev.anachron.report.GroupNumbers;
 import dev.anachron.report.Judged;
@@ -19,6 +20,8 @@ import dev.anachron.report.Known;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 
 /** A falling line with the share of reads that were staler than each length of time. */
 public final class StalenessDistributionChart extends AbstractChart implements Chart {
@@ -42,11 +45,24 @@ public final class StalenessDistributionChart extends AbstractChart implements C
 
     @Override
     public Figure draw(Judged judged) {
-        return draw(judged, Staleness.measured(judged.dossier(), ""));
+        List<Judged> alone = List.of(judged);
+        StalenessMarks marks = StalenessMarks.of(judged, alone, ClientGroups.of(alone));
+        Map<String, StaleShare> groups = marks.shares();
+        return groups.size() > 1
+                ? draw(judged, Staleness.measured(judged.dossier(), ""), groups, marks::colour)
+                : draw(judged, Staleness.measured(judged.dossier(), ""));
     }
 
-    /** Draws measured reads. */
+    /** Draws measured reads as one line. */
     Figure draw(Judged judged, List<ReadStaleness> reads) {
+        return draw(judged, reads, Map.of("", StaleShare.of(judged, reads)), all -> Role.VIOLATION);
+    }
+
+    private Figure draw(
+            Judged judged,
+            List<ReadStaleness> reads,
+            Map<String, StaleShare> groups,
+            Function<String, Role> colour) {
         StaleShare share = StaleShare.of(judged, reads);
         Quantiles stale = share.stale();
         boolean any = share.anyStale();
@@ -57,14 +73,23 @@ public final class StalenessDistributionChart extends AbstractChart implements C
                         stale.median().nanos(),
                         stale.max().nanos())
                 : Durations.axis(StaleShare.AXIS, 0, 0, 0);
-        double top = any ? Math.min(102, 1.2 * share.percent()) : 100;
+        List<Series> lines = new ArrayList<>();
+        groups.forEach((name, own) -> {
+            if (own.anyStale()) {
+                lines.add(line(name, colour.apply(name), own, Math.max(0, x.from())));
+            }
+        });
+        double most =
+                groups.values().stream().mapToDouble(StaleShare::percent).max().orElse(0);
+        double top = any ? Math.min(102, 1.2 * most) : 100;
         return new Figure(
-                findingHeading(judged, finding(share, judged), share.details(), share.notice()),
+                findingHeading(
+                        judged, finding(share, judged), share.details(groups), share.notice()),
                 x,
                 new Axis.Numbers("reads that were staler than this", "%", Scale.LINEAR, 0, top),
-                any ? List.of(line(share, Math.max(0, x.from()))) : List.of(),
+                lines,
                 List.of(),
-                stale.count() > 1
+                stale.count() > 1 && lines.size() == 1
                         ? List.of(
                                 guide("median", stale.median()),
                                 guide(stale.tailName(), stale.p99()))
@@ -82,7 +107,7 @@ public final class StalenessDistributionChart extends AbstractChart implements C
                         + share.stale().median().text() + " or more";
     }
 
-    private static Series line(StaleShare share, double fromMillis) {
+    private static Series line(String name, Role role, StaleShare share, double fromMillis) {
         List<Vertex> steps = new ArrayList<>(List.of(new Vertex(fromMillis, share.percent())));
         long count = Math.min(share.stale().count(), MOST_STEPS);
         for (int step = 1; step <= count; step++) {
@@ -90,7 +115,7 @@ public final class StalenessDistributionChart extends AbstractChart implements C
             steps.add(new Vertex(
                     share.stale().at(100 * passed).millis(), share.percent() * (1 - passed)));
         }
-        return new Series.Line("", Role.VIOLATION, true, false, steps);
+        return new Series.Line(name, role, true, false, steps);
     }
 
     private static Figure.Guide guide(String name, Sample sample) {

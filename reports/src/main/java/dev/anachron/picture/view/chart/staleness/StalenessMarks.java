@@ -20,7 +20,9 @@ import dev.anachron.report.Judged;
 import dev.anachron.report.SimilarViolations;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -67,7 +69,7 @@ public record StalenessMarks(
         for (String group : names) {
             series.addAll(points(
                     groups.label(group, "stale read"),
-                    severalStale ? groups.colour(group, Role.VIOLATION) : Role.VIOLATION,
+                    colour(group),
                     Shape.DIAMOND,
                     reads(List.of(group)),
                     ReadStaleness::stale));
@@ -81,8 +83,31 @@ public record StalenessMarks(
         return series;
     }
 
-    /** {@code 9 of 68 stale, up to 1.8 s; 3 backwards}. */
-    public String caption(List<String> names) {
+    Role colour(String group) {
+        return severalStale ? groups.colour(group, Role.VIOLATION) : Role.VIOLATION;
+    }
+
+    /** The staleness of each group that read. */
+    Map<String, StaleShare> shares() {
+        Map<String, StaleShare> shares = new LinkedHashMap<>();
+        for (String group : groups.names()) {
+            List<ReadStaleness> reads = reads(List.of(group));
+            if (!reads.isEmpty()) {
+                shares.put(group, StaleShare.of(judged, reads));
+            }
+        }
+        return shares;
+    }
+
+    /** {@code c1: 9 of 68 stale, up to 1.8 s; 3 backwards}. */
+    public String caption(List<String> names, int letters) {
+        Predicate<String> stale =
+                name -> reads(List.of(name)).stream().anyMatch(ReadStaleness::stale);
+        return ClientGroups.caption(names, stale, this::counts, letters)
+                + (names.stream().anyMatch(stale) ? lasting() : "");
+    }
+
+    private String counts(List<String> names) {
         List<ReadStaleness> reads = reads(names);
         StaleShare share = StaleShare.of(judged, reads);
         long back = reads.stream().filter(backwards()).count();
@@ -92,8 +117,7 @@ public record StalenessMarks(
                         + (share.anyStale()
                                 ? ", up to " + share.stale().max().text().replace(' ', '\u00a0')
                                 : "")
-                        + (back == 0 ? "" : "; " + back + "\u00a0backwards")
-                        + (share.anyStale() ? lasting() : "");
+                        + (back == 0 ? "" : "; " + back + "\u00a0backwards");
     }
 
     /** Such items keep reads stale for good, even when all replicas agree. */
