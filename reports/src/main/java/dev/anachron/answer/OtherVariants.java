@@ -144,11 +144,18 @@ record OtherVariants(Report report) {
                 && ResultSentences.promise(cure, failure.broken()).stream()
                         .allMatch(promise -> promise.verdict().tested());
         String cured = ofMain && failure.isCuredBy(cure) && tested
-                ? ResultSentences.clause(cure, failure.broken()) + ", but "
+                ? ResultSentences.clause(cure, failure.broken()) + ", but " + ownLoss(cure, before)
                 : "";
         return Texts.sentence("in " + name(cure) + ", " + cured + latency.words(cure) + " took "
                 + latency.text(cure) + (latency.in(cure).orElseThrow().over() ? "," : "")
                 + " instead of " + latency.text(before) + (ofMain ? "" : " in " + name(before)));
+    }
+
+    /** A cure that loses writes must not seem to cost only time. A loss that both have is told with the same harm. */
+    private static String ownLoss(Judged cure, Judged failure) {
+        return has(cure, Known.LOST_WRITES) && !has(failure, Known.LOST_WRITES)
+                ? ResultSentences.clause(cure, Known.LOST_WRITES) + ", and "
+                : "";
     }
 
     /** The answer has the main variant's outage already. */

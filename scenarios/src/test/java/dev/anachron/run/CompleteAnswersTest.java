@@ -152,6 +152,12 @@ class CompleteAnswersTest {
                 .doesNotContain(remark);
     }
 
+    @Test
+    void aCureThatLosesWritesDoesNotSeemToCostOnlyTime() throws Exception {
+        assertThat(printed("cure-loses-writes"))
+                .contains("no deleted item came back, but 2 acknowledged writes were lost, and ");
+    }
+
     private static String story(String name, String... sets) throws Exception {
         Judged run = report(name, sets).main();
         return run.story(run.mostTelling().orElseThrow()).stream()

@@ -33,7 +33,7 @@ class ResultThenCauseTest {
             late-replay         | of reads were stale. .* only 100 ms | 100 % of reads | 74 stale reads
             gossip-cut-off      | stale, by up to .* n1 was cut off from n3 | Rerun without | decisive fault
             async-not-named     | writes were lost.* n1 did not wait for a backup \\(asynchronous replication\\)\\.\\s*$ | Rerun without | decisive fault
-            fencing-not-named   | lock were lost.* n2 checked no tokens \\(no fencing\\)\\.\\s*$ | Rerun without | decisive fault
+            fencing-not-named   | 4 updates were lost.* n2 checked no tokens \\(no fencing\\)\\.\\s*$ | Rerun without | decisive fault
             own-write           | n3 got messages late, and lacked the write. The quorums did not overlap. Also, a client missed its own write | was stale | decisive fault
             pre-vote-no-answer  | disrupt the leader\\? .* In ‘base’, the leader changed once, but in ‘cure’ it did not change | leader changes | No check failed
             lease-pause-silent  | return old values\\? .*No read was stale.* In all variants, the leader changed once | n1 paused | No check failed
