@@ -25,7 +25,8 @@ class SessionCasesTest {
             seen-item-vanishes    | monotonic-reads  | INVALID | 1
             same-answer-goes-back | monotonic-reads  | VALID   | 0
             reads-alternate       | monotonic-reads  | INVALID | 1
-            zero-then-nil         | monotonic-reads  | VALID   | 0
+            same-sum-again        | monotonic-reads  | VALID   | 0
+            zero-then-nil         | monotonic-reads  | INVALID | 1
             three-reads-go-back   | monotonic-reads  | INVALID | 3
             """)
     void theVerdictFollowsTheAnswers(String file, String promise, Status status, int wentBack)
@@ -37,7 +38,7 @@ class SessionCasesTest {
 
     @Test
     void noStoryLetsEqualSumsGoBack() throws Exception {
-        assertThat(Shown.ofFile("zero-then-nil").terminal()).doesNotContain("went back");
+        assertThat(Shown.ofFile("same-sum-again").terminal()).doesNotContain("went back");
     }
 
     @Test

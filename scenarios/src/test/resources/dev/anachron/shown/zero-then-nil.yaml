@@ -1,4 +1,4 @@
-# ann reads 0 and then nil, which is the same sum.
+# ann reads the sum 0, and then nil from a node without the additions.
 duration: 3s
 about: stale-reads
 cluster: { protocol: gossip, nodes: 3 }

@@ -27,10 +27,13 @@ public abstract sealed class CommitTimes permits LoggedCommits, LeaderlessCommit
      */
     public record Commit(Version entry, long atNanos, Command command) {}
 
-    private static final Dossier.Retained<CommitTimes> QUESTION =
-            part -> WriteOrder.of(part).leaderless()
-                    ? new LeaderlessCommits(part)
-                    : new LoggedCommits(part);
+    /** A class of its own, since threads could block each other if this one's initialisation needed its subclasses. */
+    private static final class Choice {
+        static final Dossier.Retained<CommitTimes> QUESTION =
+                part -> WriteOrder.of(part).leaderless()
+                        ? new LeaderlessCommits(part)
+                        : new LoggedCommits(part);
+    }
 
     /** Maps each version to the moment from which it names two writes, and so proves nothing. */
     final Map<Version, Long> reusedNanos = new LinkedHashMap<>();
@@ -42,7 +45,7 @@ public abstract sealed class CommitTimes permits LoggedCommits, LeaderlessCommit
 
     /** The commits of one shard, or of a cluster without shards. */
     public static CommitTimes of(Dossier part) {
-        return part.answer(QUESTION);
+        return part.answer(Choice.QUESTION);
     }
 
     /**
