@@ -114,10 +114,28 @@ record OtherVariants(Report report) {
                             || (has(one, failure.broken())
                                     && CardHarms.isWorse(new Harm(counted), failure.judged(), one)))
                     .toList();
-            return Stream.concat(
-                    latencyPrices(failure, better),
-                    withOutages ? outagePrices(failure.judged(), better) : Stream.empty());
+            return Stream.of(
+                            newHarms(failure.judged(), better),
+                            latencyPrices(failure, better),
+                            withOutages ? outagePrices(failure.judged(), better) : Stream.<String>empty())
+                    .flatMap(some -> some);
         });
+    }
+
+    /** The gravest lasting harm that a cure has and the failure has not. Lost writes have sentences of their own. */
+    private Stream<String> newHarms(Judged failure, List<Judged> better) {
+        List<Harm> before = Harm.of(failure);
+        Map<String, List<Judged>> harmed = grouped(
+                better.stream().filter(one -> !isSame(one, report.main())).toList(),
+                one -> Harm.of(one).stream()
+                        .filter(harm -> harm.isLasting() && !before.contains(harm))
+                        .filter(harm -> !harm.subject().is(Known.LOST_WRITES, Known.DURABILITY))
+                        .findFirst()
+                        .map(harm -> ResultSentences.clause(one, harm.subject()))
+                        .orElse(""));
+        harmed.remove("");
+        return harmed.entrySet().stream()
+                .map(same -> Texts.sentence("in " + names(same.getValue()) + ", " + same.getKey()));
     }
 
     private Stream<String> latencyPrices(Failure failure, List<Judged> better) {

@@ -158,6 +158,11 @@ class CompleteAnswersTest {
                 .contains("no deleted item came back, but 2 acknowledged writes were lost, and ");
     }
 
+    @Test
+    void aCureWithAnotherLastingHarmSaysSo() throws Exception {
+        assertThat(printed("cure-counts-twice")).contains("In ‘strong’, the last read was too high by ");
+    }
+
     private static String story(String name, String... sets) throws Exception {
         Judged run = report(name, sets).main();
         return run.story(run.mostTelling().orElseThrow()).stream()

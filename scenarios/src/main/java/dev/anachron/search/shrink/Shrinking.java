@@ -40,8 +40,9 @@ final class Shrinking {
 
     /** The same after the removal of all but the last steps, which gains more. */
     private static final int SEEDS_OF_ENDS = 60;
-    /** Up to this number, steps are only removed one by one. */
-    private static final int FEW_STEPS = 5;
+
+    /** Up to this number, steps are only removed one by one, which keeps the seed more often. */
+    private static final int FEW_STEPS = 10;
 
     private static final List<String> LATENCIES = List.of("1ms", "2ms", "5ms", "10ms");
 
@@ -224,7 +225,7 @@ final class Shrinking {
         List<Candidate> ends = new ArrayList<>();
         for (int seed = 1; seed <= SEEDS_OF_ENDS && size > FEW_STEPS; seed++) {
             String other = Integer.toString(seed);
-            IntStream.of(3, FEW_STEPS, Math.max(FEW_STEPS, size / 2))
+            IntStream.of(3, FEW_STEPS / 2, size / 2)
                     .distinct()
                     .forEach(kept -> ends.add(whole.with(frame -> frame.with("seed", other))
                             .with(whole.steps().subList(size - kept, size))));

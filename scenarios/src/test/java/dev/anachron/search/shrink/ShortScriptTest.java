@@ -25,7 +25,7 @@ class ShortScriptTest {
     @ParameterizedTest
     @ValueSource(ints = {54, 83, 98})
     void aThousandOperationsAroundALeaseBecomeTenAtMost(int seed) throws IOException {
-        assertShortScript(10, "seed: " + seed + "\n" + """
+        String said = assertShortScript(10, "seed: " + seed + "\n" + """
                 duration: 10s
                 cluster:
                   protocol: raft
@@ -40,6 +40,7 @@ class ShortScriptTest {
                 nemesis: { from: 1s, havoc: 8s, kinds: { partition: {} } }
                 expect: { linearizable: holds }
                 """);
+        assertThat(said).contains("New faults replace faults or chance timing of the run: pause.");
     }
 
     @Test
@@ -90,8 +91,9 @@ class ShortScriptTest {
         return Simulation.run(setup, 1).history().operations().size();
     }
 
-    private void assertShortScript(int steps, String yaml) throws IOException {
-        assertThat(shrunk(yaml)).contains("nothing more can go");
+    private String assertShortScript(int steps, String yaml) throws IOException {
+        String said = shrunk(yaml);
+        assertThat(said).contains("nothing more can go");
         Setup small = EditableScenario.of(Files.readString(folder.resolve("small/scenario.yaml")))
                 .setup()
                 .orElseThrow();
@@ -106,6 +108,7 @@ class ShortScriptTest {
                 "--out",
                 folder.resolve("again").toString());
         assertThat(again.code()).as(again.out()).isZero();
+        return said;
     }
 
     private String shrunk(String yaml) throws IOException {
