@@ -117,7 +117,9 @@ record OtherVariants(Report report) {
             return Stream.of(
                             newHarms(failure.judged(), better),
                             latencyPrices(failure, better),
-                            withOutages ? outagePrices(failure.judged(), better) : Stream.<String>empty())
+                            withOutages
+                                    ? outagePrices(failure.judged(), better)
+                                    : Stream.<String>empty())
                     .flatMap(some -> some);
         });
     }

@@ -160,7 +160,8 @@ class CompleteAnswersTest {
 
     @Test
     void aCureWithAnotherLastingHarmSaysSo() throws Exception {
-        assertThat(printed("cure-counts-twice")).contains("In ‘strong’, the last read was too high by ");
+        assertThat(printed("cure-counts-twice"))
+                .contains("In ‘strong’, the last read was too high by ");
     }
 
     private static String story(String name, String... sets) throws Exception {

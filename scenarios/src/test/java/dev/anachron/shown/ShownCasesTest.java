@@ -110,7 +110,7 @@ class ShownCasesTest {
             cause-before-last-step  | 3 | The quorums did not overlap.                                | In the last step
             cause-beside-outage     | 4 | back in time. n2 used each copy for 5 s (its time to live). | No acknowledged
             outage-before-good-news | 3 | 807 ms                                                      | No acknowledged
-            only-an-outage          | 3 | No check failed.                                            | No violation
+            only-an-outage          | 4 | No check failed.                                            | No violation
             only-an-election        | 3 | The leader changed once. No check failed.                   | No violation
             """)
     void theAnswerHasRoomForWhatMatters(String file, int sentences, String said, String unsaid)

@@ -52,7 +52,7 @@ class TableCasesTest {
         run   | leader-changes         | leader changes 1.* 2 of 2 expectations of the scenario met                  | not met
         run   | elected-again          | leader changes 0 \\(n1 crashed and led again\\).* 2 of 2 expectations of the scenario met                  | not met
         sweep | oldest                 | % 1.6 s .* are maxima                                       | of any run
-        sweep | oldest-is-a-mean       | strong [^a-z]* ms > \\d+ ms [\\d.]+ % 2.8 s                 | of any run
+        sweep | oldest-is-a-mean       | strong [^a-z]* ms > \\d+ ms \\(max\\) .* max staleness strong 2.8 s                 | of any run
         sweep | two-groups             | in 100 % .* out \\d+[\\d.]* %                               | merged
         sweep | omitted                | Violated: durability, linearizability, read-your-writes, each in 4 of 4  | can be linearizable
         run   | two-primaries          | Violated: durability, linearizability                              | can be linearizable

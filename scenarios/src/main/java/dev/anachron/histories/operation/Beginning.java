@@ -27,7 +27,6 @@ public final class Beginning {
     private static final long APART_NANOS = 2;
 
     private final @Nullable Edn initial;
-    private final ObjectType type;
     private final List<Operation> operations;
     private final SortedMap<String, Uses> uses = new TreeMap<>();
     private final SortedMap<String, Value> nothing = new TreeMap<>();
@@ -75,7 +74,6 @@ public final class Beginning {
      */
     public Beginning(@Nullable Edn initial, ObjectType type, List<Operation> operations) {
         this.initial = initial;
-        this.type = type;
         this.operations = operations;
         Value value = initial == null ? null : Values.of(initial);
         operations.forEach(

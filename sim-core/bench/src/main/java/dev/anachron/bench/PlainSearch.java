@@ -1,6 +1,7 @@
 package dev.anachron.bench;
 
 import dev.anachron.base.Value;
+import dev.anachron.check.ObjectKind;
 import dev.anachron.check.SingleCopy;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
@@ -94,13 +95,14 @@ final class PlainSearch {
         Set<Seen> seen = new HashSet<>();
         BitSet effective = new BitSet(operations.size());
         Deque<Undo> undo = new ArrayDeque<>();
+        ObjectKind kind = ObjectKind.of(operations);
         Value state = Value.NIL;
         int event = next[0];
         while (next[0] != 0) {
             int call = operation[event];
             if (event == callOf[call]) {
                 Operation tried = operations.get(call);
-                Value after = SingleCopy.step(state, tried.command(), tried.value());
+                Value after = SingleCopy.step(kind, state, tried.command(), tried.value());
                 effective.set(call);
                 if (after != null && seen.add(new Seen((BitSet) effective.clone(), after))) {
                     undo.push(new Undo(call, state));

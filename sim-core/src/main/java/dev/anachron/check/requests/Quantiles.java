@@ -128,7 +128,7 @@ public final class Quantiles {
     }
 
     public boolean hasP99() {
-        return exists(99, count());
+        return exists(99, (double) count());
     }
 
     /** The name under which readers get {@link #p99}: with too few samples, it is the maximum. */

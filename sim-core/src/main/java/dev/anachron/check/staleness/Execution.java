@@ -24,9 +24,10 @@ record Execution(Commit commit, @Nullable Operation call, long executedNanos, in
 
     /** A request that leaves in the instant of an answer can be in that answer only if its way took no time. */
     boolean mayBeShownBy(Operation read) {
-        return call == null || beganNanos() != read.returnedNanos()
-                ? beganNanos() <= read.returnedNanos()
-                : call.id() < read.id() || (executedNanos == beganNanos() && !read.precedes(call));
+        if (call == null || beganNanos() != read.returnedNanos()) {
+            return beganNanos() <= read.returnedNanos();
+        }
+        return call.id() < read.id() || (executedNanos == beganNanos() && !read.precedes(call));
     }
 
     Execution ranked(int newRank) {

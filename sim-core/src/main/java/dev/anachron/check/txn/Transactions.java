@@ -213,8 +213,8 @@ public final class Transactions {
     }
 
     /** Whether a transaction is known to have begun only after another one had ended. */
-    boolean beganAfter(int transaction, int other) {
-        return timed && returned[other] < call[transaction];
+    boolean beganAfter(int later, int earlier) {
+        return timed && returned[earlier] < call[later];
     }
 
     /** A hint after a space, for a value that a read cannot have from any write; empty in a run, whose start is known. */
