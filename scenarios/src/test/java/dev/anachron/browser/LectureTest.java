@@ -80,7 +80,8 @@ class LectureTest {
             assertThat(opened.page().evaluate("""
         async () => {
           const seen = new Set();
-          for (const { atNanos } of Anachron.stage.film.story) {
+          // After the partition, the old leader is in term 2, too, with a log of its own.
+          for (const { atNanos } of Anachron.stage.film.story.filter(step => step.atNanos < 6e9)) {
             Anachron.stage.go(atNanos);
             await new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)));
             const [one, other] = Array.from(document.querySelectorAll('.chosen .party'))

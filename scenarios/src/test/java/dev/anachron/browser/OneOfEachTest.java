@@ -90,13 +90,17 @@ class OneOfEachTest {
                             "document.getElementById('numbers').scrollIntoView({ block: 'end' })");
             opened.settle();
             assertThat(opened.page().locator(".transport").isVisible()).isFalse();
-            assertThat(texts(opened, "#numbers th:visible"))
-                    .contains("stale reads")
-                    .doesNotContain("max latency");
+            // A table that is too wide has no headings, and labels each cell.
+            String labels = opened.page()
+                    .locator("#numbers :is(thead th, .labelled td):visible")
+                    .evaluateAll("cells => cells.map(one => one.dataset.label ?? one.textContent)")
+                    .toString();
+            assertThat(labels).contains("stale reads", "max latency");
 
+            // Only charts at their full size scroll, so that their type can be read.
             opened.openAllDetails();
             assertThat((List<?>) opened.page().evaluate("""
-                    Array.from(document.querySelectorAll('html, .scroll'))
+                    Array.from(document.querySelectorAll('html, .scroll:not(.full-size)'))
                       .filter(one => one.scrollWidth > one.clientWidth)
                       .map(one => one.scrollWidth + ': ' + one.outerHTML.slice(0, 120))""")).isEmpty();
         }
