@@ -40,7 +40,7 @@ class SummaryCasesTest {
         bounded                | bounded .* % [\\d.]+ ms .*eventual .* % [12].. s
         sync-price             | 2.32 ms .* 72.7 ms
         cache-ttl              | by up to 1.8 s.* time to live
-        congestion             | The p99 write latency was 129 ms. The main cost was the network
+        congestion             | The p99 write latency was 129 ms .the maximum, since a p99 needs 100 requests.. The main cost was the network
         timeout-outage         | % 2\\d\\d ms .* % 1.3 s
         three-way              | longest outage 2.. s
         pause-length           | leader changes short .* 0 long .* 1 In all
