@@ -117,10 +117,12 @@ final class Agreement {
                             || variant.glance().wide().contains(mark.brief()),
                     name + "is marked " + mark.text() + ", which its picture does not say");
         } else if (COUNT.matcher(mark.value()).matches()) {
+            // This promise is marked with the measure that counts its violations.
+            String counted =
+                    numbers.get(subject.equals("cursor-stability") ? "lost-updates" : subject);
             expect(
-                    mark.value().equals(numbers.get(subject)),
-                    name + "is marked " + mark.text() + ", and the table has "
-                            + numbers.get(subject));
+                    mark.value().equals(counted),
+                    name + "is marked " + mark.text() + ", and the table has " + counted);
         }
         if (verdicts.containsKey(subject)) {
             expect(
