@@ -91,7 +91,7 @@ final class Counting {
         return Breach.of(
                 words.text(last.operation()) + ", but "
                         + (puts.isEmpty()
-                                ? "nobody had put " + last.item().value().text() + " in" + when
+                                ? "no client had put " + last.item().value().text() + " in" + when
                                 : "it came out " + Counts.of(takes.size(), "time")
                                         + ", and had been put in only "
                                         + (puts.size() == 1 ? "once" : puts.size() + " times")

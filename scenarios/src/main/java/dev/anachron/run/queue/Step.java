@@ -45,7 +45,7 @@ record Step(
 
     /** Equal items of one queue cannot be told apart. */
     record Item(String queue, Value value) {
-        /** Stands for the whole queue. */
+        /** The key of the whole queue, which has no value. */
         Item none() {
             return new Item(queue, Value.NIL);
         }

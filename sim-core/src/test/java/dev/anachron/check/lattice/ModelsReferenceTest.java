@@ -160,7 +160,7 @@ class ModelsReferenceTest {
                   compare-and-set, an addition, a `dequeue`) does not break them. But in a run, a refused compare-and-set
                   that found an older version can break `read-your-writes`.
                 - **Equal values.** A read that returns what its client knew breaks no promise, whichever version it has.
-                  Nil equals an empty set, list or text. It equals a counter's 0 only while no addition is due, and if nobody deletes the counter.
+                  Nil equals an empty set, list or text. It equals a counter's 0 only while no addition is due, and if no client deletes the counter.
                 - **Values that were never written.** A read of a register that returns one breaks every model except
                   `convergence`, which only compares reads, and `safe`, if a write overlaps the read.
                 - **Eventual consistency.** Vogels demands that in the end all reads return the last value. `convergence`
