@@ -21,6 +21,7 @@
 @if(!page.imprint().recorded())@template.setup(page = page)@endif
 </header>
 <main>
+@template.charts(pictures = page.shownPictures(true), place = "all")
 @template.overview(page = page)
 @template.numbers(table = page.table(), plots = page.namedPlots(), seed = page.imprint().seed())
 @for(var variant : ForSupport.of(page.variants()))

@@ -2,8 +2,8 @@
 @import dev.anachron.page.PageView
 @param PageView page
 <section id="comparison">
-<details class="fold" open="${page.opensAllVariants()}"><summary><h2>${page.variants().size() > 1 ? "All variants" : "More numbers"}</h2></summary>
-@template.charts(pictures = page.shownPictures(), place = "all")
+<details class="fold" open="${!page.published().rows().isEmpty()}"><summary><h2>${page.variants().size() > 1 ? "All variants" : "More numbers"}</h2></summary>
+@template.charts(pictures = page.shownPictures(false), place = "all")
 @if(!page.published().rows().isEmpty())@template.published(published = page.published())@endif
 @if(page.variants().size() > 1)
 <section class="player" aria-label="The variants over the same time">

@@ -1,10 +1,29 @@
 package dev.anachron.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
+import dev.anachron.base.SimTime;
+import dev.anachron.check.measure.FreshReads;
+import dev.anachron.engine.Simulation;
+import dev.anachron.load.Overrides;
+import dev.anachron.load.ScenarioLoader;
+import dev.anachron.load.Source;
+import dev.anachron.picture.figure.Figure;
+import dev.anachron.picture.figure.Series;
+import dev.anachron.picture.view.chart.visibility.VisibilityComparison;
+import dev.anachron.report.Judged;
+import dev.anachron.report.Report;
+import dev.anachron.run.Progress;
+import dev.anachron.run.Runs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -72,13 +91,67 @@ class AllTrialsTest {
     }
 
     @Test
-    void theCurveOfAllTrialsIsAFileAndIsOpenInThePage() {
+    void theCurveOfAllTrialsIsAFileAndStandsAboveTheTables() {
         run("run", "curve", "--variant", "base");
 
         assertThat(folder.resolve("curve/charts/t-visibility.png")).exists();
         assertThat(folder.resolve("curve/report.html"))
                 .content()
-                .containsPattern("id=\"comparison\">\\s*<details class=\"fold\" open");
+                .containsOnlyOnce("data-picture=\"t-visibility\"")
+                .containsSubsequence("data-picture=\"t-visibility\"", "id=\"numbers\"");
+    }
+
+    @Test
+    void theCurveHasTheNumbersOfTheTable() throws Exception {
+        Report report = report(List.of());
+        Figure figure = new VisibilityComparison().draw(report).orElseThrow();
+        Judged base = report.variants().getFirst();
+        String table = run("run", "table", "--charts", "none").out().replaceAll("\\s+", " ");
+        Matcher row =
+                Pattern.compile(" base (\\S+ ms) (\\S+ ms) (\\S+) % (\\S+ ms) ").matcher(table);
+        List<Series.Vertex> curve = ((Series.Line) figure.series().getFirst()).vertices();
+
+        assertThat(row.find()).as(table).isTrue();
+        assertThat(figure.subtitle()).isEqualTo("N=3 · latency: exponential mean 5ms");
+        assertThat(figure.series())
+                .extracting(Series::name)
+                .satisfiesExactly(
+                        key -> assertThat(key)
+                                .isEqualTo("base (R=1, W=1): 99.9 % after " + row.group(4)
+                                        + "; median read " + row.group(1) + ", write "
+                                        + row.group(2)),
+                        key -> assertThat(key)
+                                .startsWith("strict (R=2, W=2): never stale; median read "));
+        assertThat(curve.getFirst().x()).isZero();
+        assertThat(curve.getFirst().y()).isCloseTo(Double.parseDouble(row.group(3)), within(0.05));
+        assertThat(curve).hasSizeGreaterThan(100).allSatisfy(vertex -> {
+            double fresh =
+                    new FreshReads((long) (vertex.x() * SimTime.MILLI)).measure(base.dossier());
+            assertThat(vertex.y()).isEqualTo(Math.min(99.99, fresh));
+        });
+    }
+
+    @Test
+    void aSingleVariantHasACurveEvenIfItIsNeverStale() throws Exception {
+        Figure figure =
+                new VisibilityComparison().draw(report(List.of("strict"))).orElseThrow();
+
+        assertThat(figure.subtitle()).isEqualTo("N=3, R=2, W=2 · latency: exponential mean 5ms");
+        assertThat(figure.legend())
+                .singleElement()
+                .extracting(Series::name, STRING)
+                .startsWith("never stale");
+    }
+
+    private Report report(List<String> variants) throws Exception {
+        Source source = new Source("probe.yaml", Files.readString(folder.resolve("probe.yaml")));
+        return Runs.report(
+                ScenarioLoader.load(source, new Overrides(List.of(), null, variants))
+                        .scenario(),
+                Simulation::run,
+                Progress.NONE,
+                UnaryOperator.identity(),
+                new Runs.Maker("", ""));
     }
 
     @Test

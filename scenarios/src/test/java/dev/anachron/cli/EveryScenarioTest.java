@@ -86,7 +86,7 @@ class EveryScenarioTest {
         assertThat(ran(scenario)
                         .out()
                         .replaceAll(
-                                "(?m)^(Result|Report|Overview|Slide|Failure and cure|Two variants|Steps): .*\n",
+                                "(?m)^(Result|Report|Curve|Overview|Slide|Failure and cure|Two variants|Steps): .*\n",
                                 "")
                         // An aimed slide has a line with its files, and one for each name.
                         .replaceAll("(?m)^\\S.*slide-\\d+\\.png.*\n(  .*\n)*", ""))

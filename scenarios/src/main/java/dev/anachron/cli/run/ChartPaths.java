@@ -3,6 +3,7 @@ package dev.anachron.cli.run;
 import dev.anachron.answer.Answer;
 import dev.anachron.base.CommandWords;
 import dev.anachron.base.Counts;
+import dev.anachron.picture.view.chart.visibility.VisibilityComparison;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 import dev.anachron.report.Rivals;
@@ -35,6 +36,7 @@ final class ChartPaths {
                                         name(report, two.failure()), name(report, two.cure())))))
                 .orElseGet(() -> Rivals.ofCost(report).noneMatch(Rivals::haveSameFaults));
         return Stream.of(
+                        line("Curve: ", VisibilityComparison.NAME, folder),
                         line("Overview: ", "overview", folder),
                         line("Slide: ", "why", folder),
                         line(

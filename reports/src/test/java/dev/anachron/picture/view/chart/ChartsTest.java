@@ -48,7 +48,7 @@ class ChartsTest {
                 .contains("steps \"variant 10\" third dashed\n");
     }
 
-    /** Whose reads are never stale has no curve; what was published has its diamonds on the curve's lines. */
+    /** A variant that is never stale lies along the top; published numbers are diamonds. */
     @Test
     void aCurveRisesAsWritesAreSeen() {
         String text = Comparisons.ALL.stream()
@@ -60,20 +60,18 @@ class ChartsTest {
         assertThat(text)
                 .startsWith("""
                         title: How soon a write is seen
-                        subtitle: 99.9 % fresh: partial 10 ms; never stale: strict
                         """)
                 .contains("""
                         x: from the acknowledgement of a write to a read [ms] linear 0 .. 11.2
                         y: reads that see it [%] nines 0 .. 99.99
-                        line "partial" first
+                        line "partial: 99.9 % after 10 ms; median read 2 ms, write 3 ms" first
                           0 0
                         """)
-                .contains("points first circle\n  0.466667 0\n")
                 .contains("points first diamond\n  1 12 !\n  9 99.9 !\n")
+                .contains("points \"published\" plain diamond")
                 .contains(
-                        "points \"sampled reads\" plain circle",
-                        "points \"published\" plain diamond")
-                .doesNotContain("\"strict\"");
+                        "line \"strict: never stale; median read 2 ms, write 3 ms\" plain dashed\n  0 99.99\n")
+                .doesNotContain("circle");
         assertThat(Comparisons.ALL)
                 .filteredOn(comparison -> comparison.name().equals("t-visibility"))
                 .allSatisfy(comparison ->

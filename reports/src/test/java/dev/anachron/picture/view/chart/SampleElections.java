@@ -100,7 +100,9 @@ public final class SampleElections {
                         List.of()),
                 probed,
                 List.of(),
-                List.of(),
+                List.of(
+                        new Judged.Measured("latency.read.p50", "", "ms", 2),
+                        new Judged.Measured("latency.write.p50", "", "ms", 3)),
                 List.of());
     }
 

@@ -14,15 +14,16 @@ import dev.anachron.picture.view.chart.Comparison;
 import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
+import dev.anachron.report.SetUpLine;
 import dev.anachron.report.Texts;
 import dev.anachron.scenario.Scenario.Published;
+import dev.anachron.scenario.SetupValue;
+import dev.anachron.scenario.SetupValue.Rank;
 import dev.anachron.trace.Visibility;
-import dev.anachron.trace.Visibility.Trial;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -37,28 +38,45 @@ public final class VisibilityComparison extends AbstractChart implements Compari
     private static final double TOP = 99.99;
 
     private static final int PLACES = 240;
-    private static final int BINS = 12;
-    /** A group of reads needs at least this number of stale ones. */
-    private static final int FEWEST = 5;
+    /** A key with latencies takes a whole row, and more rows would squeeze the plot. */
+    private static final int LONG_KEYS = 4;
 
-    /** A variant with probing clients. */
-    private record Curve(
-            String name, int number, Visibility visibility, List<Published> published) {
+    /**
+     * A variant with probing clients.
+     *
+     * @param label its name and its own settings; empty if it is the only one
+     */
+    private record Curve(String label, int number, Judged judged) {
+        Visibility visibility() {
+            return judged.run().trace().visibility();
+        }
+
+        /** Variants that are never stale share the line along the top, and so its colour. */
         Role role() {
-            return Role.numbered(number);
+            return stale() ? Role.numbered(number) : Role.PLAIN;
+        }
+
+        String key(int curves) {
+            String fresh =
+                    stale() ? "99.9 % after " + Texts.quantity(p999Millis(), "ms") : "never stale";
+            String medians = "; median read " + median("read") + ", write " + median("write");
+            return TitleWords.joined(label, ": ", fresh) + (curves > LONG_KEYS ? "" : medians);
+        }
+
+        private String median(String kind) {
+            return Texts.quantity(judged.measure("latency." + kind + ".p50"), "ms");
         }
 
         boolean stale() {
-            return visibility.freshAt(0) < 1;
+            return visibility().freshAt(0) < 1;
         }
 
         double percentAt(double millis) {
-            return Math.min(TOP, 100 * visibility.freshAt(nanos(millis)));
+            return Math.min(TOP, 100 * visibility().freshAt((long) (millis * SimTime.MILLI)));
         }
 
         double p999Millis() {
-            long nanos = visibility.freshAfterNanos(P999 / 100);
-            return nanos == SimTime.NEVER ? Double.POSITIVE_INFINITY : SimTime.toMillis(nanos);
+            return FreshAfter.P999.measure(judged.dossier());
         }
 
         double lastMillis() {
@@ -72,7 +90,7 @@ public final class VisibilityComparison extends AbstractChart implements Compari
         /** The published numbers that the picture can show. */
         List<Series.Point> diamonds() {
             List<Series.Point> points = new ArrayList<>();
-            for (Published one : published) {
+            for (Published one : judged.variant().published()) {
                 if (one.measure().equals(FreshAfter.P999_SWEPT.name())) {
                     points.add(Series.Point.emphasised(one.value(), P999));
                 }
@@ -90,30 +108,43 @@ public final class VisibilityComparison extends AbstractChart implements Compari
                 "How soon a write is seen",
                 "Each curve says how many in a hundred reads of a variant see a write when they begin so"
                         + " long after it was acknowledged, by the times for which the messages of its writes"
-                        + " and reads were under way; each further nine has the same height. Circles are the"
-                        + " reads that really began then. Diamonds are published: those on the line of 99.9"
+                        + " and reads were under way; each further nine has the same height."
+                        + " Diamonds are published: those on the line of 99.9"
                         + " were found by the first step of a sweep that looked good enough, and lie to the"
                         + " left of their curves.");
     }
 
     @Override
     public Optional<Figure> draw(Report report) {
-        List<Curve> all = curves(report);
-        List<Curve> shown = all.stream().filter(Curve::stale).toList();
-        if (shown.isEmpty()) {
+        List<Judged> probed = report.variants().stream()
+                .filter(judged -> !judged.run().trace().visibility().isEmpty())
+                .toList();
+        if (probed.isEmpty()) {
             return Optional.empty();
         }
-        double last = 1.12 * shown.stream().mapToDouble(Curve::lastMillis).max().orElse(0);
+        List<Curve> curves = new ArrayList<>();
+        for (Judged judged : probed) {
+            String own = settings(SetUpLine.of(judged, probed).own().values().stream());
+            String label = judged.variant().name() + (own.isEmpty() ? "" : " (" + own + ")");
+            int number = (int) curves.stream().filter(Curve::stale).count();
+            curves.add(new Curve(report.variants().size() > 1 ? label : "", number, judged));
+        }
+        double last =
+                1.12 * curves.stream().mapToDouble(Curve::lastMillis).max().orElse(0);
         double end = last > 0 ? last : 1;
         List<Series> series = new ArrayList<>();
-        shown.forEach(curve -> series.add(line(curve, end)));
-        shown.forEach(curve -> series.add(circles(curve, end)));
-        shown.forEach(curve ->
+        curves.forEach(curve -> series.add(line(curve, curve.key(curves.size()), end)));
+        List<Curve> published = curves.stream()
+                .filter(curve -> curve.stale() && !curve.diamonds().isEmpty())
+                .toList();
+        published.forEach(curve ->
                 series.add(new Series.Points("", curve.role(), Shape.DIAMOND, curve.diamonds())));
-        addKey(series, "sampled reads", Shape.CIRCLE);
-        addKey(series, "published", Shape.DIAMOND);
+        if (!published.isEmpty()) {
+            // One key explains the diamonds of all colours.
+            series.add(new Series.Points("published", Role.PLAIN, Shape.DIAMOND, List.of()));
+        }
         return Optional.of(new Figure(
-                heading(all),
+                heading(probed, curves),
                 new Axis.Numbers(
                         "from the acknowledgement of a write to a read",
                         "ms",
@@ -124,91 +155,40 @@ public final class VisibilityComparison extends AbstractChart implements Compari
                 series));
     }
 
-    /** One key in the legend explains the marks of this shape in all colours. */
-    private static void addKey(List<Series> series, String name, Shape shape) {
-        if (series.stream()
-                .anyMatch(marks -> marks instanceof Series.Points points
-                        && points.shape() == shape
-                        && !points.points().isEmpty())) {
-            series.add(new Series.Points(name, Role.PLAIN, shape, List.of()));
-        }
-    }
-
-    private static List<Curve> curves(Report report) {
-        List<Curve> curves = new ArrayList<>();
-        for (Judged judged : report.variants()) {
-            Visibility visibility = judged.run().trace().visibility();
-            if (!visibility.isEmpty()) {
-                curves.add(new Curve(
-                        judged.variant().name(),
-                        curves.size(),
-                        visibility,
-                        judged.variant().published()));
-            }
-        }
-        return curves;
-    }
-
-    private static Series line(Curve curve, double end) {
+    private static Series line(Curve curve, String key, double end) {
         List<Series.Vertex> vertices = new ArrayList<>();
         for (int i = 0; i <= PLACES; i++) {
             double millis = end * i / PLACES;
             vertices.add(new Series.Vertex(millis, curve.percentAt(millis)));
-            if (vertices.get(i).y() >= TOP) {
+            if (curve.stale() && vertices.get(i).y() >= TOP) {
                 break;
             }
         }
-        return new Series.Line(
-                curve.name(), curve.role(), false, Role.repeats(curve.number()), vertices);
+        boolean dashed = !curve.stale() || Role.repeats(curve.number());
+        return new Series.Line(key, curve.role(), false, dashed, vertices);
     }
 
-    /** The results of the reads, in groups. */
-    private static Series circles(Curve curve, double end) {
-        int[] reads = new int[BINS];
-        int[] fresh = new int[BINS];
-        for (Trial trial : curve.visibility().trials()) {
-            int bin = (int) (BINS * SimTime.toMillis(trial.afterNanos()) / end);
-            if (bin < BINS) {
-                reads[bin]++;
-                fresh[bin] += trial.fresh() ? 1 : 0;
-            }
-        }
-        List<Series.Point> points = new ArrayList<>();
-        for (int i = 0; i < BINS; i++) {
-            if (reads[i] - fresh[i] >= FEWEST) {
-                double percent = Math.min(TOP, 100.0 * fresh[i] / reads[i]);
-                points.add(Series.Point.of(end * (i + 0.5) / BINS, percent));
-            }
-        }
-        return new Series.Points("", curve.role(), Shape.CIRCLE, points);
-    }
-
-    private Figure.Heading heading(List<Curve> curves) {
-        List<String> parts = new ArrayList<>();
-        for (Curve curve : curves) {
-            if (curve.stale()) {
-                double p999 = curve.p999Millis();
-                parts.add((parts.isEmpty() ? "99.9 % fresh: " : "") + curve.name() + " "
-                        + Texts.quantity(p999, "ms"));
-            }
-        }
-        String never = curves.stream()
-                .filter(curve -> !curve.stale())
-                .map(Curve::name)
-                .collect(Collectors.joining(", "));
-        if (!never.isEmpty()) {
-            parts.add("never stale: " + never);
-        }
-        String words = String.join("; ", parts);
-        return TitleWords.summary(
+    /** The subtitle has what all curves share of N, R, W and the network. */
+    private Figure.Heading heading(List<Judged> probed, List<Curve> curves) {
+        List<SetupValue> differing = SetUpLine.of(probed.getFirst(), probed).differing();
+        String shared = settings(probed.getFirst().variant().values().stream()
+                .filter(value -> value.rank() == Rank.QUORUM || value.rank() == Rank.BACKGROUND)
+                .filter(value -> !differing.contains(value)));
+        List<String> keys =
+                curves.stream().map(curve -> curve.key(curves.size())).toList();
+        return new Figure.Heading(
                 title(),
-                parts,
+                shared,
                 "How many in a hundred reads see a write against the time since it was acknowledged. "
-                        + words + ".",
+                        + String.join(". ", keys) + ".",
                 "");
     }
 
-    private static long nanos(double millis) {
-        return (long) (millis * SimTime.MILLI);
+    /** The stated values of the store and the network. Those of a probing client only decide how many trials there are, and when. */
+    private static String settings(Stream<SetupValue> values) {
+        List<SetupValue> shown = values.filter(
+                        value -> value.party().isEmpty() && value.rank() != Rank.DEFAULT)
+                .toList();
+        return new SetUpLine("", shown, List.of()).text();
     }
 }
