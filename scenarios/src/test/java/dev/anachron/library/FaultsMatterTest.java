@@ -21,7 +21,7 @@ class FaultsMatterTest {
     @ParameterizedTest(name = "{0}, {1}: fault {2}")
     @CsvSource(delimiter = '|', textBlock = """
             read-your-writes   | any-replica       | 2
-            consistency-levels | eventual          | 2
+            consistency-levels | eventual          | 1
             cap-partition      | strong            | 2
             shopping-cart      | dotted            | 1
             shopping-cart      | last-write-wins   | 1

@@ -70,10 +70,10 @@ class TemplateCasesTest {
     @Test
     void yourChangeIsWhatTheReaderChanged() throws Exception {
         String yaml = new Library().find("consistency-levels").text();
-        Request request = new Request(yaml, "", "", List.of("faults.2.for=3s"), null, List.of());
+        Request request = new Request(yaml, "", "", List.of("faults.1.for=3s"), null, List.of());
 
         assertThat(new Workbench(Workbench.EVENTS_AT_MOST).page(request).html())
-                .contains("with your change (faults.2.for: 3s), the median read took")
+                .contains("with your change (faults.1.for: 3s), the median read took")
                 .doesNotContain("with your change (c2");
     }
 

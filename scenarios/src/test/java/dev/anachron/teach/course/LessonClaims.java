@@ -52,8 +52,14 @@ final class LessonClaims {
                                     && a.client().owner().equals(b.client().owner()))),
             lesson(
                     "consistency-levels",
-                    never("returns the newest value", "strong", LessonClaims::misses),
-                    happens("promises nothing", "eventual", LessonClaims::misses)),
+                    new Claim(
+                            "returns the newest value",
+                            "strong",
+                            (run, text) -> !any(run, LessonClaims::misses) && unanswered(run) > 0),
+                    new Claim(
+                            "promises nothing",
+                            "eventual",
+                            (run, text) -> any(run, LessonClaims::misses) && unanswered(run) == 0)),
             lesson(
                     "cap-partition",
                     new Claim(
