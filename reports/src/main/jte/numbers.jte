@@ -1,6 +1,7 @@
 @import dev.anachron.answer.RunTable
 @import dev.anachron.picture.model.Drawing
 @import dev.anachron.picture.render.Svg
+@import dev.anachron.picture.view.comparison.PinnedNames
 @import java.util.Map
 @param RunTable table
 @param Map<String, Drawing> plots
@@ -13,7 +14,7 @@
 @if(!plots.isEmpty())
 <div id="compared">
 @for(var plot : plots.entrySet())
-<figure class="chart" data-picture="${plot.getKey()}"><div class="scroll full-size" tabindex="0" role="group" aria-label="${plot.getKey()}">$unsafe{Svg.render(plot.getValue(), plot.getKey())}</div></figure>
+@template.dotplot(name = plot.getKey(), plot = Svg.render(plot.getValue(), plot.getKey()), names = Svg.render(PinnedNames.of(plot.getValue())))
 @endfor
 </div>
 @endif

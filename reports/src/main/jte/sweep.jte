@@ -1,6 +1,7 @@
 @import dev.anachron.base.Counts
 @import dev.anachron.page.Inlined
 @import dev.anachron.page.SweepView
+@import dev.anachron.page.TableLayout
 @param SweepView page
 @param Inlined inlined
 <!doctype html>
@@ -34,7 +35,7 @@
 @template.sweepcharts(charts = charts.stream().limit(1).toList())
 <section id="answer">
 <h2>The numbers</h2>
-@template.runtable(table = page.table())
+@template.runtable(table = page.table(), names = page.nameColumns(), ifTooWide = TableLayout.Phone.SCROLLING)
 @for(var caveat : page.answer().caveats())<p>${caveat}</p>
 @endfor
 @for(var variant : story.variants())<p class="cast">${variant}</p>

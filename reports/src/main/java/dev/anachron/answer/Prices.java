@@ -1,11 +1,12 @@
 package dev.anachron.answer;
 
-import dev.anachron.answer.RequestColumn.Statistic;
 import dev.anachron.base.PureMath;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.requests.RequestAccount;
 import dev.anachron.comparison.ComparisonTable;
 import dev.anachron.comparison.Phase;
+import dev.anachron.comparison.RequestColumn;
+import dev.anachron.comparison.RequestColumn.Statistic;
 import dev.anachron.comparison.ResultTables;
 import dev.anachron.comparison.Row;
 import dev.anachron.comparison.Row.Setting;
@@ -40,7 +41,7 @@ record Prices(String answers, String latency) {
         String clause(ComparisonTable table) {
             String whose = own.clients().isEmpty() ? "" : " of " + own.clients();
             String noun = column.noun(table);
-            String cell = column.cell(own).text();
+            String cell = column.text(own);
             Phase phase = own.phase().equals(Phase.ALL) ? other.phase() : own.phase();
             return (phase.equals(Phase.ALL) ? "" : table.when(phase) + ", ")
                     + switch (column.statistic()) {
@@ -48,7 +49,7 @@ record Prices(String answers, String latency) {
                         case P99 -> "the p99 of the " + noun + "s" + whose + " was " + cell;
                         default -> "the median " + noun + whose + " took " + cell;
                     }
-                    + ", instead of " + column.cell(other).text();
+                    + ", instead of " + column.text(other);
         }
     }
 

@@ -8,6 +8,7 @@ import dev.anachron.check.words.PromiseNouns;
 import dev.anachron.comparison.Amount;
 import dev.anachron.comparison.Outcome;
 import dev.anachron.comparison.Outcome.Verdicts;
+import dev.anachron.comparison.RequestColumn;
 import dev.anachron.comparison.ResultTables;
 import dev.anachron.comparison.Row;
 import dev.anachron.report.BrokenPromises;

@@ -177,15 +177,6 @@ public record ComparisonTable(
         return new ComparisonTable(varied, kept, faults, writes, seeds, namesVariants, pooled);
     }
 
-    /** The lost writes of each setting that has some. */
-    public Map<Setting, Long> lostWrites() {
-        Map<Setting, Long> lost = new TreeMap<>(Comparator.comparingInt(Setting::index));
-        rows.stream()
-                .filter(row -> row.lostWrites() > 0)
-                .forEach(row -> lost.merge(row.setting(), Math.round(row.lostWrites()), Long::sum));
-        return lost;
-    }
-
     /** The requests of a setting that its rows count, and those that they do not. */
     public record Uncounted(Setting setting, long counted, long pending, long unsent) {
         /** {@code 3,981 requests counted; 4,017 more were waiting at the end}. */

@@ -89,6 +89,19 @@ public record ResultTables(
                 .toList();
     }
 
+    /** The columns of the table of requests. A brief table, and the dot plot, leave out those that say nothing. */
+    public List<RequestColumn> columns(boolean brief) {
+        List<Row> rows = requests.distinct().rows();
+        return RequestColumn.ALL.stream()
+                .filter(column -> column.hasCells(rows))
+                .filter(column -> !brief || asksFor(column) || column.saysSomething(rows))
+                .toList();
+    }
+
+    public boolean asksFor(RequestColumn column) {
+        return asked.stream().anyMatch(column::shows);
+    }
+
     public Subject subject() {
         return asked.getFirst();
     }

@@ -10,6 +10,7 @@ import dev.anachron.check.Measures;
 import dev.anachron.check.words.PromiseNouns;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.render.Svg;
+import dev.anachron.picture.view.comparison.PinnedNames;
 import dev.anachron.picture.view.sweep.SweepCharts;
 import dev.anachron.report.SearchOutcome;
 import dev.anachron.sweep.Curve;
@@ -114,6 +115,11 @@ public record SweepView(
         return SweepTable.of(summary, TableLayout.ROOM);
     }
 
+    /** The number of columns with which both tables name a setting. */
+    public int nameColumns() {
+        return summary.table().varied().size() + (summary.table().namesVariants() ? 1 : 0);
+    }
+
     /** The median run of each setting. */
     public List<Estimate> typicalRuns() {
         return summary.curves().answer().estimates().stream()
@@ -126,7 +132,11 @@ public record SweepView(
         List<Drawn> all = new ArrayList<>(drawn(SweepCharts.curves(summary, "")));
         List<Drawn> parts = SweepCharts.overview(summary, "").entrySet().stream()
                 .map(part -> new Drawn(
-                        part.getKey(), "Overview", Svg.render(part.getValue(), part.getKey()), ""))
+                        part.getKey(),
+                        "Overview",
+                        Svg.render(part.getValue(), part.getKey()),
+                        Svg.render(PinnedNames.of(part.getValue())),
+                        true))
                 .toList();
         all.addAll(
                 SweepCharts.first(summary).equals(SweepCharts.OVERVIEW)
@@ -136,8 +146,12 @@ public record SweepView(
         return all;
     }
 
-    /** A chart as SVG for wide screens, and for phones without its title. Without a narrow form, a phone scrolls it. */
-    public record Drawn(String name, String title, String wide, String narrow) {}
+    /**
+     * A chart as SVG.
+     *
+     * @param narrow for phones: the chart without its title, or only its names if the wide one scrolls beneath them
+     */
+    public record Drawn(String name, String title, String wide, String narrow, boolean scrolls) {}
 
     private List<Drawn> drawn(Map<String, Figure> charts) {
         return charts.entrySet().stream()
@@ -147,7 +161,8 @@ public record SweepView(
                         Svg.render(
                                 chart.getValue().drawing(SweepCharts.source(summary)),
                                 chart.getKey()),
-                        Svg.render(chart.getValue().compact(), "narrow-" + chart.getKey())))
+                        Svg.render(chart.getValue().compact(), "narrow-" + chart.getKey()),
+                        false))
                 .toList();
     }
 

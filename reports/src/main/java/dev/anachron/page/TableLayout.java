@@ -4,11 +4,17 @@ import dev.anachron.answer.Room;
 import dev.anachron.answer.Table;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** How a page typesets a table, so that it fits a phone without a script. */
-public record TableLayout(Table table) {
+/**
+ * How a page typesets a table, so that it fits a phone without a script.
+ *
+ * @param names the number of leading columns that name a setting
+ * @param ifTooWide the form of a table that is too wide even without those columns
+ */
+public record TableLayout(Table table, int names, Phone ifTooWide) {
     /** About this many characters fit across a phone, with one for the gap after each column. */
     private static final int PHONE_CHARACTERS = 50;
 
@@ -16,16 +22,20 @@ public record TableLayout(Table table) {
     private static final int TEXT_CHARACTERS = 9;
 
     /** Reads and writes get a table each if the many rows of their phases would need labels. */
-    public static final Room ROOM =
-            new Room(false, Room.PAGE.rows(), table -> new TableLayout(table).staysWhole());
+    public static final Room ROOM = new Room(
+            false,
+            Room.PAGE.rows(),
+            table -> new TableLayout(table, 1, Phone.LABELLED).staysWhole());
 
     /** The forms of a table on a phone, the widest first. */
     public enum Phone {
         COLUMNS("columns"),
-        /** The first cell has a line of its own. */
+        /** The first names have a line of their own. */
         NAMES_ABOVE("names-above"),
         /** Each cell also has its own label, so that rows can wrap. */
-        LABELLED("names-above labelled");
+        LABELLED("names-above labelled"),
+        /** The numbers scroll beneath the names, so that many rows can be compared. */
+        SCROLLING("names-above scrolling");
 
         private final String style;
 
@@ -48,7 +58,15 @@ public record TableLayout(Table table) {
     }
 
     public Phone onPhone() {
-        return fitsFrom(0) ? Phone.COLUMNS : fitsFrom(1) ? Phone.NAMES_ABOVE : Phone.LABELLED;
+        return fitsFrom(0) ? Phone.COLUMNS : fitsFrom(names) ? Phone.NAMES_ABOVE : ifTooWide;
+    }
+
+    /** The columns whose cells stand above their row on a phone: as few as make the rest fit. */
+    public List<Integer> above() {
+        return IntStream.range(0, names)
+                .takeWhile(moved -> !fitsFrom(moved))
+                .mapToObj(moved -> firstColumn() + moved)
+                .toList();
     }
 
     /** The classes of a column's cells. */

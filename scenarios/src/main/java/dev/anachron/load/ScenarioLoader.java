@@ -136,7 +136,7 @@ public final class ScenarioLoader {
         Mapping root = named(parsed(source, problems), source);
         ScenarioReader head = new ScenarioReader(ScenarioReader.top(root, problems));
         Heading heading =
-                new Heading(head.name(), head.text("question"), head.text("story"), head.tags());
+                new Heading(head.name(), head.questionInOneLine(), head.text("story"), head.tags());
         InvalidScenarioException.throwIfAny(problems);
         return heading;
     }

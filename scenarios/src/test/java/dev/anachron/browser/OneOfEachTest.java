@@ -8,6 +8,7 @@ import com.microsoft.playwright.options.BoundingBox;
 import dev.anachron.Sample;
 import dev.anachron.answer.RunTable;
 import dev.anachron.answer.Table;
+import dev.anachron.page.TableLayout;
 import dev.anachron.page.generated.JteruntableGenerated;
 import gg.jte.html.OwaspHtmlTemplateOutput;
 import gg.jte.output.StringOutput;
@@ -145,7 +146,9 @@ class OneOfEachTest {
         JteruntableGenerated.render(
                 new OwaspHtmlTemplateOutput(html),
                 null,
-                new RunTable(List.of(wide), List.of(), RunTable.Common.NONE));
+                new RunTable(List.of(wide), List.of(), RunTable.Common.NONE),
+                1,
+                TableLayout.Phone.LABELLED);
         try (Opened opened = open(CASES + "healthy.yaml", screen)) {
             opened.page().setViewportSize(390, 664);
             opened.page()

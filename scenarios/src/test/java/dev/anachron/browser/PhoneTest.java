@@ -23,6 +23,14 @@ class PhoneTest {
               .filter(text => text.checkVisibility() && parseFloat(getComputedStyle(text).fontSize) * text.getScreenCTM().a < 9)
               .slice(0, 5).map(text => text.textContent)""";
 
+    private static final String NAMES_AFTER_SCROLLING = """
+            boxes => boxes.map(box => {
+              box.scrollLeft = box.scrollWidth;
+              return box.scrollLeft > 0 && Array.from(box.querySelectorAll('span, text'))
+                .some(name => name.textContent === 'everyone' && name.checkVisibility()
+                  && name.getBoundingClientRect().left >= box.getBoundingClientRect().left);
+            })""";
+
     @Test
     void aReportHidesNoNumberAndCutsNoHeading(Screen screen) {
         try (Opened opened = readable(screen.pages().lock(), screen)) {
@@ -71,6 +79,38 @@ class PhoneTest {
                             .locator("#beside .scroll")
                             .evaluate("box => box.scrollWidth - box.clientWidth"))
                     .isEqualTo(0);
+        }
+    }
+
+    @Test
+    void aSweepsNumbersStayInColumnsAndItsNamesInSight(Screen screen, @TempDir Path folder)
+            throws Exception {
+        Path scenario = Files.writeString(folder.resolve("many.yaml"), """
+                duration: 1s
+                cluster: { protocol: quorum, nodes: 3, settings: { read-quorum: 1, write-quorum: 1 } }
+                clients:
+                  - { name: near, workload: register, rate: 300/s }
+                  - { name: other, workload: register, rate: 300/s, routing: spread }
+                variants:
+                  everyone: { cluster.settings.read-quorum: 3 }
+                sweep: { seeds: 1..1, vary: { network.latency: [1ms, 2ms] } }
+                """);
+        Ran ran = Ran.of(
+                "sweep", scenario.toString(), "--out", folder.resolve("out").toString());
+        assertThat(ran.code()).as(ran.err()).isZero();
+        try (Opened opened = readable(folder.resolve("out/report.html"), screen)) {
+            assertThat(opened.page()
+                            .locator("#answer table")
+                            .first()
+                            .locator("thead")
+                            .innerText())
+                    .contains("read median", "write median");
+            assertThat(opened.page().locator("#answer thead:visible").count())
+                    .isEqualTo(opened.page().locator("#answer table").count());
+            assertThat(opened.page()
+                            .locator("#answer .scroll:first-child, .dot-plot")
+                            .evaluateAll(NAMES_AFTER_SCROLLING))
+                    .isEqualTo(List.of(true, true));
         }
     }
 

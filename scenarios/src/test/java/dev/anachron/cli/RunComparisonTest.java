@@ -3,6 +3,9 @@ package dev.anachron.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.answer.Answer;
+import dev.anachron.answer.Room;
+import dev.anachron.answer.RunTable;
+import dev.anachron.answer.Table;
 import dev.anachron.engine.Simulation;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
@@ -66,6 +69,41 @@ class RunComparisonTest {
                         "data-picture=\"comparison\"",
                         "</section>",
                         "id=\"variant-1\"");
+    }
+
+    @Test
+    void thePlotPrintsTheNumbersOfTheTerminalsTable() throws Exception {
+        Report report = report(SCENARIO + "about: latency.read.p50\n");
+        Table table =
+                RunTable.of(report, Room.ofTerminal(false, _ -> true)).parts().getFirst();
+        List<String> words = PageView.of(report, film -> "").dotPlots().getFirst().texts().stream()
+                .map(Text::words)
+                .toList();
+        assertThat(words)
+                .containsSequence(
+                        table.headings().subList(table.texts(), table.headings().size()))
+                .containsSubsequence(table.rows().stream()
+                        .flatMap(List::stream)
+                        .filter(cell -> !cell.isEmpty() && !cell.contains("much as before"))
+                        .toList())
+                .contains("During the delay", "48 ms");
+    }
+
+    @Test
+    void aLineBreakInTheQuestionIsASpaceInEveryTitle() throws Exception {
+        String broken = SCENARIO.replace("Who waits for", "|\n  Who waits\n  for");
+        String question = "Who waits for the slow replica?";
+        assertThat(report(broken).title()).isEqualTo(question);
+        assertThat(ScenarioLoader.heading(new Source("own", broken)).question())
+                .isEqualTo(question);
+    }
+
+    @Test
+    void aSweepWithoutAVariedNumberPointsToThePlotThatHasItsAnswer() throws Exception {
+        String sweep =
+                "about: latency.read.p50\nsweep: { seeds: 1..1, vary: { clients.app.routing: [sticky, spread] } }";
+        Ran ran = Ran.of("sweep", file(sweep), "--out", folder.resolve("out").toString());
+        assertThat(ran.out()).contains("overview.png").doesNotContain("curve.png");
     }
 
     @Test

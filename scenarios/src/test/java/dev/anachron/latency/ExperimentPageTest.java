@@ -64,7 +64,7 @@ class ExperimentPageTest {
                         "<table",
                         "read median",
                         "twin: It runs longer.",
-                        "Read latency")
+                        "Dot plot")
                 .containsOnlyOnce("How slow?")
                 .doesNotContain("network.latency", "latency.read", "Means of");
         assertThat(page).contains("All requests of 2 seeds.");

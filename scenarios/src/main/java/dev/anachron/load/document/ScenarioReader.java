@@ -223,9 +223,14 @@ public final class ScenarioReader {
         return top.read(key, String::strip, "");
     }
 
+    /** The question is a title, which pictures, pages and the terminal break where their room ends. */
+    public String questionInOneLine() {
+        return text("question").replaceAll("\\s+", " ");
+    }
+
     /** The question. If it has no question mark, a {@code #} may have cut it off. */
     public String question() {
-        String question = text("question");
+        String question = questionInOneLine();
         Tree written = top.find("question");
         if (written != null && !question.isEmpty() && !question.matches("(?s).*[?？؟;。].*")) {
             problems.notice(

@@ -2,142 +2,182 @@ package dev.anachron.picture.view.comparison;
 
 import dev.anachron.comparison.ComparisonTable;
 import dev.anachron.comparison.Phase;
+import dev.anachron.comparison.RequestColumn;
+import dev.anachron.comparison.ResultTables;
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.model.Anchor;
 import dev.anachron.picture.model.Box;
 import dev.anachron.picture.model.Drawing;
+import dev.anachron.picture.model.Pen;
+import dev.anachron.picture.model.Role;
+import dev.anachron.picture.model.Segment;
 import dev.anachron.picture.model.Style;
 import dev.anachron.picture.model.TextStyle;
+import dev.anachron.report.Grouping;
+import dev.anachron.report.Texts;
 
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * Shows every row of a {@link ComparisonTable}, on as many slides as that takes.
+ * Draws the table of requests, on as many slides as that takes: a block for each phase, a band for each row, and a panel
+ * for each column that says something.
  *
- * <p>Rejected: a scatter of latency and staleness, in which variants with the same numbers hide each other.
+ * <p>Rejected: a scatter of latency and staleness, in which variants with the same numbers hide each other; and a
+ * band for all clients of a variant, whose dots leave no room for their numbers.
  */
 public final class DotPlot {
-    private static final double LARGE_LETTERS = 14;
     private static final double SMALL_LETTERS = 12;
-    private static final double HEADING = 17;
-    private static final double WIDEST_NAME = 270;
+    private static final double LARGE_LETTERS = 18;
+
+    /** On a phone, the names must leave room for a panel. */
+    private static final double WIDEST_NAMES = 230;
+
+    private static final double NARROWEST_PANEL = 76;
 
     /** A few bands grow by at most this factor to fill their slide. */
-    private static final double STRETCH = 4.5;
+    private static final double STRETCH = 7;
 
     private final ComparisonTable table;
-    private final Groups groups;
-    private final TextStyle names;
-    private final double left;
-    private final List<Panel> panels;
     private final Frame frame;
+    private final Notes notes;
+    private final TextStyle heading;
+    private final Names names;
+    private final List<Panel> panels;
     private final List<List<Band>> parts;
 
-    private DotPlot(ComparisonTable table, String title, String source, double letters) {
+    private DotPlot(
+            ComparisonTable table, List<RequestColumn> columns, Frame frame, double letters) {
         this.table = table;
-        groups = new Groups(table.clients());
-        names = TextStyle.plain(letters, false);
-        List<Measure> measures = Measure.of(table);
-        Notes notes = Notes.of(table, measures);
-        List<Band> bands = Band.of(table, groups, notes, names, WIDEST_NAME);
-        left = Math.ceil(Frame.MARGIN
-                + 8
-                + bands.stream()
-                        .flatMap(band -> band.name().stream())
-                        .mapToDouble(names::width)
-                        .max()
-                        .orElse(0));
-        panels = Panel.of(table, measures, groups, left, Frame.WIDTH - Frame.MARGIN);
-        frame = new Frame(title, source, groups, panels, notes);
-        Box room = frame.draw(new Canvas(), "");
-        parts = Parts.of(bands, some -> headings(some) + height(some) <= room.height());
+        this.frame = frame;
+        notes = Notes.of(table);
+        heading = TextStyle.plain(letters, true);
+        double room = Math.min(WIDEST_NAMES, Frame.ROOM - NARROWEST_PANEL * columns.size());
+        names = new Names(table, notes, TextStyle.plain(letters, false), room);
+        panels = Panel.of(columns, table.rows(), Frame.MARGIN + names.width(), letters);
+        List<Band> bands = names.bands(columns);
+        double height = drawFrame(new Canvas(), bands, "").height();
+        parts = Parts.of(bands, part -> headings(part) + height(part) <= height);
     }
 
     /**
-     * The slides, which share their scales. There are none for a table without rows.
+     * The slides, which share their scales. There are none for a table without numbers.
      *
      * @param title may be empty
      * @param source the small line in a corner; may be empty
      */
-    public static List<Drawing> of(ComparisonTable table, String title, String source) {
-        if (table.rows().isEmpty()) {
+    public static List<Drawing> of(ResultTables tables, String title, String source) {
+        List<RequestColumn> columns = tables.columns(true);
+        if (columns.isEmpty()) {
             return List.of();
         }
-        ComparisonTable distinct = table.distinct();
-        DotPlot large = new DotPlot(distinct, title, source, LARGE_LETTERS);
-        DotPlot plot = large.parts.size() == 1
-                ? large
-                : new DotPlot(distinct, title, source, SMALL_LETTERS);
+        ComparisonTable table = tables.requests().distinct();
+        Frame frame = new Frame(title, source);
+        DotPlot plot = new DotPlot(table, columns, frame, SMALL_LETTERS);
+        // The letters grow while that takes no further slide, and leaves the scales and names
+        // whole.
+        for (double letters = SMALL_LETTERS + 1; letters <= LARGE_LETTERS; letters++) {
+            DotPlot larger = new DotPlot(table, columns, frame, letters);
+            if (larger.parts.size() > plot.parts.size() || !larger.isRoomy()) {
+                break;
+            }
+            plot = larger;
+        }
         return IntStream.range(0, plot.parts.size()).mapToObj(plot::drawing).toList();
+    }
+
+    private boolean isRoomy() {
+        return panels.stream().allMatch(panel -> panel.spare() == 0) && !names.areSqueezed();
     }
 
     private Drawing drawing(int index) {
         List<Band> part = parts.get(index);
         String number = parts.size() == 1 ? "" : "Part " + (index + 1) + " of " + parts.size();
         Canvas canvas = new Canvas();
-        Box room = frame.draw(canvas, number);
+        Box room = drawFrame(canvas, part, number);
         double stretch =
                 Math.max(1, Math.min(STRETCH, (room.height() - headings(part)) / height(part)));
-        StringBuilder description =
-                new StringBuilder("Dot plot. " + (number.isEmpty() ? "" : number + ". "));
-        Measure first = panels.get(0).measure();
-        description
-                .append(first.name())
-                .append(" (")
-                .append(first.explanation())
-                .append("). ");
         double y = room.y();
-        Phase phase = Phase.ALL;
-        for (Band band : part) {
-            if (!band.phase().equals(phase)) {
-                phase = band.phase();
-                y += HEADING;
-                canvas.text(
-                        TextStyle.plain(names.size(), true),
-                        Anchor.START,
-                        Frame.MARGIN,
-                        y - 4,
-                        table.heading(phase));
-                description.append(table.heading(phase)).append(". ");
-            }
-            double height = band.height() * stretch;
-            double line = y + (height - band.name().size() * Band.line(names)) / 2 - 2;
-            for (String words : band.name()) {
-                line += Band.line(names);
-                canvas.text(names, Anchor.END, left - 8, line, words);
-            }
-            for (Panel panel : panels) {
-                panel.draw(
-                        canvas, band, y + 1, height - 2, TextStyle.plain(names.size() - 1, false));
-            }
-            band.rows()
-                    .forEach(row -> description
-                            .append(Band.name(table, row))
-                            .append(": ")
-                            .append(first.has(row) ? first.text(row) : "none")
-                            .append(". "));
-            y += height;
+        for (List<Band> block : Grouping.by(part.stream(), Band::phase).values()) {
+            y += headings(block);
+            canvas.text(
+                    heading,
+                    Anchor.START,
+                    Frame.MARGIN,
+                    y - 5,
+                    table.heading(block.getFirst().phase()));
+            y = drawBlock(canvas, block, y, stretch);
         }
         for (Panel panel : panels) {
             panel.drawAxis(canvas, y);
         }
-        description
-                .append(panels.stream()
-                        .map(panel -> panel.measure().name())
-                        .collect(Collectors.joining("; ", "Panels: ", ". ")))
-                .append(frame.notes().text());
         return canvas.drawing(
                 new Style.Classes("figure"),
                 Frame.WIDTH,
                 Frame.HEIGHT,
                 frame.title(),
-                description.toString());
+                description(part, number));
     }
 
-    private static double headings(List<Band> bands) {
-        return HEADING
+    /** Writes all that surrounds these bands, and returns their room. */
+    private Box drawFrame(Canvas canvas, List<Band> bands, String number) {
+        double title = frame.drawTitle(canvas);
+        double top = names.drawHeadings(canvas, title);
+        double width = panels.getFirst().width() + Panel.GAP / 2;
+        double longestWord = panels.stream()
+                .flatMap(panel -> Stream.of(panel.column().heading(table).split(" ", -1)))
+                .mapToDouble(heading::width)
+                .max()
+                .orElseThrow();
+        TextStyle look = TextStyle.plain(
+                Math.floor(heading.size() * Math.min(1, width / longestWord)), true);
+        for (Panel panel : panels) {
+            String words = panel.column().heading(table);
+            top = Math.max(top, Frame.write(canvas, words, look, panel.left(), title, width));
+        }
+        double footer =
+                frame.drawFooter(canvas, notes.harm(bands), notes.reading(bands, panels), number);
+        return new Box(Frame.MARGIN, top + 2, Frame.ROOM, footer - Panel.AXIS - top - 2);
+    }
+
+    /** Returns where the block ends. A line parts its groups. */
+    private double drawBlock(Canvas canvas, List<Band> block, double top, double stretch) {
+        panels.forEach(panel -> panel.drawBackground(canvas, top, top + height(block) * stretch));
+        double y = top;
+        for (int i = 0; i < block.size(); i++) {
+            Band band = block.get(i);
+            int shared = i == 0 ? 0 : band.shared(block.get(i - 1));
+            if (shared == 0 || shared < band.names().size() - 1) {
+                canvas.line(
+                        new Style.Paint(shared == 0 ? Role.FAINT : Role.GRID, Pen.THIN),
+                        Segment.level(Frame.MARGIN, Frame.WIDTH - Frame.MARGIN, y));
+            }
+            double middle = y + band.height() * stretch / 2;
+            names.draw(canvas, band, shared, middle);
+            panels.forEach(
+                    panel -> panel.draw(canvas, band.row(), names.colour(band.row()), middle));
+            y += band.height() * stretch;
+        }
+        return y;
+    }
+
+    /** A page has the table beside the plot, so the description does not repeat its numbers. */
+    private String description(List<Band> part, String number) {
+        return Texts.joined(
+                " ",
+                panels.stream()
+                        .map(panel -> panel.column().heading(table))
+                        .collect(Collectors.joining(
+                                ", ", "Dot plot of the table of requests: ", ".")),
+                number.isEmpty() ? "" : number + ".",
+                notes.reading(part, panels),
+                notes.harm(part));
+    }
+
+    private double headings(List<Band> bands) {
+        return (heading.size() + 9)
                 * bands.stream()
                         .map(Band::phase)
                         .filter(phase -> !phase.equals(Phase.ALL))

@@ -1,6 +1,7 @@
 package dev.anachron.picture.view.comparison;
 
-import dev.anachron.comparison.ComparisonTable;
+import dev.anachron.comparison.Amount;
+import dev.anachron.comparison.RequestColumn;
 import dev.anachron.comparison.Row;
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.model.Anchor;
@@ -12,200 +13,138 @@ import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Segment;
 import dev.anachron.picture.model.Style;
 import dev.anachron.picture.model.TextStyle;
-import dev.anachron.picture.view.comparison.Measure.Kind;
-import dev.anachron.picture.view.comparison.Measure.Value;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
- * Draws one measure, in a column of the plot.
+ * Draws one column of the table: a dot for each number, with the table's text beside it.
  *
- * @param lanes the groups that have this measure; none if each group has its own band
+ * @param letters the size of the numbers, which the dots follow
+ * @param spare the room right of the scale; 0 if each number finds room on one side of its dot
  */
 record Panel(
-        ComparisonTable table,
-        Measure measure,
+        RequestColumn column,
         Ruler ruler,
-        Groups groups,
-        List<String> lanes,
         double left,
-        double width) {
-    static final double GAP = 14;
-    private static final double PADDING = 9;
-    private static final double OVERHANG = 4;
-    private static final double LARGEST_DOT = 10;
-    private static final TextStyle TICK = TextStyle.plain(11, false);
+        double width,
+        double letters,
+        double spare) {
+    static final double GAP = 8;
 
-    /** Reads and writes share a scale. */
+    /** The height of the labels below the last block. */
+    static final double AXIS = 18;
+
+    /** The size of a dot, and the distance of its middle from its number and from the panel's edge, in letters. */
+    private static final double DOT = 0.7;
+
+    /** The labels of neighbouring axes must not read as one. */
+    private static final double INSET = 4;
+
+    private static final Style BACKGROUND = new Style.Paint(Role.PANEL, Pen.FULL);
+    private static final TextStyle TICK = TextStyle.muted(11);
+
+    /** All latencies share a scale, and so do all shares. */
     static List<Panel> of(
-            ComparisonTable table, List<Measure> measures, Groups groups, double from, double to) {
-        double unit = (to - from - GAP * (measures.size() - 1))
-                / measures.stream().mapToDouble(Panel::weight).sum();
+            List<RequestColumn> columns, List<Row> rows, double from, double letters) {
+        double step = (Frame.WIDTH - Frame.MARGIN - from + GAP) / columns.size();
+        TextStyle look = TextStyle.plain(letters, false);
         List<Panel> panels = new ArrayList<>();
-        double left = from;
-        for (Measure measure : measures) {
-            Ruler ruler = !measure.kind().isTime()
+        for (RequestColumn column : columns) {
+            List<Printed> numbers = columns.stream()
+                    .filter(other -> column.isShare()
+                            ? other.isShare()
+                            : !other.isShare() && other.isOfStaleness() == column.isOfStaleness())
+                    .flatMap(other -> rows.stream()
+                            .map(row -> new Printed(
+                                    other.in(row).value(), look.width(other.text(row)))))
+                    .filter(number -> !Double.isNaN(number.value))
+                    .toList();
+            Ruler ruler = column.isShare()
                     ? Ruler.PERCENT
-                    : Ruler.ofTimes(measures.stream()
-                            .filter(other -> other.kind().isTime()
-                                    && (other.kind() == Kind.STALENESS)
-                                            == (measure.kind() == Kind.STALENESS))
-                            .flatMap(other -> table.rows().stream().flatMap(other::values))
-                            .map(Value::number)
-                            .toList());
-            Set<String> own = table.rows().stream()
-                    .filter(measure::has)
-                    .map(Row::clients)
-                    .collect(Collectors.toSet());
-            List<String> lanes = groups.haveSymbols()
-                    ? groups.names().stream().filter(own::contains).toList()
-                    : List.of();
+                    : Ruler.ofTimes(numbers.stream().map(Printed::value).toList());
+            Panel whole =
+                    new Panel(column, ruler, from + panels.size() * step, step - GAP, letters, 0);
+            double widest = numbers.stream().mapToDouble(Printed::width).max().orElse(0);
             panels.add(
-                    new Panel(table, measure, ruler, groups, lanes, left, unit * weight(measure)));
-            left += unit * weight(measure) + GAP;
+                    numbers.stream().allMatch(number -> whole.start(number) >= whole.left)
+                            ? whole
+                            : new Panel(column, ruler, whole.left, whole.width, letters, widest));
         }
         return panels;
     }
 
-    private static double weight(Measure measure) {
-        return measure.kind().isTime() ? 1 : measure.kind() == Kind.STALE ? 0.55 : 0.7;
+    /** A number, and the width of its text. */
+    private record Printed(double value, double width) {}
+
+    /** A text begins right of its dot if it ends within the panel, and otherwise ends left of it. */
+    private double start(Printed number) {
+        double right = x(number.value) + DOT * letters;
+        return spare > 0 || right + number.width <= left + width
+                ? right
+                : x(number.value) - DOT * letters - number.width;
     }
 
     private double x(double value) {
-        return left + PADDING + ruler.fraction(value) * (width - 2 * PADDING);
+        double edge = DOT * letters;
+        return left + edge + ruler.fraction(value) * Math.max(0, width - 2 * edge - spare);
     }
 
-    void draw(Canvas canvas, Band band, double top, double height, TextStyle numbers) {
-        canvas.box(new Style.Paint(Role.PANEL, Pen.FULL), new Box(left, top, width, height), "");
+    void drawBackground(Canvas canvas, double top, double bottom) {
+        canvas.box(BACKGROUND, new Box(left, top, width, bottom - top), "");
         canvas.add(new Mark.Lines(
                 new Style.Paint(Role.GRID, Pen.THIN),
                 ruler.ticks().stream()
-                        .map(tick -> new Segment(x(tick), top, x(tick), top + height))
+                        .map(tick -> new Segment(x(tick), top, x(tick), bottom))
                         .toList()));
-        if (groups.haveSymbols() && groups.names().size() > 1) {
-            canvas.box(
-                    new Style.Paint(Role.FAINT, Pen.FAINT),
-                    new Box(left, top - 1.4, width, 0.8),
-                    "");
-        }
-        double middle = top + height / 2;
-        List<Row> rows = band.rows().stream().filter(measure::has).toList();
-        if (measure.kind() == Kind.STALENESS
-                && rows.isEmpty()
-                && band.rows().stream().anyMatch(Measure::isFresh)) {
-            canvas.text(
-                    TextStyle.muted(numbers.size()),
-                    Anchor.START,
-                    left + PADDING + 3,
-                    middle + 0.36 * numbers.size(),
-                    "none stale");
-        }
-        double lane = Math.min(LARGEST_DOT + 2, height / Math.max(1, lanes.size()));
-        double size = Math.min(LARGEST_DOT, lanes.size() > 1 ? lane - 0.5 : 0.6 * height);
-        for (Row row : rows) {
-            double y = middle
-                    + (lanes.isEmpty()
-                            ? 0
-                            : lane * (lanes.indexOf(row.clients()) - (lanes.size() - 1) / 2.0));
-            drawMarks(canvas, row, y, size);
-            if (lanes.size() <= 1) {
-                print(
-                        row,
-                        new NumberLine(
-                                canvas,
-                                numbers,
-                                left - OVERHANG,
-                                left + width + OVERHANG,
-                                y,
-                                size,
-                                measure.values(row)
-                                        .map(value -> x(value.number()))
-                                        .sorted()
-                                        .toList()));
-            }
-        }
     }
 
-    private void drawMarks(Canvas canvas, Row row, double y, double size) {
-        Value first = measure.first().apply(row);
-        Value second = measure.second().apply(row);
-        String title = Band.name(table, row) + ": " + measure.text(row);
-        if (second.exists()) {
-            Position end = new Position(x(second.number()), y);
-            if (measure.kind().isTime()) {
-                Segment line = first.exists()
-                        ? Segment.level(x(first.number()), end.x(), y)
-                        : new Segment(end.x(), y - size / 2, end.x(), y + size / 2);
-                canvas.line(new Style.Paint(groups.colour(row.clients()), Pen.OUTLINE), line);
-            }
-            if (!measure.kind().isTime() || second.atLeast()) {
-                groups.draw(
-                        canvas,
-                        row.clients(),
-                        end,
-                        second.atLeast() ? size : size + 1.5,
-                        second.atLeast(),
-                        true,
-                        first.exists() ? "" : title);
-            }
-        }
-        if (first.exists()) {
-            groups.draw(
-                    canvas,
-                    row.clients(),
-                    new Position(x(first.number()), y),
-                    first.atLeast() ? size + 1.5 : size,
-                    first.atLeast(),
-                    false,
-                    title);
-        }
-    }
-
-    /** A range that has no room beside its line is printed at both of its ends. Two shares without room at their dots are printed together. */
-    private void print(Row row, NumberLine line) {
-        List<Value> values = measure.values(row)
-                .distinct()
-                .filter(measure::isNotable)
-                .sorted(Comparator.comparingDouble(Value::number))
-                .toList();
-        if (values.isEmpty() || (measure.kind().isTime() && line.printBeside(measure.text(row)))) {
+    /** A refusal has no dot, since its time is no latency. Its word stands at the slow end, as it ranks there. */
+    void draw(Canvas canvas, Row row, Role colour, double y) {
+        Amount amount = column.in(row);
+        String text = column.text(row);
+        if (text.isEmpty()) {
             return;
         }
-        Value low = values.get(0);
-        Value high = values.getLast();
-        boolean room = line.printAt(x(low.number()), low.text());
-        if (values.size() > 1 && room) {
-            line.printAt(x(high.number()), high.text());
-        } else if (values.size() > 1 && !measure.kind().isTime()) {
-            line.printBeside(low.text().replace("%", "/ ") + high.text());
+        TextStyle look = TextStyle.of(
+                letters,
+                false,
+                column.showsHarm(row) || !amount.isExact() ? Role.VIOLATION : Role.MARK);
+        double length = look.width(text);
+        double start = left + width - INSET - length;
+        if (amount.exists()) {
+            start = start(new Printed(amount.value(), length));
+            canvas.add(
+                    dot(new Style.Paint(colour, Pen.FULL), x(amount.value()), y, amount.atLeast()));
         }
+        // The grid must not cross the number.
+        canvas.box(BACKGROUND, new Box(start, y - letters / 2, length, letters), "");
+        canvas.text(look, Anchor.START, start, y + 0.36 * letters, text);
     }
 
-    /** Labels every tick, or every second or third one, as the room allows. */
+    private Mark dot(Style style, double x, double y, boolean atLeast) {
+        double half = 0.6 * DOT * letters;
+        return atLeast
+                ? new Mark.Polyline(
+                        style,
+                        List.of(
+                                new Position(x - half, y - half),
+                                new Position(x + half, y),
+                                new Position(x - half, y + half)),
+                        true)
+                : Mark.Dots.circle(style, DOT * letters, x, y);
+    }
+
+    /** Labels the ends of the scale if both have room. The printed numbers do the rest. */
     void drawAxis(Canvas canvas, double y) {
-        canvas.line(new Style.Paint(Role.PLAIN, Pen.THIN), Segment.level(left, left + width, y));
-        List<Double> ticks = ruler.ticks();
-        double widest = ticks.stream()
-                .mapToDouble(tick -> TICK.width(ruler.label(tick)))
-                .max()
-                .orElse(0);
-        double last = Double.MAX_VALUE;
-        for (double tick : ticks) {
-            double half = TICK.width(ruler.label(tick)) / 2;
-            double middle = Math.max(
-                    left - OVERHANG + half, Math.min(left + width + OVERHANG - half, x(tick)));
-            boolean leavesZero = tick == 0 || !ruler.zero() || middle - half > x(0) + 9;
-            if (leavesZero && (tick == 0 || last - middle >= widest + 5)) {
-                canvas.line(
-                        new Style.Paint(Role.PLAIN, Pen.THIN),
-                        new Segment(x(tick), y, x(tick), y + 3));
-                canvas.text(TICK, Anchor.MIDDLE, middle, y + 14, ruler.label(tick));
-                last = middle;
-            }
+        String low = ruler.label(ruler.ticks().getFirst());
+        double last = ruler.ticks().getLast();
+        String high = ruler.label(last);
+        double start = Math.max(left + INSET, x(0) - TICK.width(low) / 2);
+        double end = Math.min(left + width - INSET, x(last) + TICK.width(high) / 2);
+        if (start + TICK.width(low + " " + high) <= end) {
+            canvas.text(TICK, Anchor.START, start, y + 12, low);
+            canvas.text(TICK, Anchor.END, end, y + 12, high);
         }
     }
 }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Divides bands among slides: by phase, and then by settings. The time of the fault comes first. */
+/** Divides bands among slides: by phase, and then by groups. The time of the fault comes first. */
 final class Parts {
     private Parts() {}
 
@@ -31,12 +31,12 @@ final class Parts {
         return parts;
     }
 
-    /** The fewest parts, of about equal length. The groups of a setting stay together if they can. */
+    /** The fewest parts, of about equal length. */
     private static List<List<Band>> divided(List<Band> phase, Predicate<List<Band>> fits) {
-        List<List<Band>> pieces = Grouping.by(phase.stream(), Band::setting).values().stream()
-                .flatMap(setting -> fits.test(setting)
-                        ? Stream.of(setting)
-                        : setting.stream().map(band -> List.of(band)))
+        List<List<Band>> pieces = Grouping.by(phase.stream(), Band::group).values().stream()
+                .flatMap(group -> fits.test(group)
+                        ? Stream.of(group)
+                        : group.stream().map(band -> List.of(band)))
                 .toList();
         List<List<Band>> full = filled(pieces, fits);
         int most = (phase.size() + full.size() - 1) / full.size();

@@ -57,7 +57,7 @@ public final class SweepCharts {
     public static Map<String, Drawing> overview(Summary summary, String question) {
         Map<String, Drawing> parts = new LinkedHashMap<>();
         DotPlot.of(
-                        summary.table(),
+                        summary.tables(),
                         question,
                         summary.design().legend().title(summary.design().scenario()))
                 .forEach(part -> parts.put(
@@ -91,10 +91,14 @@ public final class SweepCharts {
                 .forEach(this::further);
     }
 
-    /** The name of the chart that a reader should see first. */
+    /** The name of the chart that a reader should see first. Without a varied number, the dot plot has the answer beside its price. */
     public static String first(Summary summary) {
+        boolean plotted = summary.variables().axis().isEmpty()
+                && summary.tables().columns(true).stream()
+                        .anyMatch(column -> column.shows(summary.tables().subject()));
         return summary.table().rows().isEmpty()
-                        || (!summary.variables().about().isEmpty()
+                        || (!plotted
+                                && !summary.variables().about().isEmpty()
                                 && !summary.variables().factors().isEmpty())
                 ? CURVE
                 : OVERVIEW;

@@ -8,22 +8,21 @@ import static org.assertj.core.api.Assertions.within;
 import dev.anachron.comparison.Amount;
 import dev.anachron.comparison.ComparisonTable;
 import dev.anachron.comparison.Phase;
+import dev.anachron.comparison.ResultTables;
 import dev.anachron.comparison.Row;
 import dev.anachron.comparison.Row.Requests;
 import dev.anachron.comparison.Row.Stale;
-import dev.anachron.picture.model.Anchor;
 import dev.anachron.picture.model.Box;
 import dev.anachron.picture.model.Drawing;
-import dev.anachron.picture.model.Mark;
-import dev.anachron.picture.model.Position;
 import dev.anachron.picture.model.Text;
+import dev.anachron.report.Subject;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,10 +41,11 @@ class DotPlotTest {
     @MethodSource("tables")
     void noTextIsHiddenCutOrTiny(String name) {
         for (String title : List.of("", QUESTION.repeat(5))) {
-            for (Drawing part : DotPlot.of(table(name), title, "levels.yaml, seeds 1..20")) {
+            for (Drawing part :
+                    DotPlot.of(asking(table(name)), title, "levels.yaml, seeds 1..20")) {
                 assertThat(part.omitted()).isEmpty();
                 assertThat(joined(part)).contains(squeezed(title)).doesNotContain("…");
-                List<Box> boxes = new ArrayList<>();
+                List<Box> boxes = new ArrayList<>(ReadPlot.dots(part));
                 for (Text text : part.texts()) {
                     Box box = text.box();
                     assertThat(text.lettering().size()).isGreaterThanOrEqualTo(11);
@@ -64,61 +64,103 @@ class DotPlotTest {
         }
     }
 
-    /** Reads each dot of the first panel as a person would: by the heading above it, the name beside it and the ticks below it. */
+    /** Reads each slide as a person would, and compares it with the rows' own numbers. */
     @ParameterizedTest
     @MethodSource("tables")
-    void everyRowHasItsDotAtItsNumber(String name) {
-        ComparisonTable table = table(name);
-        List<Row> found = new ArrayList<>();
-        for (Drawing part : DotPlot.of(table, QUESTION, "")) {
-            List<Box> stripes = stripes(part);
-            for (Mark mark : part.marks()) {
-                if (mark instanceof Mark.Titled dot
-                        && middle(dot).x() < stripes.get(0).right()) {
-                    Position at = middle(dot);
-                    Box stripe = stripes.stream()
-                            .filter(one -> one.y() < at.y() && at.y() < one.bottom())
-                            .findFirst()
-                            .orElseThrow();
-                    Row row = table.in(phaseAbove(table, part, at)).stream()
-                            .filter(one -> dot.title().startsWith(Band.name(table, one) + ": "))
-                            .findFirst()
-                            .orElseThrow();
-                    assertThat(nameBeside(part, stripe))
-                            .isEqualTo(squeezed(
-                                    table.clients().size() > 6
-                                            ? Band.name(table, row)
-                                            : table.name(row.setting())));
-                    assertThat(joined(part)).contains(row.clients());
-                    assertThat(part.description()).contains(dot.title());
-                    assertThat(at.x())
-                            .isCloseTo(
-                                    place(
-                                            part,
-                                            stripes,
-                                            (row.reads().median().exists()
-                                                            ? row.reads()
-                                                            : row.writes())
-                                                    .median()
-                                                    .value()),
-                                    within(0.01));
-                    found.add(row);
-                }
+    void eachNumberOfTheTableIsPrintedOnceBesideItsDot(String name) {
+        ComparisonTable table = table(name).distinct();
+        List<String> headings = asking(table).columns(true).stream()
+                .map(column -> column.heading(table))
+                .toList();
+        Map<List<String>, Amount> amounts = new HashMap<>();
+        for (Phase phase : table.phases()) {
+            for (Row row : table.in(phase)) {
+                String names = String.join("", row.setting().values())
+                        + (table.namesVariants() ? row.setting().variant() : "")
+                        + row.clients();
+                numbers(table, row).forEach((heading, amount) -> {
+                    if (headings.contains(heading) && !amount.text().isEmpty()) {
+                        amounts.put(
+                                List.of(table.heading(phase), squeezed(names), squeezed(heading)),
+                                amount);
+                    }
+                });
             }
         }
-        assertThat(found).containsExactlyInAnyOrderElementsOf(table.rows());
+        List<ReadPlot.Printed> read = DotPlot.of(asking(table), QUESTION, "").stream()
+                .flatMap(part -> new ReadPlot(part).numbers().stream())
+                .toList();
+        assertThat(read.stream().map(ReadPlot.Printed::place))
+                .containsExactlyInAnyOrderElementsOf(amounts.keySet());
+        for (ReadPlot.Printed number : read) {
+            Amount amount = Objects.requireNonNull(amounts.get(number.place()));
+            boolean share = amount.unit().equals("%");
+            assertThat(number.text())
+                    .isEqualTo(share ? Row.percent(amount.value()) : amount.text());
+            assertThat(number.arrowhead()).as("%s", number).isEqualTo(amount.atLeast());
+            assertThat(Double.isNaN(number.fraction()))
+                    .as("%s has no dot", number)
+                    .isEqualTo(!amount.exists());
+            if (amount.exists()) {
+                assertThat(number.fraction())
+                        .as("%s", number)
+                        .isCloseTo(
+                                share
+                                        ? amount.value() / 100
+                                        : fraction(amount.value(), number, read, amounts),
+                                within(0.001));
+            }
+        }
+    }
+
+    /** The place of a time between the ends of its scale, whose grid has a line for each power of ten. */
+    private static double fraction(
+            double millis,
+            ReadPlot.Printed number,
+            List<ReadPlot.Printed> all,
+            Map<List<String>, Amount> amounts) {
+        double highest = all.stream()
+                .filter(other -> other.place().getLast().equals("byupto")
+                        == number.place().getLast().equals("byupto"))
+                .map(other -> Objects.requireNonNull(amounts.get(other.place())))
+                .filter(amount -> amount.exists() && amount.unit().equals("ms"))
+                .mapToDouble(Amount::value)
+                .max()
+                .orElseThrow();
+        double end = number.end().isEmpty() ? Math.ceil(Math.log10(highest)) : power(number.end());
+        return millis == 0 ? 0 : 1 - (end - Math.log10(millis)) / number.steps();
+    }
+
+    private static double power(String label) {
+        return Math.log10(Double.parseDouble(label.replaceAll(" .*", "")))
+                + (label.endsWith(" s") ? 3 : 0);
+    }
+
+    private static Map<String, Amount> numbers(ComparisonTable table, Row row) {
+        Map<String, Amount> numbers = new HashMap<>();
+        Map.of("read", row.reads(), table.writes(), row.writes(), "lock request", row.locks())
+                .forEach((noun, requests) -> {
+                    numbers.put(noun + "s answered", Amount.of(requests.answeredPercent(), "%"));
+                    numbers.put(noun + " median", requests.median());
+                    numbers.put(noun + " p99", requests.p99());
+                });
+        numbers.put("stale reads", Amount.of(row.stale().percent(), "%"));
+        numbers.put(
+                "by up to",
+                row.stale().any() ? Amount.millis(row.stale().maxMillis(), false) : Amount.NONE);
+        return numbers;
     }
 
     @ParameterizedTest
     @CsvSource({
-        "levels, 1",
-        "twelve variants, 2",
-        "five groups, 2",
+        "levels, 3",
+        "twelve variants, 3",
+        "five groups, 3",
         "60 settings, 3",
         "transactions, 1"
     })
     void takesFewSlidesAndBeginsWithTheFault(String name, int count) {
-        List<Drawing> parts = DotPlot.of(table(name), QUESTION, "levels.yaml");
+        List<Drawing> parts = DotPlot.of(asking(table(name)), QUESTION, "levels.yaml");
         assertThat(parts).hasSize(count);
         assertThat(joined(parts.get(0)))
                 .contains(squeezed(
@@ -130,83 +172,74 @@ class DotPlotTest {
     }
 
     @Test
-    void eachPanelShowsItsOwnNumber() {
-        Requests reads = new Requests(1000, 50, Amount.millis(10, false), Amount.NONE);
-        Requests writes = new Requests(1000, 0, Amount.millis(100, true), Amount.millis(100, true));
-        Drawing plot = only(changed(
-                SampleTables.variants(List.of("a"), SampleTables.ALL),
-                row -> with(row, reads, writes, new Stale(100, 1000, 10_000))));
-        List<Mark.Titled> dots = plot.marks().stream()
-                .filter(Mark.Titled.class::isInstance)
-                .map(Mark.Titled.class::cast)
-                .limit(5)
-                .toList();
-        assertThat(dots.stream()
-                        .map(dot -> plot.texts().stream()
-                                .filter(text -> text.anchor() == Anchor.MIDDLE)
-                                .min(Comparator.comparingDouble(text ->
-                                        Math.abs(text.at().x() - middle(dot).x())))
-                                .orElseThrow()
-                                .words()))
-                .containsExactly("10 ms", "100", "1 s", "100 ms", "50");
-        assertThat(dots.get(3).mark()).as("an arrowhead").isInstanceOf(Mark.Polyline.class);
-        assertThat(words(plot)).contains("> 100 ms", "50 %", "0 %");
+    void variantsWithTheSameValuesAreNeighbours() {
+        assertThat(words(first(table("60 settings"))))
+                .containsSubsequence(
+                        "rate", "100/s", "1", "one-by-one", "batched", "2", "one-by-one", "200/s");
     }
 
     @Test
-    void theFooterNamesHarm() {
-        assertThat(String.join(" ", words(only(table("levels")))))
+    void theFooterExplainsTheSignsThatTheSlideHas() {
+        assertThat(String.join(" ", words(first(table("levels")))))
                 .contains(
                         "All requests of 20 seeds.",
-                        "†Lost acknowledged writes: session.",
+                        "† Lost acknowledged writes.",
                         "session†",
-                        "*eventual: 18,000 requests counted; 8,100 more were waiting at the end.");
-        assertThat(DotPlot.of(table("60 settings"), "", "").get(0).description())
-                .contains(
-                        "Lost acknowledged writes: 20 settings of one-by-one, batched.",
-                        "In 12 settings, many requests are not counted: they were still waiting at the end.");
+                        "eventual*",
+                        "* Many requests are not counted",
+                        "Arrowhead")
+                .doesNotContain("p99 needs");
+        assertThat(String.join(" ", words(first(table("only zeros")))))
+                .doesNotContain("†", "*", "Arrowhead");
+        assertThat(String.join(
+                        " ",
+                        words(DotPlot.of(
+                                        asking(
+                                                table("zero latency without p99"),
+                                                "latency.read.p99"),
+                                        "",
+                                        "")
+                                .getFirst())))
+                .contains("A p99 needs 100 requests.");
     }
 
     @Test
-    void panelsThatSayNothingAreLeftOut() {
+    void panelsThatSayNothingAreLeftOutUnlessTheQuestionIsAboutThem() {
         ComparisonTable two = SampleTables.variants(List.of("a", "b"), SampleTables.ALL);
-        assertThat(words(only(two)))
-                .contains(
-                        "Read latency",
-                        "Stale",
-                        "Staleness",
-                        "Write latency",
-                        "Answered, %",
-                        "none stale");
-        assertThat(words(only(changed(
-                        two,
-                        row -> with(
-                                row,
-                                taking(18, 30),
-                                taking(row.setting().index() == 0 ? 20 : 21, 30),
-                                row.stale())))))
-                .contains("Staleness", "18–30 ms")
-                .doesNotContain("Write latency", "Answered, %");
-        assertThat(words(only(changed(
-                        two,
-                        row -> with(
-                                row,
-                                taking(18, 30),
-                                taking(row.setting().index() == 0 ? 20 : 23, 30),
-                                row.stale())))))
-                .contains("Write latency");
-        assertThat(words(only(changed(
-                        two,
-                        row -> with(row, row.reads(), row.writes(), new Stale(0, Double.NaN, 0))))))
-                .doesNotContain("Stale", "Staleness");
-        assertThat(words(only(table("transactions"))))
-                .contains("Transaction latency")
-                .doesNotContain("Read latency");
+        ComparisonTable calm = changed(
+                two,
+                row -> with(
+                        row,
+                        taking(18, 30),
+                        taking(20 + row.setting().index(), 30),
+                        new Stale(0, Double.NaN, 0)));
+        assertThat(headings(asking(calm))).containsExactly("readmedian", "stalereads");
+        assertThat(headings(asking(calm, "latency.write.p99")))
+                .containsExactly("readmedian", "stalereads", "writep99");
+        assertThat(headings(asking(table("transactions"))))
+                .containsExactly("transactionsanswered", "transactionmedian", "transactionp99");
+    }
+
+    @Test
+    void aPhonePinsTheNamesAndPhasesButNoNumber() {
+        Drawing plot = first(SampleTables.variants(List.of("a", "b"), SampleTables.ALL));
+        assertThat(words(PinnedNames.of(plot)))
+                .containsExactly(
+                        "Before the partition",
+                        "a",
+                        "b",
+                        "During the partition",
+                        "a",
+                        "b",
+                        "After the partition",
+                        "a",
+                        "b");
     }
 
     @Test
     void aTableWithoutRowsHasNoPlot() {
-        assertThat(DotPlot.of(SampleTables.variants(List.of(), SampleTables.ALL), QUESTION, ""))
+        assertThat(DotPlot.of(
+                        asking(SampleTables.variants(List.of(), SampleTables.ALL)), QUESTION, ""))
                 .isEmpty();
     }
 
@@ -214,12 +247,25 @@ class DotPlotTest {
         return Objects.requireNonNull(TABLES.get(name));
     }
 
+    private static ResultTables asking(ComparisonTable table, String... subjects) {
+        return new ResultTables(
+                table, List.of(), Stream.of(subjects).map(Subject::named).toList(), true);
+    }
+
     private static Requests taking(double median, double p99) {
         return new Requests(1000, 100, Amount.millis(median, false), Amount.millis(p99, false));
     }
 
-    private static Drawing only(ComparisonTable table) {
-        return DotPlot.of(table, QUESTION, "").get(0);
+    private static Drawing first(ComparisonTable table) {
+        return DotPlot.of(asking(table), QUESTION, "").getFirst();
+    }
+
+    private static List<String> headings(ResultTables tables) {
+        return new ReadPlot(DotPlot.of(tables, QUESTION, "").getFirst())
+                .numbers().stream()
+                        .map(number -> number.place().getLast())
+                        .distinct()
+                        .toList();
     }
 
     private static List<String> words(Drawing part) {
@@ -232,74 +278,5 @@ class DotPlotTest {
 
     private static String squeezed(String words) {
         return words.replace(" ", "");
-    }
-
-    /** The backgrounds of the first panel, from the top. */
-    private static List<Box> stripes(Drawing part) {
-        List<Box> boxes = part.marks().stream()
-                .filter(Mark.Boxes.class::isInstance)
-                .map(mark -> ((Mark.Boxes) mark).boxes().get(0))
-                .toList();
-        return boxes.stream()
-                .filter(box -> box.x() == boxes.get(0).x() && box.height() > 1)
-                .toList();
-    }
-
-    private static Position middle(Mark.Titled dot) {
-        List<Position> places = dot.mark() instanceof Mark.Dots dots
-                ? dots.places()
-                : ((Mark.Polyline) dot.mark()).places();
-        var x = places.stream().mapToDouble(Position::x).summaryStatistics();
-        return new Position(
-                (x.getMin() + x.getMax()) / 2,
-                places.stream().mapToDouble(Position::y).average().orElseThrow());
-    }
-
-    private static Phase phaseAbove(ComparisonTable table, Drawing part, Position dot) {
-        return part.texts().stream()
-                .filter(text -> text.at().y() < dot.y())
-                .sorted(Comparator.comparingDouble(text -> -text.at().y()))
-                .flatMap(text -> table.phases().stream()
-                        .filter(phase -> table.heading(phase).equals(text.words())))
-                .findFirst()
-                .orElse(Phase.ALL);
-    }
-
-    private static String nameBeside(Drawing part, Box stripe) {
-        return part.texts().stream()
-                .filter(text -> text.anchor() == Anchor.END
-                        && stripe.y() < text.at().y()
-                        && text.at().y() < stripe.bottom())
-                .map(text -> text.words().replaceAll("[ *†]", ""))
-                .collect(Collectors.joining());
-    }
-
-    /** The place of a time according to the labelled ticks of the first panel. */
-    private static double place(Drawing part, List<Box> stripes, double millis) {
-        Box last = stripes.get(stripes.size() - 1);
-        List<Text> labels = part.texts().stream()
-                .filter(text -> text.anchor() == Anchor.MIDDLE && text.at().x() < last.right())
-                .toList();
-        List<Double> ticks = part.marks().stream()
-                .filter(Mark.Lines.class::isInstance)
-                .map(mark -> ((Mark.Lines) mark).lines().get(0))
-                .filter(line -> line.y() > last.bottom()
-                        && line.x() == line.endX()
-                        && line.x() < last.right())
-                .map(line -> line.x())
-                .toList();
-        if (millis == 0) {
-            return ticks.get(labels.stream().map(Text::words).toList().indexOf("0"));
-        }
-        double from = power(labels.get(0));
-        return ticks.get(0)
-                + (ticks.get(1) - ticks.get(0))
-                        * (Math.log10(millis) - from)
-                        / (power(labels.get(1)) - from);
-    }
-
-    private static double power(Text label) {
-        return Math.log10(Double.parseDouble(label.words().replaceAll(" .*", "")))
-                + (label.words().endsWith(" s") ? 3 : 0);
     }
 }

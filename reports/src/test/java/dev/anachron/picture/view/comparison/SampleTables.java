@@ -61,6 +61,32 @@ final class SampleTables {
                 "reads and transactions",
                 new ComparisonTable(
                         List.of(), longNames.rows(), "crash", "transaction", 5, true, true));
+        Requests refused = new Requests(1000, 0, Amount.REFUSED, Amount.REFUSED);
+        all.put(
+                "refusals",
+                changed(
+                        few,
+                        row -> row.setting().index() == 1
+                                ? with(row, refused, refused, UNJUDGED)
+                                : row));
+        all.put("only refusals", changed(few, row -> with(row, refused, refused, UNJUDGED)));
+        all.put("all eleven columns", changed(longNames, SampleTables::withLocks));
+        all.put(
+                "a control",
+                new ComparisonTable(
+                        List.of(),
+                        few.rows().stream()
+                                .filter(row ->
+                                        row.setting().index() > 0 || row.phase().isDuring())
+                                .map(row -> row.setting().index() > 0
+                                        ? row
+                                        : copy(row, Phase.ALL, Requests.NONE))
+                                .toList(),
+                        "crash",
+                        "write",
+                        1,
+                        true,
+                        true));
         Requests instant = new Requests(9, 100, Amount.millis(0, false), Amount.NONE);
         all.put(
                 "zero latency without p99",
@@ -125,6 +151,25 @@ final class SampleTables {
                 0,
                 0,
                 row.lostWrites());
+    }
+
+    private static Row withLocks(Row row) {
+        return copy(row, row.phase(), row.reads());
+    }
+
+    private static Row copy(Row row, Phase phase, Requests locks) {
+        return new Row(
+                row.setting(),
+                row.clients(),
+                phase,
+                row.runs(),
+                row.reads(),
+                row.writes(),
+                locks,
+                row.stale(),
+                0,
+                0,
+                0);
     }
 
     private static Requests uncounted(Requests requests) {

@@ -1,12 +1,8 @@
-package dev.anachron.answer;
+package dev.anachron.comparison;
 
-import dev.anachron.answer.Table.Cell;
 import dev.anachron.check.measure.OperationLatency;
 import dev.anachron.check.measure.Percentile;
 import dev.anachron.check.requests.OperationKind;
-import dev.anachron.comparison.Amount;
-import dev.anachron.comparison.ComparisonTable;
-import dev.anachron.comparison.Row;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Known;
 import dev.anachron.report.Subject;
@@ -16,16 +12,16 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** A column of the table of requests: its heading, its rounding, and when it says nothing. */
-record RequestColumn(OperationKind kind, Statistic statistic) {
+public record RequestColumn(OperationKind kind, Statistic statistic) {
     /** In their order. Transactions take the place of writes. */
-    static final List<RequestColumn> ALL = Stream.of(
+    public static final List<RequestColumn> ALL = Stream.of(
                     OperationKind.READ, OperationKind.WRITE, OperationKind.LOCK)
             .flatMap(kind -> Stream.of(Statistic.values()).map(one -> new RequestColumn(kind, one)))
             .filter(one -> one.kind == OperationKind.READ || !one.isOfStaleness())
             .toList();
 
     /** Shares that differ by fewer percentage points are alike. */
-    static final double CLEAR_POINTS = 5;
+    public static final double CLEAR_POINTS = 5;
 
     /** Few requests decide a p99 or a maximum, so it varies more than a median. */
     private static final double CLEAR_IN_TAIL = 3;
@@ -36,7 +32,7 @@ record RequestColumn(OperationKind kind, Statistic statistic) {
     /** The number that the question is about must not be rounded away. */
     private static final double CLEAR_IF_ASKED = 1.1;
 
-    enum Statistic {
+    public enum Statistic {
         ANSWERED,
         MEDIAN,
         P99,
@@ -45,11 +41,11 @@ record RequestColumn(OperationKind kind, Statistic statistic) {
     }
 
     /** {@code read}, {@code write}, {@code transaction} or {@code lock request}. */
-    String noun(ComparisonTable table) {
+    public String noun(ComparisonTable table) {
         return kind == OperationKind.WRITE ? table.writes() : kind.noun();
     }
 
-    String heading(ComparisonTable table) {
+    public String heading(ComparisonTable table) {
         return switch (statistic) {
             case ANSWERED -> noun(table) + "s answered";
             case MEDIAN -> noun(table) + " median";
@@ -59,7 +55,7 @@ record RequestColumn(OperationKind kind, Statistic statistic) {
         };
     }
 
-    Amount in(Row row) {
+    public Amount in(Row row) {
         return switch (statistic) {
             case ANSWERED -> Amount.of(row.requests(kind).answeredPercent(), "%");
             case MEDIAN -> row.requests(kind).median();
@@ -70,23 +66,25 @@ record RequestColumn(OperationKind kind, Statistic statistic) {
         };
     }
 
-    Cell cell(Row row) {
-        Amount amount = in(row);
-        return new Cell(
-                isShare() ? Row.percent(amount.value()) : amount.text(),
-                isOfStaleness() ? row.stale().any() : isShare() && amount.value() < 100);
+    public String text(Row row) {
+        return isShare() ? Row.percent(in(row).value()) : in(row).text();
     }
 
-    private boolean isShare() {
+    /** Whether the row has stale reads or lacks answers, and this column shows that. */
+    public boolean showsHarm(Row row) {
+        return isOfStaleness() ? row.stale().any() : isShare() && in(row).value() < 100;
+    }
+
+    public boolean isShare() {
         return statistic == Statistic.ANSWERED || statistic == Statistic.STALE;
     }
 
-    boolean isOfStaleness() {
+    public boolean isOfStaleness() {
         return statistic == Statistic.STALE || statistic == Statistic.STALENESS;
     }
 
     /** Whether it shows this measure, for whichever clients. */
-    boolean shows(Subject measure) {
+    public boolean shows(Subject measure) {
         Percentile own = statistic == Statistic.MEDIAN ? Percentile.P50 : Percentile.P99;
         return switch (statistic) {
             case ANSWERED -> false;
@@ -101,7 +99,7 @@ record RequestColumn(OperationKind kind, Statistic statistic) {
         };
     }
 
-    boolean hasCells(List<Row> rows) {
+    public boolean hasCells(List<Row> rows) {
         return rows.stream().anyMatch(row -> !in(row).text().isEmpty());
     }
 
@@ -133,7 +131,7 @@ record RequestColumn(OperationKind kind, Statistic statistic) {
     }
 
     /** Whether two rows differ too little to tell them apart. A missing number differs from none. */
-    boolean isAlike(Row one, Row other, boolean asked) {
+    public boolean isAlike(Row one, Row other, boolean asked) {
         Amount first = in(one);
         Amount second = in(other);
         double low = Math.min(first.value(), second.value());
