@@ -7,7 +7,6 @@ import dev.anachron.sweep.Quantity;
 
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /** Noun phrases for what a sweep varies and measures. The first pattern that matches a key decides. */
 public final class SweepLabels {
@@ -29,9 +28,6 @@ public final class SweepLabels {
             Map.entry("script ([^ ]+) at", "time of step $1"),
             Map.entry("measure from", "start of the measurement"));
 
-    private static final Pattern MAXIMA = Pattern.compile(
-            ".*\\.max|unavailable-for|longest-queue|stale-versions|delta|most-siblings|woken-at-once");
-
     private SweepLabels() {}
 
     public static String ofPath(String key) {
@@ -47,19 +43,13 @@ public final class SweepLabels {
                 .replace('-', ' ');
     }
 
-    /** The label of a maximum says that it is a mean, since readers would expect the maximum of all runs. */
-    private static boolean namesMean(String name) {
-        return MAXIMA.matcher(SelectedMeasure.wholeOf(name)).matches();
-    }
-
     /** @param authors the author's own words, by the names of measures */
     public static String ofQuantity(String name, Map<String, String> authors) {
         String whole = SelectedMeasure.wholeOf(name);
         String usual = Quantity.of(name).isChance()
                 ? "chance of violating " + PromiseNouns.of(whole)
                 : MeasureWords.of(whole).noun();
-        return (namesMean(name) ? "mean of each run's " : "")
-                + authors.getOrDefault(name, authors.getOrDefault(whole, usual))
+        return authors.getOrDefault(name, authors.getOrDefault(whole, usual))
                 + SelectedMeasure.suffix(name);
     }
 }

@@ -3,7 +3,6 @@ package dev.anachron.sweep;
 import dev.anachron.report.Grouping;
 
 import java.util.Comparator;
-import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +25,7 @@ public record Curve(Variables variables, Quantity quantity, List<Estimate> estim
         return lines;
     }
 
-    public boolean hasVariants() {
+    private boolean hasVariants() {
         return estimates.size() > 1
                 && !estimates
                         .get(0)
@@ -47,13 +46,5 @@ public record Curve(Variables variables, Quantity quantity, List<Estimate> estim
                                 .filter(named)
                                 .map(factor -> factor.at(factor.value(cell))))
                 .collect(Collectors.joining(", "));
-    }
-
-    /** The means that can be drawn. */
-    public DoubleSummaryStatistics means() {
-        return estimates.stream()
-                .mapToDouble(Estimate::mean)
-                .filter(Double::isFinite)
-                .summaryStatistics();
     }
 }

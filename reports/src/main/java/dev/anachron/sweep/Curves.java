@@ -6,15 +6,12 @@ import dev.anachron.report.BrokenPromises;
 import dev.anachron.report.Known;
 
 import java.util.ArrayList;
-import java.util.BitSet;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /**
@@ -25,9 +22,6 @@ import java.util.stream.Stream;
  * @param all by their names, as the table shows them
  */
 public record Curves(List<Curve> asked, Curve latency, Map<String, Curve> all) {
-
-    /** A typical run is chosen among this many. */
-    private static final int CANDIDATES = 1000;
 
     public Curve answer() {
         return asked.get(0);
@@ -82,43 +76,14 @@ public record Curves(List<Curve> asked, Curve latency, Map<String, Curve> all) {
     }
 
     private static void add(Tally tally, Summary.Runs runs, List<Curve> curves) {
-        List<DoubleStream.Builder> values =
-                curves.stream().map(one -> DoubleStream.builder()).toList();
-        List<BitSet> lowerBounds = curves.stream().map(one -> new BitSet()).toList();
-        List<String> replays = new ArrayList<>();
-        DoubleStream.Builder answers = DoubleStream.builder();
+        List<Estimate.Builder> builders = curves.stream()
+                .map(curve -> new Estimate.Builder(curve.quantity(), tally))
+                .toList();
         try (Stream<RunLine> lines = runs.of(tally.cell())) {
-            int index = 0;
-            for (Iterator<RunLine> each = lines.iterator(); each.hasNext(); index++) {
-                RunLine line = each.next();
-                for (int i = 0; i < curves.size(); i++) {
-                    if (line.ending() instanceof RunLine.Ran ran) {
-                        values.get(i).add(curves.get(i).quantity().in(ran, tally));
-                        lowerBounds.get(i).set(index, curves.get(i).quantity().isLowerBoundIn(ran));
-                    } else {
-                        values.get(i).add(Double.NaN);
-                    }
-                }
-                answers.add(
-                        line.ending() instanceof RunLine.Ran ran
-                                ? ran.measures().getOrDefault("requests.answered", 0.0)
-                                : 0);
-                if (replays.size() < CANDIDATES) {
-                    replays.add(line.replay());
-                }
-            }
+            lines.forEachOrdered(line -> builders.forEach(builder -> builder.add(line)));
         }
-        double[] answered = answers.build().toArray();
         for (int i = 0; i < curves.size(); i++) {
-            curves.get(i)
-                    .estimates()
-                    .add(new Estimate(
-                            curves.get(i).quantity(),
-                            tally,
-                            values.get(i).build().toArray(),
-                            lowerBounds.get(i),
-                            replays,
-                            answered));
+            curves.get(i).estimates().add(builders.get(i).build());
         }
     }
 }

@@ -1,158 +1,148 @@
 package dev.anachron.sweep;
 
 import dev.anachron.check.FailureCount;
-import dev.anachron.check.Measurement;
+import dev.anachron.check.measure.Percentile;
+import dev.anachron.check.requests.Quantiles;
 import dev.anachron.comparison.Amount;
+import dev.anachron.comparison.Amount.Mark;
 
-import java.util.BitSet;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
-import java.util.stream.DoubleStream;
-import java.util.stream.IntStream;
 
-/** A quantity in one cell: its mean over the seeds with a 95 % interval, Student's for measures and Wilson's for chances. */
-public final class Estimate {
-
-    private final Quantity quantity;
-    private final Tally tally;
-    private final long lowerBounds;
-
-    private final Moments finite = new Moments();
-    private final Share broken;
-    private final long endless;
-    private final boolean signed;
-    private final String typical;
-    private final double most;
-
-    /**
-     * Sums up the runs of a cell.
-     *
-     * @param values by seed; NaN for a run that does not tell
-     * @param lowerBounds the indexes of the values that are lower bounds
-     * @param replays the commands of the first runs
-     * @param answered the answered requests of each run, which rank runs with the same value
-     */
-    Estimate(
-            Quantity quantity,
-            Tally tally,
-            double[] values,
-            BitSet lowerBounds,
-            List<String> replays,
-            double[] answered) {
-        this.quantity = quantity;
-        this.tally = tally;
-        this.lowerBounds = lowerBounds.cardinality();
-        this.most =
-                DoubleStream.of(values).filter(one -> !Double.isNaN(one)).max().orElse(Double.NaN);
-        DoubleStream.of(values).filter(Double::isFinite).forEach(finite::add);
-        this.endless = DoubleStream.of(values).filter(Double::isInfinite).count();
-        this.signed = DoubleStream.of(values).anyMatch(one -> one < 0);
-        this.broken =
-                new Share(DoubleStream.of(values).filter(one -> one > 0).count(), finite.count());
-        List<Integer> order = IntStream.range(0, replays.size())
-                .filter(i -> !Double.isNaN(values[i]))
-                .boxed()
-                .sorted(Comparator.<Integer>comparingDouble(
-                                i -> lowerBounds.get(i) ? Double.NEGATIVE_INFINITY : -values[i])
-                        .thenComparingDouble(i -> answered[i]))
-                .toList();
-        this.typical = replays.isEmpty()
-                ? ""
-                : replays.get(order.isEmpty() ? 0 : order.get((order.size() - 1) / 2));
-    }
-
-    /** The largest value of any run. */
-    double most() {
-        return most;
-    }
-
-    public Quantity quantity() {
-        return quantity;
-    }
-
-    public Tally tally() {
-        return tally;
-    }
-
+/**
+ * A quantity in one cell. Tables and curves both show its amount.
+ *
+ * @param most the largest value of any run
+ * @param typical the command of the median run
+ */
+public record Estimate(Quantity quantity, Tally tally, Amount amount, double most, String typical) {
     public Cell cell() {
         return tally.cell();
     }
 
-    /** If a few runs have no finite value, the mean of the others is a lower bound. If most have none, that would flatter. */
-    public double mean() {
-        return endless > finite.count() ? Double.POSITIVE_INFINITY : finite.mean();
+    /** Whether the amount is a mean of several runs. */
+    public boolean isMean() {
+        return !quantity.isChance() && tally.ended() > 1 && !Double.isNaN(amount.low());
     }
 
-    /** Whether it is a p99 of too few requests, and so only their maximum. */
+    /** Whether the amount is a p99 of too few requests, and so only their maximum. */
     public boolean lacksP99() {
-        return measured() > 0 && tally().lacksP99(quantity());
+        double sent = tally.failures(quantity).all() / (isMean() ? (double) tally.ended() : 1);
+        return amount.exists()
+                && quantity.latency()
+                        .filter(latency -> Percentile.P99.equals(latency.percentile()))
+                        .isPresent()
+                && sent > 0
+                && !Quantiles.exists(99, sent);
     }
 
-    /** The number of runs in which the true value is greater than the measured one. */
-    public long lowerBounds() {
-        return lowerBounds;
+    /** The unanswered requests that the amount hides: of its own kind if many failed, or else of the worse kind. An outage hides none. */
+    public FailureCount unanswered() {
+        FailureCount own = tally.failures(quantity);
+        FailureCount worse = tally.failures(true, quantity.clients())
+                .orWorse(tally.failures(false, quantity.clients()));
+        return quantity.countsFailures()
+                ? FailureCount.NONE
+                : own.areMany() ? own : own.orWorse(worse);
     }
 
-    /** Whether requests got no answer that this number concerns, and does not count as an outage does. */
-    public boolean leavesRequestsOut() {
-        return !quantity.countsFailures() && tally.failures(quantity).failed() > 0;
-    }
-
-    public boolean hasInterval() {
-        return Double.isFinite(mean()) && finite.count() > (quantity.isChance() ? 0 : 1);
-    }
-
-    public double low() {
-        return !hasInterval()
-                ? mean()
-                : quantity.isChance()
-                        ? 100 * broken.low()
-                        : Math.max(signed ? Double.NEGATIVE_INFINITY : 0, mean() - finite.half());
-    }
-
-    public double high() {
-        return !hasInterval()
-                ? mean()
-                : quantity.isChance()
-                        ? 100 * broken.high()
-                        : Math.min(
-                                quantity.unit().equals("%") ? 100 : Double.POSITIVE_INFINITY,
-                                mean() + finite.half());
-    }
-
-    /** The number of runs that have a value. */
-    public long measured() {
-        return finite.count() + endless;
-    }
-
-    /** The command of the median run. */
-    public String typical() {
-        return typical;
-    }
-
-    /** The mean with its interval, as a table has it. */
-    Amount amount() {
-        Measurement result = result();
-        return new Amount(
-                result.value(),
-                quantity.unit(),
-                result.atLeast() ? Amount.Mark.AT_LEAST : Amount.Mark.EXACT,
-                low(),
-                high());
-    }
-
-    /** The same as a text, or else why there is none. */
+    /** The amount as a text, or else why there is none. */
     public String text() {
-        return !result().isAbsent()
-                ? amount().text()
-                : quantity.isChance() ? "untested" : result().reason();
+        if (!amount.text().isEmpty()) {
+            return amount.text();
+        } else if (quantity.isChance()) {
+            return tally.undecided().containsKey(quantity.name()) ? "undecided" : "untested";
+        }
+        return tally.failures(quantity).areAll() ? "no result" : "nothing to measure";
     }
 
-    /** The mean with its marks. It is a lower bound if the value of any run is one. */
-    public Measurement result() {
-        FailureCount failures = tally.failures(quantity);
-        // The time until a refusal is no latency.
-        boolean dead = failures.areAll() && quantity.latency().isPresent();
-        return new Measurement(dead ? Double.NaN : mean(), lowerBounds > 0, failures);
+    /** Takes the runs of a cell in the order of their seeds. */
+    static final class Builder {
+        /** A typical run is chosen among this many. */
+        private static final int CANDIDATES = 1000;
+
+        private final Quantity quantity;
+        private final Tally tally;
+        private final Moments finite = new Moments();
+        private final DoubleSummaryStatistics known = new DoubleSummaryStatistics();
+        private final List<Candidate> candidates = new ArrayList<>();
+        private String first = "";
+        private boolean atLeast;
+
+        /** @param answered its answered requests, which rank runs with the same value */
+        private record Candidate(double value, double answered, String replay) {}
+
+        Builder(Quantity quantity, Tally tally) {
+            this.quantity = quantity;
+            this.tally = tally;
+        }
+
+        void add(RunLine line) {
+            first = first.isEmpty() ? line.replay() : first;
+            if (!(line.ending() instanceof RunLine.Ran ran)
+                    || Double.isNaN(quantity.in(ran, tally))) {
+                return;
+            }
+            double value = quantity.in(ran, tally);
+            boolean bound = quantity.isLowerBoundIn(ran);
+            atLeast |= bound;
+            known.accept(value);
+            if (Double.isFinite(value)) {
+                finite.add(value);
+            }
+            if (candidates.size() < CANDIDATES) {
+                double answered = ran.measures().getOrDefault("requests.answered", 0.0);
+                candidates.add(new Candidate(
+                        bound ? Double.POSITIVE_INFINITY : value, answered, line.replay()));
+            }
+        }
+
+        Estimate build() {
+            candidates.sort(Comparator.comparingDouble(Candidate::value)
+                    .reversed()
+                    .thenComparingDouble(Candidate::answered));
+            return new Estimate(
+                    quantity,
+                    tally,
+                    quantity.isChance()
+                            ? chance()
+                            : tally.total(quantity.subject()).orElseGet(this::mean),
+                    known.getCount() == 0 ? Double.NaN : known.getMax(),
+                    candidates.isEmpty()
+                            ? first
+                            : candidates.get((candidates.size() - 1) / 2).replay());
+        }
+
+        /** The share of runs that violated the promise, with Wilson's interval. An undecided run may hide one more. */
+        private Amount chance() {
+            Share share = tally.violated(quantity.name());
+            Mark mark = tally.undecided().containsKey(quantity.name()) ? Mark.AT_LEAST : Mark.EXACT;
+            return tally.tested(quantity.name())
+                    ? new Amount(
+                            100 * share.value(), "%", mark, 100 * share.low(), 100 * share.high())
+                    : Amount.NONE;
+        }
+
+        /** The mean with Student's interval. If a few runs have no finite value, the mean of the others is a lower bound. If most have none, that would flatter. */
+        private Amount mean() {
+            double mean = known.getCount() > 2 * finite.count()
+                    ? Double.POSITIVE_INFINITY
+                    : finite.mean();
+            // A stored run may not tell timeouts from refusals, whose time is no latency.
+            if (Double.isNaN(mean)
+                    || (quantity.latency().isPresent()
+                            && tally.failures(quantity).areAll())) {
+                return Amount.NONE;
+            }
+            double half = Double.isFinite(mean) && finite.count() > 1 ? finite.half() : 0;
+            return new Amount(
+                    mean,
+                    quantity.unit(),
+                    atLeast && Double.isFinite(mean) ? Mark.AT_LEAST : Mark.EXACT,
+                    known.getMin() < 0 ? mean - half : Math.max(0, mean - half),
+                    quantity.unit().equals("%") ? Math.min(100, mean + half) : mean + half);
+        }
     }
 }

@@ -1,6 +1,7 @@
 package dev.anachron.sweep;
 
 import dev.anachron.check.Measure;
+import dev.anachron.check.SelectedMeasure;
 import dev.anachron.check.measure.OperationLatency;
 import dev.anachron.report.Limits;
 import dev.anachron.report.Subject;
@@ -29,6 +30,11 @@ public record Quantity(String name, @Nullable Measure measure, String label) {
 
     public Optional<OperationLatency> latency() {
         return OperationLatency.named(name);
+    }
+
+    /** The client, group or region that it is about; empty for all. */
+    public String clients() {
+        return SelectedMeasure.clientsOf(name);
     }
 
     public boolean countsFailures() {

@@ -133,21 +133,14 @@ record SweepTables(List<Tally> tallies, Curves curves) {
         return new Outcome(setting, tally.ended(), promises, numbers, harms(tally), tally.outage());
     }
 
-    /** Errors are summed, and requests pooled, since a mean of the runs would hide a rare harm. */
     private Amount number(Subject measure, Setting setting) {
         Tally tally = tallies.get(setting.index());
-        Spread spread = tally.measures().getOrDefault(measure.key(), new Spread());
-        if (measure.countsErrors()) {
-            return Amount.of(Math.rint(spread.mean() * spread.count()), "");
-        } else if (measure.whole().is(Known.STALENESS_MAX)) {
-            return Amount.millis(spread.most(), false);
-        }
-        return tally.requests()
-                .number(measure)
-                .filter(_ -> tally.isPooled())
-                .orElseGet(() -> curves.all().containsKey(measure.key())
-                        ? curves.estimate(measure.key(), setting.index()).amount()
-                        : Amount.of(spread.mean(), Quantity.of(measure.key()).unit()));
+        return curves.all().containsKey(measure.key())
+                ? curves.estimate(measure.key(), setting.index()).amount()
+                : tally.total(measure)
+                        .orElse(Amount.of(
+                                tally.mean(measure.key()),
+                                Quantity.of(measure.key()).unit()));
     }
 
     /** The lines of a stored sweep may have only the numbers of each whole run, and the lost writes of all clients together. */
@@ -160,7 +153,7 @@ record SweepTables(List<Tally> tallies, Curves curves) {
             Function<String, Estimate> of = measure ->
                     curves.estimate(TableNumbers.selected(measure, clients), setting.index());
             Row.Stale stale = new Row.Stale(
-                    of.apply("stale-share").mean(),
+                    of.apply("stale-share").amount().value(),
                     Double.NaN,
                     of.apply("staleness.max").most());
             Requests reads = requests(
@@ -201,13 +194,13 @@ record SweepTables(List<Tally> tallies, Curves curves) {
         return new Requests(
                 failures.all(),
                 failures.all() == 0 ? Double.NaN : 100 * (1 - failures.share()),
-                latency(median),
-                p99.lacksP99() ? Amount.NONE : latency(p99));
+                latency(median.amount()),
+                p99.lacksP99() ? Amount.NONE : latency(p99.amount()));
     }
 
-    private static Amount latency(Estimate mean) {
-        return Double.isFinite(mean.mean())
-                ? Amount.millis(mean.mean(), mean.lowerBounds() > 0)
+    private static Amount latency(Amount mean) {
+        return Double.isFinite(mean.value())
+                ? Amount.millis(mean.value(), mean.atLeast())
                 : Amount.NONE;
     }
 }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * What a run contributes to the table of its sweep, beside its measures.
  *
  * @param clients the clients, groups or regions that have rows of their own; the empty name stands for all
- * @param numbers by the names of measures; a percentile without an answer has the time for which its request waited
+ * @param numbers by the names of measures; a percentile without an answer has the time for which its request waited, unless it was refused
  * @param atLeast those of these numbers that are lower bounds
  * @param outage the longest one; null if outages mean nothing for these clients
  */
@@ -78,12 +78,15 @@ public record TableNumbers(
         }
         List<String> atLeast = new ArrayList<>();
         for (String name : new LinkedHashSet<>(asked)) {
-            ShownLatency.of(name, run).map(ShownLatency::value).ifPresent(sample -> {
-                numbers.put(name, sample.millis());
-                if (sample.over()) {
-                    atLeast.add(name);
-                }
-            });
+            ShownLatency.of(name, run)
+                    .filter(latency -> !latency.isRefused())
+                    .map(ShownLatency::value)
+                    .ifPresent(sample -> {
+                        numbers.put(name, sample.millis());
+                        if (sample.over()) {
+                            atLeast.add(name);
+                        }
+                    });
         }
         numbers.values().removeIf(number -> number.isNaN());
         numbers.replaceAll((name, number) -> RunLine.Ran.asWritten(number));

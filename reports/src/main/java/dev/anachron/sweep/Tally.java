@@ -4,14 +4,14 @@ import dev.anachron.base.Interval;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.FailureCount;
 import dev.anachron.check.Measure;
-import dev.anachron.check.SelectedMeasure;
-import dev.anachron.check.measure.Percentile;
-import dev.anachron.check.requests.Quantiles;
+import dev.anachron.comparison.Amount;
 import dev.anachron.comparison.Outcome.Unserved;
 import dev.anachron.comparison.PooledRuns;
 import dev.anachron.report.Doubt;
+import dev.anachron.report.Known;
 import dev.anachron.report.NoStorms;
 import dev.anachron.report.SearchOutcome;
+import dev.anachron.report.Subject;
 import dev.anachron.report.Warning;
 import dev.anachron.report.WithstoodFaults;
 import dev.anachron.sweep.RunLine.Failed;
@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -286,9 +287,8 @@ public final class Tally {
 
     /** The failures in all runs, among the operations that a quantity concerns. */
     public FailureCount failures(Quantity quantity) {
-        String selected = SelectedMeasure.clientsOf(quantity.name());
-        FailureCount reads = failures(true, selected);
-        FailureCount writes = failures(false, selected);
+        FailureCount reads = failures(true, quantity.clients());
+        FailureCount writes = failures(false, quantity.clients());
         Measure measure = quantity.measure();
         return failures.getOrDefault(
                 RunMarks.TOTAL,
@@ -297,16 +297,6 @@ public final class Tally {
 
     public FailureCount failures(boolean reads, String ofClients) {
         return failures.getOrDefault(RunMarks.key(reads, ofClients), FailureCount.NONE);
-    }
-
-    /** Whether a measure is a p99 of too few requests per run. */
-    boolean lacksP99(Quantity quantity) {
-        return quantity.latency()
-                .filter(one -> Percentile.P99.equals(one.percentile()))
-                .map(one -> failures(one.reads(), SelectedMeasure.clientsOf(quantity.name()))
-                        .all())
-                .filter(sent -> sent > 0 && !Quantiles.exists(99, sent / (double) ended()))
-                .isPresent();
     }
 
     /** The number of runs in which a queue kept growing. */
@@ -325,6 +315,17 @@ public final class Tally {
     /** Whether {@link #requests} has those of every run. */
     boolean isPooled() {
         return pooled == ended;
+    }
+
+    /** A measure of all runs together, if it has one. Errors are summed, and requests pooled, since a mean of the runs would hide a rare harm. */
+    public Optional<Amount> total(Subject measure) {
+        Spread spread = measures.getOrDefault(measure.key(), new Spread());
+        if (measure.countsErrors()) {
+            return Optional.of(Amount.of(Math.rint(spread.mean() * spread.count()), ""));
+        } else if (measure.whole().is(Known.STALENESS_MAX)) {
+            return Optional.of(Amount.millis(spread.most(), false));
+        }
+        return requests.number(measure).filter(_ -> isPooled());
     }
 
     /** The mean of a measure's finite values; NaN without any. */

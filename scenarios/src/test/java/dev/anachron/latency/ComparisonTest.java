@@ -150,7 +150,7 @@ class ComparisonTest {
                 """)).run("e");
         Estimate chance = summary.curves().answer().estimates().get(0);
 
-        assertThat(chance.mean()).isStrictlyBetween(0.0, 50.0);
+        assertThat(chance.amount().value()).isStrictlyBetween(0.0, 50.0);
         assertThat(Objects.requireNonNull(chance.tally().violated().get("linearizable"))
                         .first())
                 .noneMatch(run -> run.replay().equals(chance.typical()));

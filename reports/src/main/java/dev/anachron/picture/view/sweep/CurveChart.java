@@ -1,147 +1,170 @@
 package dev.anachron.picture.view.sweep;
 
-import dev.anachron.check.SelectedMeasure;
+import dev.anachron.comparison.Amount;
+import dev.anachron.comparison.Row;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Series;
+import dev.anachron.picture.figure.Series.Pen;
 import dev.anachron.picture.figure.Series.Vertex;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
+import dev.anachron.report.Known;
+import dev.anachron.report.Subject;
+import dev.anachron.report.Texts;
 import dev.anachron.sweep.Curve;
 import dev.anachron.sweep.Estimate;
 import dev.anachron.sweep.Factor;
 import dev.anachron.sweep.Quantity;
+import dev.anachron.sweep.TableNumbers;
+import dev.anachron.sweep.Tally;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 
-/** A quantity against a setting, with a band for its interval; without a numeric setting, a row for each cell. */
+/** A quantity against a setting or another quantity, with a band for the interval of a mean; or else a row for each cell. */
 final class CurveChart {
-    private CurveChart() {}
+    /** With more points, only the last one of each line names its setting. */
+    private static final int NOTES_AT_MOST = 8;
 
-    static Figure of(
-            Figure.Heading heading,
-            Quantity quantity,
-            Optional<Factor> axis,
-            Map<String, List<Estimate>> lines,
-            List<Estimate> compared) {
-        Axis.Numbers results = axis.map(factor -> SweepAxes.against(factor, quantity, compared))
-                .orElseGet(() -> SweepAxes.of(quantity, compared));
-        SweepMarks marks = new SweepMarks();
+    private final Figure.Heading heading;
+    private final Optional<Factor> setting;
+    private final Map<String, List<Estimate>> lines;
+    private final SweepMarks marks = new SweepMarks();
+
+    CurveChart(
+            Figure.Heading heading, Optional<Factor> setting, Map<String, List<Estimate>> lines) {
+        this.heading = heading;
+        this.setting = setting;
+        this.lines = lines;
+    }
+
+    /** @param compared the estimates of all charts that share the scale */
+    Figure against(Factor factor, Quantity quantity, List<Estimate> compared) {
+        Axis.Numbers y = SweepAxes.against(factor, quantity, compared);
+        addLines(y, estimate -> factor.number(estimate.cell()), _ -> "");
+        return new Figure(
+                heading,
+                SweepAxes.of(factor, SweepAxes.scale(factor, quantity, y)),
+                y,
+                marks.all());
+    }
+
+    /** One curve against another. Lines join the values of the setting, and notes name them. */
+    Figure tradeOff(Curve up, Curve across) {
+        Axis.Numbers x = SweepAxes.of(across.quantity(), across.estimates(), across.estimates());
+        Axis.Numbers y = SweepAxes.of(up.quantity(), up.estimates(), up.estimates());
+        Map<Tally, Estimate> others = across.estimates().stream()
+                .collect(Collectors.toMap(Estimate::tally, other -> other));
+        Function<Estimate, Estimate> other =
+                estimate -> Objects.requireNonNull(others.get(estimate.tally()));
+        Map<Estimate, String> notes = new HashMap<>();
+        Set<String> named = new HashSet<>();
+        lines.forEach((name, line) -> line.forEach(estimate -> {
+            double height = SweepAxes.place(estimate, y);
+            marks.interval(
+                    other.apply(estimate),
+                    Role.PLAIN,
+                    Pen.THIN,
+                    end -> new Vertex(SweepAxes.place(end, x), height));
+            if ((up.estimates().size() <= NOTES_AT_MOST || estimate.equals(line.getLast()))
+                    && (setting.isEmpty()
+                            || named.add(other.apply(estimate).text() + estimate.text()))) {
+                notes.put(
+                        estimate,
+                        setting.map(factor -> factor.value(estimate.cell())).orElse(name));
+            }
+        }));
+        addLines(
+                y,
+                estimate -> SweepAxes.place(other.apply(estimate), x),
+                estimate -> notes.getOrDefault(estimate, ""));
+        return new Figure(heading, x, y, marks.all());
+    }
+
+    private void addLines(
+            Axis.Numbers y, ToDoubleFunction<Estimate> x, Function<Estimate, String> note) {
         int number = 0;
         for (var line : lines.entrySet()) {
-            List<Estimate> known = line.getValue();
-            if (axis.isPresent()) {
-                line(
-                        line.getKey(),
-                        Role.numbered(number),
-                        number % 2 == 1,
-                        known,
-                        axis.get(),
-                        results,
-                        marks);
-            } else {
-                row(number, known.get(0), results, marks);
+            String name = setting.isPresent() ? line.getKey() : "";
+            List<Vertex> path = new ArrayList<>();
+            Deque<Vertex> band = new ArrayDeque<>();
+            for (Estimate estimate : line.getValue()) {
+                Vertex at = new Vertex(x.applyAsDouble(estimate), SweepAxes.place(estimate, y));
+                marks.pointOfLine(estimate, name, Role.numbered(number), at, note.apply(estimate));
+                Amount amount = estimate.amount();
+                if (!Double.isFinite(amount.value())
+                        || setting.filter(factor -> factor.maySwitchOff(estimate.cell()))
+                                .isPresent()) {
+                    // A line across this setting would give it a value.
+                    marks.line(name, number, path, band);
+                    path.clear();
+                    band.clear();
+                    continue;
+                }
+                path.add(at);
+                if (!Double.isNaN(amount.low())) {
+                    band.addFirst(new Vertex(at.x(), SweepAxes.place(amount.low(), y)));
+                    band.addLast(new Vertex(at.x(), SweepAxes.place(amount.high(), y)));
+                }
             }
-            number++;
+            marks.line(name, number, path, band);
+            // Without a setting there is no legend to explain colours.
+            number += setting.isPresent() ? 1 : 0;
         }
-        return axis.isPresent()
-                ? new Figure(
-                        heading,
-                        SweepAxes.of(axis.get(), SweepAxes.scale(axis.get(), quantity, results)),
-                        results,
-                        marks.all())
-                : new Figure(
-                        heading,
-                        results,
-                        new Axis.Lanes("", List.copyOf(lines.keySet())),
-                        marks.all());
     }
 
-    static void line(
-            String name,
-            Role role,
-            boolean dashed,
-            List<Estimate> line,
-            Factor axis,
-            Axis.Numbers y,
-            SweepMarks marks) {
-        List<Vertex> means = new ArrayList<>();
-        Deque<Vertex> band = new ArrayDeque<>();
-        for (Estimate one : line) {
-            double x = axis.number(one.cell());
-            Vertex at = new Vertex(x, SweepAxes.place(one, y));
-            marks.point(one, role, Shape.CIRCLE, at, "");
-            if (Double.isFinite(one.result().value()) && !axis.maySwitchOff(one.cell())) {
-                means.add(at);
-                band.addFirst(new Vertex(x, SweepAxes.place(one.low(), y)));
-                band.addLast(new Vertex(x, SweepAxes.place(one.high(), y)));
-            }
-        }
-        if (means.size() > 1) {
-            marks.add(new Series.Area("", role, List.copyOf(band)));
-        } else if (!means.isEmpty()) {
-            marks.add(SweepMarks.bar(role, band.getFirst(), band.getLast()));
-        }
-        if (line.stream().anyMatch(Estimate::lacksP99)) {
-            // The labels of such points avoid bars, but not lines.
-            for (int i = 1; i < means.size(); i++) {
-                marks.add(SweepMarks.bar(role, means.get(i - 1), means.get(i)));
-            }
-        }
-        marks.add(new Series.Line(name, role, false, dashed, means));
-    }
-
-    private static void row(int lane, Estimate one, Axis.Numbers x, SweepMarks marks) {
-        interval(one, Role.FIRST, lane, x, marks);
-        marks.add(new Series.Labels("", Role.FIRST, List.of(new Series.Label(lane, one.text()))));
-    }
-    /** A row for each cell, with a mark for each client's curve. */
-    static Figure byClient(
-            Figure.Heading heading,
-            Quantity quantity,
-            List<String> rows,
-            List<Curve> curves,
-            List<Estimate> compared) {
-        Axis.Numbers x = SweepAxes.of(quantity, compared);
-        SweepMarks marks = new SweepMarks();
+    /** A row for each cell, with a mark for each client's curve. A single curve has its values beside the plot. */
+    Figure rows(List<Curve> curves, Axis.Numbers x) {
+        List<String> rows = List.copyOf(lines.keySet());
+        boolean single = curves.size() == 1;
         for (int number = 0; number < curves.size(); number++) {
             Role role = Role.numbered(number);
-            Map<String, List<Estimate>> lines = curves.get(number).lines();
-            String clients =
-                    SelectedMeasure.clientsOf(curves.get(number).quantity().name());
-            marks.add(new Series.Points(
-                    clients.isEmpty() ? "all" : clients, role, Shape.CIRCLE, List.of()));
+            Map<String, List<Estimate>> own = curves.get(number).lines();
+            String clients = curves.get(number).quantity().clients();
+            String name = single ? "" : clients.isEmpty() ? "all" : clients;
+            marks.add(new Series.Points(name, role, Shape.CIRCLE, List.of()));
             for (int lane = 0; lane < rows.size(); lane++) {
-                Estimate one = Objects.requireNonNull(lines.get(rows.get(lane))).get(0);
+                Estimate estimate =
+                        Objects.requireNonNull(own.get(rows.get(lane))).getFirst();
                 double y = lane + 0.6 * ((number + 0.5) / curves.size() - 0.5);
-                interval(one, role, y, x, marks);
+                Vertex at = new Vertex(SweepAxes.place(estimate, x), y);
+                String words = SweepMarks.words(estimate, single, true);
+                marks.point(estimate, role, at, single ? "" : words);
+                if (single) {
+                    Series.Label label =
+                            new Series.Label(y, Texts.joined(", ", words, stale(estimate)));
+                    marks.add(new Series.Labels("", role, List.of(label)));
+                }
+                // A stem that does not begin at zero would exaggerate differences.
+                if (estimate.amount().exists() && x.from() <= 0) {
+                    marks.bar(role, Pen.THIN, new Vertex(0, y), at);
+                }
+                marks.interval(
+                        estimate, role, Pen.FULL, end -> new Vertex(SweepAxes.place(end, x), y));
             }
         }
         return new Figure(heading, x, new Axis.Lanes("", rows), marks.all());
     }
 
-    static void interval(Estimate one, Role role, double y, Axis.Numbers x, SweepMarks marks) {
-        marks.point(one, role, Shape.CIRCLE, new Vertex(SweepAxes.place(one, x), y), "");
-        if (one.result().isAbsent()) {
-            return;
-        }
-        // A stem that does not begin at zero would exaggerate differences.
-        if (x.from() <= 0) {
-            marks.add(SweepMarks.bar(
-                    role, new Vertex(0, y), new Vertex(SweepAxes.place(one.mean(), x), y)));
-        }
-        marks.add(new Series.Ways(
-                "",
-                role,
-                Series.Pen.FULL,
-                List.of(new Series.Link(
-                        new Vertex(SweepAxes.place(one.low(), x), y),
-                        new Vertex(SweepAxes.place(one.high(), x), y)))));
+    /** The price of a fast answer; empty if there is none. */
+    private static String stale(Estimate estimate) {
+        return estimate.tally()
+                .total(Subject.named(TableNumbers.selected(
+                        Known.STALE_SHARE.key(), estimate.quantity().clients())))
+                .filter(share -> estimate.quantity().latency().isPresent() && share.value() > 0)
+                .map(share -> Row.percent(share.value()) + " stale")
+                .orElse("");
     }
 }

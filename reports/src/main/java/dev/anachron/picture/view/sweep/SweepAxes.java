@@ -1,5 +1,7 @@
 package dev.anachron.picture.view.sweep;
 
+import dev.anachron.base.Counts;
+import dev.anachron.comparison.Amount;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Scale;
 import dev.anachron.picture.view.chart.Durations;
@@ -9,6 +11,7 @@ import dev.anachron.sweep.Quantity;
 
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
@@ -78,66 +81,69 @@ final class SweepAxes {
                 .summaryStatistics();
     }
 
-    static Axis.Numbers of(Quantity quantity, List<Estimate> estimates) {
-        return of(quantity, estimates, WIDE_RATIO);
+    /** @param compared the estimates of all charts that share the scale */
+    static Axis.Numbers of(Quantity quantity, List<Estimate> drawn, List<Estimate> compared) {
+        return of(quantity, drawn, compared, WIDE_RATIO);
     }
 
     /** A proportional result is a straight line only if both axes are logarithmic, or neither. So the setting's axis takes this scale. */
     static Axis.Numbers against(Factor factor, Quantity quantity, List<Estimate> estimates) {
-        return suitsLogarithm(factor)
-                ? of(quantity, estimates, growsByRatio(factor) ? LOG_RATIO / 2 : WIDE_RATIO)
-                : of(quantity, estimates, Double.POSITIVE_INFINITY);
+        double logRatio = growsByRatio(factor) ? LOG_RATIO / 2 : WIDE_RATIO;
+        return of(
+                quantity,
+                estimates,
+                estimates,
+                suitsLogarithm(factor) ? logRatio : Double.POSITIVE_INFINITY);
     }
 
-    /** @param logRatio the ratio of the greatest and the least mean from which the axis is logarithmic */
-    private static Axis.Numbers of(Quantity quantity, List<Estimate> all, double logRatio) {
-        List<Estimate> estimates =
-                all.stream().filter(one -> !one.result().isAbsent()).toList();
-        DoubleSummaryStatistics means = finite(estimates.stream().mapToDouble(Estimate::mean));
-        double most = finite(estimates.stream().mapToDouble(Estimate::high)).getMax();
-        if (quantity.unit().equals("%")
-                && quantity.moreIsBetter()
-                && means.getCount() > 0
-                && means.getMin() > 80) {
-            return around(
-                    quantity.label(),
-                    "%",
-                    false,
-                    Math.min(
-                            99.9,
-                            finite(estimates.stream().mapToDouble(Estimate::low))
-                                    .getMin()),
-                    100);
+    /** @param logRatio the ratio of the greatest and the least value from which the axis is logarithmic */
+    private static Axis.Numbers of(
+            Quantity quantity, List<Estimate> drawn, List<Estimate> all, double logRatio) {
+        String label = quantity.label() + basis(quantity, drawn);
+        boolean share = quantity.unit().equals("%");
+        DoubleSummaryStatistics values = finite(all, amount -> DoubleStream.of(amount.value()));
+        DoubleSummaryStatistics range =
+                finite(all, amount -> DoubleStream.of(amount.low(), amount.value(), amount.high()));
+        if (share && quantity.moreIsBetter() && values.getCount() > 0 && values.getMin() > 80) {
+            return around(label, "%", false, Math.min(99.9, range.getMin()), 100);
         }
         // Results without a number are marked at the upper edge.
         double top = Math.min(
-                quantity.unit().equals("%") ? 100 : Double.POSITIVE_INFINITY,
-                most * (means.getCount() < all.size() ? 1.25 : 1));
-
-        double bottom = Math.min(
-                0, finite(estimates.stream().mapToDouble(Estimate::low)).getMin());
-        boolean logarithmic = bottom == 0 && !quantity.unit().equals("%") && spans(means, logRatio);
-        Axis.Numbers axis = around(
-                quantity.label(),
-                quantity.unit(),
-                logarithmic,
-                logarithmic ? means.getMin() : bottom,
-                top > 0 ? top : 1);
+                share ? 100 : Double.POSITIVE_INFINITY,
+                range.getMax() * (values.getCount() < all.size() ? 1.25 : 1));
+        double bottom = Math.min(0, range.getMin());
+        if (share
+                || bottom < 0
+                || values.getMin() <= 0
+                || values.getMax() < logRatio * values.getMin()) {
+            return around(label, quantity.unit(), false, bottom, top > 0 ? top : 1);
+        }
+        Axis.Numbers axis = around(label, quantity.unit(), true, values.getMin(), top);
         // Nobody can read a value above the last tick of a logarithmic axis.
-        return logarithmic
-                ? new Axis.Numbers(
-                        axis.label(), axis.unit(), Scale.LOG, axis.from(), Durations.tickAbove(top))
-                : axis;
+        return new Axis.Numbers(
+                label, axis.unit(), Scale.LOG, axis.from(), Durations.tickAbove(top));
     }
 
-    private static boolean spans(DoubleSummaryStatistics values, double ratio) {
-        return values.getCount() > 0
-                && values.getMin() > 0
-                && values.getMax() >= ratio * values.getMin();
+    /** Names a mean or a sum of runs. One chart may have both the pooled requests of some clients and the means of others. */
+    private static String basis(Quantity quantity, List<Estimate> all) {
+        List<Estimate> known = all.stream()
+                .filter(estimate ->
+                        estimate.amount().exists() && estimate.tally().ended() > 1)
+                .toList();
+        String runs = " of " + Counts.grouped(all.getFirst().tally().runs(), "run");
+        if (known.stream().anyMatch(Estimate::isMean)) {
+            return (known.stream().allMatch(Estimate::isMean) ? ", mean" : ", partly means") + runs;
+        }
+        return quantity.subject().countsErrors() && !known.isEmpty() ? ", sum" + runs : "";
     }
 
-    static DoubleSummaryStatistics finite(DoubleStream values) {
-        return values.filter(Double::isFinite).summaryStatistics();
+    private static DoubleSummaryStatistics finite(
+            List<Estimate> all, Function<Amount, DoubleStream> numbers) {
+        return all.stream()
+                .map(Estimate::amount)
+                .flatMapToDouble(numbers)
+                .filter(Double::isFinite)
+                .summaryStatistics();
     }
 
     private static Axis.Numbers around(
@@ -156,13 +162,10 @@ final class SweepAxes {
         return new Axis.Numbers(label, named, Scale.LINEAR, least - room / 2, most + room);
     }
 
-    /** The place of a mean. One without a number is at the worse edge, so that it cannot look good. */
-    static double place(Estimate one, Axis.Numbers axis) {
-        return place(
-                !one.result().isAbsent()
-                        ? one.mean()
-                        : one.quantity().moreIsBetter() ? 0 : Double.POSITIVE_INFINITY,
-                axis);
+    /** The place of an amount. One without a number is at the worse edge, so that it cannot look good. */
+    static double place(Estimate estimate, Axis.Numbers axis) {
+        double worst = estimate.quantity().moreIsBetter() ? 0 : Double.POSITIVE_INFINITY;
+        return place(estimate.amount().exists() ? estimate.amount().value() : worst, axis);
     }
 
     /** The place of a value; just inside the far edge if it is infinite. */

@@ -1,7 +1,8 @@
 package dev.anachron.picture.view.sweep;
 
-import dev.anachron.base.Digits;
+import dev.anachron.base.Counts;
 import dev.anachron.check.SelectedMeasure;
+import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.view.comparison.DotPlot;
@@ -11,6 +12,7 @@ import dev.anachron.report.Warning;
 import dev.anachron.sweep.Curve;
 import dev.anachron.sweep.Curves;
 import dev.anachron.sweep.Estimate;
+import dev.anachron.sweep.Factor;
 import dev.anachron.sweep.Quantity;
 import dev.anachron.sweep.Summary;
 import dev.anachron.sweep.TableNumbers;
@@ -19,7 +21,8 @@ import dev.anachron.sweep.Tally;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiFunction;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -46,9 +49,11 @@ public final class SweepCharts {
     public static Map<String, Figure> curves(Summary summary, String question) {
         SweepCharts all = new SweepCharts(summary);
         all.addCurves(question);
+        long latencies = summary.curves().latency().estimates().stream()
+                .filter(estimate -> Double.isFinite(estimate.amount().value()))
+                .count();
         summary.curves().asked().stream()
-                .filter(one -> one.quantity().name().equals("throughput")
-                        && summary.curves().latency().means().getCount() > 1)
+                .filter(curve -> curve.quantity().name().equals("throughput") && latencies > 1)
                 .forEach(all::latencyAgainst);
         return all.charts;
     }
@@ -76,10 +81,7 @@ public final class SweepCharts {
     private void addCurves(String question) {
         Curves curves = summary.curves();
         if (hasCurve()) {
-            curve(
-                    CURVE,
-                    question.isEmpty() ? title(curves.answer().quantity()) : question,
-                    curves.answer());
+            draw(CURVE, question, List.of(curves.answer()));
         }
         curves.asked().stream()
                 .filter(one -> !one.equals(curves.answer())
@@ -88,7 +90,7 @@ public final class SweepCharts {
                                 .anyMatch(other -> whole(other).equals(whole(one))))
                 .collect(Collectors.groupingBy(
                         SweepCharts::whole, LinkedHashMap::new, Collectors.toList()))
-                .forEach(this::further);
+                .forEach((measure, ofClients) -> draw("curve-" + measure, "", ofClients));
     }
 
     /** The name of the chart that a reader should see first. Without a varied number, the dot plot has the answer beside its price. */
@@ -106,10 +108,17 @@ public final class SweepCharts {
 
     /** The line in the corner of each file. */
     public static String source(Summary summary) {
-        return summary.design().legend().title(summary.design().scenario()) + " · "
-                + (summary.seeds() == 1
-                        ? "one seed"
-                        : Digits.grouped(summary.seeds()) + " seeds, 95 % confidence intervals");
+        return summary.design().scenario() + " · "
+                + (summary.seeds() == 1 ? "one seed" : Counts.grouped(summary.seeds(), "seed"));
+    }
+
+    /** A sweep with changes tries a cure, so it says if that worked. Violations have their marks. */
+    private String verdict() {
+        boolean cured = !summary.design().legend().sets().isEmpty()
+                && summary.tallies().stream()
+                        .allMatch(tally ->
+                                tally.violated().isEmpty() && !tally.held().isEmpty());
+        return cured ? "No violation was seen" : "";
     }
 
     /** Names the settings whose numbers flatter by an early fault; mostly empty. */
@@ -127,69 +136,55 @@ public final class SweepCharts {
         return SelectedMeasure.wholeOf(curve.quantity().name());
     }
 
-    private static String title(Quantity quantity) {
-        return "The " + quantity.label();
-    }
-
-    private void curve(String name, String title, Curve curve) {
-        if (curve.estimates().stream()
-                .anyMatch(one -> !one.result().isAbsent()
-                        || one.leavesRequestsOut()
-                        || one.tally().ended() < one.tally().runs())) {
+    /** One measure of several clients or regions shares a chart. */
+    private void draw(String name, String question, List<Curve> curves) {
+        Curve first = curves.getFirst();
+        Quantity quantity =
+                curves.size() == 1 ? first.quantity() : summary.variables().quantity(whole(first));
+        String title = question.isEmpty()
+                ? "The " + quantity.label() + (curves.size() == 1 ? "" : ", by client")
+                : question;
+        List<Estimate> drawn = estimates(curves.stream());
+        Optional<Factor> axis = summary.variables().axis();
+        if (drawn.stream()
+                .noneMatch(estimate -> estimate.amount().exists()
+                        || estimate.unanswered().failed() > 0
+                        || estimate.tally().ended() < estimate.tally().runs())) {
+            return;
+        }
+        if (axis.isPresent()) {
             add(
                     name,
                     title,
-                    curve.lines(),
-                    (heading, lines) -> CurveChart.of(
-                            heading,
-                            curve.quantity(),
-                            summary.variables().axis(),
-                            lines,
-                            compared(List.of(curve))));
+                    drawn,
+                    lines(curves),
+                    chart -> chart.against(axis.get(), quantity, drawn));
+        } else {
+            Axis.Numbers x = SweepAxes.of(quantity, drawn, compared(first));
+            add(name, title, drawn, first.lines(), chart -> chart.rows(curves, x));
         }
     }
 
-    /** The numbers that share a scale: all parts of a chart, and all bars of one measure or of latencies. */
-    private List<Estimate> compared(List<Curve> drawn) {
-        Curve first = drawn.get(0);
-        Stream<Curve> curves = summary.variables().axis().isPresent()
-                ? drawn.stream()
-                : summary.curves().asked().stream()
-                        .filter(one -> first.quantity().latency().isPresent()
-                                ? one.quantity().latency().isPresent()
-                                : whole(one).equals(whole(first)));
-        return curves.flatMap(one -> one.estimates().stream()).toList();
-    }
-
-    /** One measure of several clients or regions shares a chart. */
-    private void further(String measure, List<Curve> curves) {
-        if (curves.size() == 1) {
-            curve("curve-" + measure, title(curves.get(0).quantity()), curves.get(0));
-            return;
-        }
+    private static Map<String, List<Estimate>> lines(List<Curve> curves) {
         Map<String, List<Estimate>> all = new LinkedHashMap<>();
         for (Curve curve : curves) {
-            String clients = SelectedMeasure.clientsOf(curve.quantity().name());
-            curve.lines()
-                    .forEach((name, line) -> all.put(
-                            (name + (clients.isEmpty() ? " all" : " @" + clients)).strip(), line));
+            String clients = curve.quantity().clients();
+            String whose = curves.size() == 1 ? "" : clients.isEmpty() ? "all" : "@" + clients;
+            curve.lines().forEach((name, line) -> all.put(Texts.joined(" ", name, whose), line));
         }
-        Quantity whole = summary.variables().quantity(measure);
-        if (summary.variables().axis().isEmpty()) {
-            add(
-                    "curve-" + measure,
-                    title(whole) + ", by client",
-                    curves.get(0).lines(),
-                    (heading, rows) -> CurveChart.byClient(
-                            heading, whole, List.copyOf(rows.keySet()), curves, compared(curves)));
-        } else {
-            add(
-                    "curve-" + measure,
-                    title(whole) + ", by client",
-                    all,
-                    (heading, lines) -> CurveChart.of(
-                            heading, whole, summary.variables().axis(), lines, compared(curves)));
-        }
+        return all;
+    }
+
+    private static List<Estimate> estimates(Stream<Curve> curves) {
+        return curves.flatMap(curve -> curve.estimates().stream()).toList();
+    }
+
+    /** The rows of one measure share a scale, and so do those of all latencies. */
+    private List<Estimate> compared(Curve drawn) {
+        return estimates(summary.curves().asked().stream()
+                .filter(curve -> drawn.quantity().latency().isPresent()
+                        ? curve.quantity().latency().isPresent()
+                        : whole(curve).equals(whole(drawn))));
     }
 
     private void latencyAgainst(Curve throughput) {
@@ -197,16 +192,18 @@ public final class SweepCharts {
         add(
                 "latency-throughput",
                 "Latency against throughput",
+                estimates(Stream.of(latency, throughput)),
                 latency.lines(),
-                (heading, lines) -> TradeOffChart.of(heading, latency, lines, throughput));
+                chart -> chart.tradeOff(latency, throughput));
     }
 
     /** Too many lines for one chart are divided among several. */
     private void add(
             String name,
             String title,
+            List<Estimate> drawn,
             Map<String, List<Estimate>> lines,
-            BiFunction<Figure.Heading, Map<String, List<Estimate>>, Figure> chart) {
+            Function<CurveChart, Figure> draw) {
         int most = summary.variables().axis().isPresent() ? LINES_PER_CHART : ROWS_PER_CHART;
         int parts = (lines.size() + most - 1) / most;
         int size = (lines.size() + parts - 1) / parts;
@@ -219,13 +216,22 @@ public final class SweepCharts {
             String below = Texts.joined(
                     ". ",
                     parts == 1 ? "" : "Part " + (part + 1) + " of " + parts,
-                    some.values().stream().flatMap(List::stream).anyMatch(Estimate::lacksP99)
-                            ? "A p99 needs 100 requests; “max” marks the slowest request of a run"
+                    Texts.capital(summary.design().legend().changes()),
+                    verdict(),
+                    summary.table().phases().size() > 1 ? "All phases together" : "",
+                    drawn.stream()
+                                    .map(Estimate::amount)
+                                    .anyMatch(amount -> amount.low() < amount.high())
+                            ? "With 95 % confidence intervals"
+                            : "",
+                    drawn.stream().anyMatch(Estimate::lacksP99)
+                            ? "A p99 needs 100 requests; “max” marks the slowest request"
                             : "",
                     warnings(summary));
-            charts.put(
-                    part == 0 ? name : name + "-" + (part + 1),
-                    chart.apply(new Figure.Heading(title, below, title + " " + below, ""), some));
+            Figure.Heading heading = new Figure.Heading(title, below, title + " " + below, "");
+            Figure chart =
+                    draw.apply(new CurveChart(heading, summary.variables().axis(), some));
+            charts.put(part == 0 ? name : name + "-" + (part + 1), chart);
         }
     }
 }

@@ -1,29 +1,42 @@
 package dev.anachron.picture.view.sweep;
 
-import dev.anachron.check.Measurement;
+import dev.anachron.check.FailureCount;
 import dev.anachron.check.words.PromiseNouns;
+import dev.anachron.comparison.Amount;
+import dev.anachron.comparison.Row;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.figure.Series.Vertex;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
 import dev.anachron.report.BrokenPromises;
 import dev.anachron.report.SearchOutcome;
+import dev.anachron.report.Texts;
 import dev.anachron.sweep.Estimate;
 import dev.anachron.sweep.Tally;
 
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.DoubleFunction;
 
 /** Collects the marks of estimates. A mark's colour tells its line, and its shape what went wrong there. */
 final class SweepMarks {
     /** A chart has no room for more labels, and placing one takes a look at every mark. */
     private static final int LABELS_AT_MOST = 60;
 
+    /** Shares of failed requests count as alike within one of this many steps. */
+    private static final int SHARE_STEPS = 5;
+
+    private static final long FEW_FAILED = -1;
+
     private final List<Series> below = new ArrayList<>();
+    /** Lines with gaps come on top again, since a later full line would hide them. */
+    private final List<Series> dashed = new ArrayList<>();
+
     private final List<Marked> points = new ArrayList<>();
     private final Map<Shape, String> legend = new EnumMap<>(Shape.class);
     private final List<Series.Point> unanswered = new ArrayList<>();
@@ -31,42 +44,65 @@ final class SweepMarks {
     /** The promises that broke at all of those points. */
     private final Set<String> common = new TreeSet<>();
 
-    private record Marked(Role role, Shape shape, Vertex at, boolean unusual, String label) {}
+    /** The step of failures at the latest point of the line that is being drawn. */
+    private long latestStep = FEW_FAILED;
+
+    private record Marked(Role role, Shape shape, Vertex at, String label) {}
 
     void add(Series series) {
         below.add(series);
     }
 
-    /** @param usual the shape if nothing went wrong */
-    void point(Estimate estimate, Role role, Shape usual, Vertex at, String note) {
-        Measurement result = estimate.result();
-        boolean hasNumber = Double.isFinite(result.value());
-        if (estimate.leavesRequestsOut()) {
-            unanswered.add(new Series.Point(at, true, ""));
-        } else if (result.isAbsent()) {
-            return;
-        }
-        String label = hasNumber ? note : (note.isEmpty() ? "" : note + ": ") + estimate.text();
-        if (hasNumber && estimate.lacksP99()) {
-            label = label.isEmpty() ? "max" : label + " (max)";
-        }
-        Shape shape = shape(estimate, usual);
-        points.add(new Marked(role, shape, at, shape != usual, label));
-        if (hasNumber) {
+    /** An estimate without an amount gets no dot, which would pass for a value; only a cross if requests failed or piled up. */
+    void point(Estimate estimate, Role role, Vertex at, String label) {
+        boolean exists = estimate.amount().exists();
+        boolean failed = estimate.unanswered().failed() > 0
+                || (!exists && estimate.tally().overloaded() > 0);
+        if (exists) {
+            points.add(new Marked(role, shape(estimate), at, label));
             brokenPromises(estimate, at);
+        } else if (failed) {
+            points.add(new Marked(role, Shape.CROSS, at, label));
+        }
+        if (failed) {
+            unanswered.add(new Series.Point(at, true, ""));
         }
     }
 
-    private Shape shape(Estimate estimate, Shape usual) {
+    /** A line names its share of answers only where that changes, since the labels would cover the chart. */
+    void pointOfLine(Estimate estimate, String line, Role role, Vertex at, String note) {
+        FailureCount failures = estimate.unanswered();
+        long step = failures.areMany() ? Math.round(SHARE_STEPS * failures.share()) : FEW_FAILED;
+        boolean news = step != latestStep;
+        latestStep = step;
+        String whose = Texts.joined(", ", news && failures.areMany() ? line : "", note);
+        point(estimate, role, at, Texts.joined(": ", whose, words(estimate, false, news)));
+    }
+
+    /** What a mark's place does not tell: {@code > 1 s, 63 % of reads answered}. */
+    static String words(Estimate estimate, boolean withValue, boolean withAnswers) {
+        boolean plain =
+                estimate.amount().isExact() && Double.isFinite(estimate.amount().value());
+        FailureCount failures = estimate.unanswered();
+        String answered =
+                Row.percent(100 * (1 - failures.share())) + " of " + failures.noun() + "s answered";
+        return Texts.joined(
+                ", ",
+                plain && !withValue ? "" : estimate.text(),
+                estimate.lacksP99() ? "max" : "",
+                withAnswers && failures.areMany() ? answered : "");
+    }
+
+    private Shape shape(Estimate estimate) {
         Tally tally = estimate.tally();
         if (2 * tally.overloaded() > tally.runs()) {
             return inLegend(Shape.DIAMOND, "overloaded");
-        } else if (estimate.lowerBounds() > 0) {
+        } else if (estimate.amount().atLeast()) {
             return inLegend(Shape.TRIANGLE, "lower bound");
         }
         return tally.outcome() == SearchOutcome.NOT_MET
                 ? inLegend(Shape.SQUARE, "missed an expectation")
-                : usual;
+                : Shape.CIRCLE;
     }
 
     private Shape inLegend(Shape shape, String name) {
@@ -87,13 +123,7 @@ final class SweepMarks {
 
     List<Series> all() {
         List<Series> all = new ArrayList<>(below);
-        // Lines with gaps come on top again, since a later full line would hide them.
-        below.stream()
-                .filter(Series.Line.class::isInstance)
-                .map(Series.Line.class::cast)
-                .filter(Series.Line::dashed)
-                .forEach(line ->
-                        all.add(new Series.Line("", line.role(), false, true, line.vertices())));
+        all.addAll(dashed);
         addPoints(all);
         legend.forEach(
                 (shape, name) -> all.add(new Series.Points(name, Role.PLAIN, shape, List.of())));
@@ -121,17 +151,40 @@ final class SweepMarks {
         long seen = 0;
         for (Marked one : points) {
             boolean named = !one.label.isEmpty() && seen++ % every == 0;
-            Series.Point point = new Series.Point(one.at, one.unusual, named ? one.label : "");
+            Series.Point point =
+                    new Series.Point(one.at, one.shape != Shape.CIRCLE, named ? one.label : "");
             all.add(new Series.Points("", one.role, one.shape, List.of(point)));
         }
     }
 
     /** Every other line has gaps, so that one below it shows. */
-    static Series line(String name, int number, List<Vertex> vertices) {
-        return new Series.Line(name, Role.numbered(number), false, number % 2 == 1, vertices);
+    void line(String name, int number, List<Vertex> vertices, Deque<Vertex> band) {
+        Role role = Role.numbered(number);
+        latestStep = FEW_FAILED;
+        if (band.size() > 2) {
+            add(new Series.Area("", role, List.copyOf(band)));
+        } else if (!band.isEmpty()) {
+            bar(role, Series.Pen.THIN, band.getFirst(), band.getLast());
+        }
+        // Labels avoid bars, but not lines.
+        for (int i = 1; i < vertices.size(); i++) {
+            bar(role, Series.Pen.THIN, vertices.get(i - 1), vertices.get(i));
+        }
+        add(new Series.Line(name, role, false, number % 2 == 1, vertices));
+        if (number % 2 == 1) {
+            dashed.add(new Series.Line("", role, false, true, vertices));
+        }
     }
 
-    static Series bar(Role role, Vertex from, Vertex to) {
-        return new Series.Ways("", role, Series.Pen.THIN, List.of(new Series.Link(from, to)));
+    /** @param place gives the position of either end */
+    void interval(Estimate estimate, Role role, Series.Pen pen, DoubleFunction<Vertex> place) {
+        Amount amount = estimate.amount();
+        if (amount.low() < amount.high()) {
+            bar(role, pen, place.apply(amount.low()), place.apply(amount.high()));
+        }
+    }
+
+    void bar(Role role, Series.Pen pen, Vertex from, Vertex to) {
+        add(new Series.Ways("", role, pen, List.of(new Series.Link(from, to))));
     }
 }
