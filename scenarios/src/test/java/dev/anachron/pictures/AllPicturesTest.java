@@ -3,12 +3,17 @@ package dev.anachron.pictures;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.Sample;
+import dev.anachron.comparison.ResultTables;
 import dev.anachron.docs.GalleryTest;
 import dev.anachron.engine.Simulation;
 import dev.anachron.library.Library;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
+import dev.anachron.picture.model.Box;
+import dev.anachron.picture.model.Drawing;
+import dev.anachron.picture.model.Text;
+import dev.anachron.picture.view.comparison.DotPlot;
 import dev.anachron.report.Report;
 import dev.anachron.run.Progress;
 import dev.anachron.run.Runs;
@@ -50,11 +55,29 @@ class AllPicturesTest {
             CHECKS.forEach(check ->
                     check.apply(picture).forEach(what -> wrong.add(picture.name() + ": " + what)));
         }
+        DotPlot.of(ResultTables.of(report), report.title(), name)
+                .forEach(plot -> wrong.addAll(unreadable(plot)));
         wrong.addAll(MisplacedLabels.beyondTheTable(name, pictures, inGallery(name, report)));
         assertThat(String.join("\n", wrong)).as(name).isEmpty();
         if (SAMPLE.contains(name)) {
             DiagramsAreTrueTest.check(name, report);
         }
+    }
+
+    /** The texts of a dot plot that are left out, cut, or printed over another. */
+    private static List<String> unreadable(Drawing plot) {
+        List<String> wrong = new ArrayList<>(plot.omitted());
+        List<Box> taken = new ArrayList<>();
+        for (Text text : plot.texts()) {
+            Box box = text.box();
+            if (text.words().contains("…")
+                    || box.right() > plot.width()
+                    || taken.stream().anyMatch(box::overlaps)) {
+                wrong.add("dot plot: " + text.words());
+            }
+            taken.add(box);
+        }
+        return wrong;
     }
 
     private static List<String> inGallery(String name, Report report) throws IOException {

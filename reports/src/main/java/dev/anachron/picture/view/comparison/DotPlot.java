@@ -4,6 +4,7 @@ import dev.anachron.comparison.ComparisonTable;
 import dev.anachron.comparison.Phase;
 import dev.anachron.comparison.RequestColumn;
 import dev.anachron.comparison.ResultTables;
+import dev.anachron.comparison.Row;
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.model.Anchor;
 import dev.anachron.picture.model.Box;
@@ -38,27 +39,27 @@ public final class DotPlot {
     private static final double NARROWEST_PANEL = 76;
 
     /** A few bands grow by at most this factor to fill their slide. */
-    private static final double STRETCH = 7;
+    private static final double STRETCH = 10;
 
     private final ComparisonTable table;
     private final Frame frame;
     private final Notes notes;
     private final TextStyle heading;
     private final Names names;
-    private final List<Panel> panels;
+    private final List<RequestColumn> columns;
     private final List<List<Band>> parts;
 
     private DotPlot(
             ComparisonTable table, List<RequestColumn> columns, Frame frame, double letters) {
         this.table = table;
+        this.columns = columns;
         this.frame = frame;
         notes = Notes.of(table);
         heading = TextStyle.plain(letters, true);
         double room = Math.min(WIDEST_NAMES, Frame.ROOM - NARROWEST_PANEL * columns.size());
         names = new Names(table, notes, TextStyle.plain(letters, false), room);
-        panels = Panel.of(columns, table.rows(), Frame.MARGIN + names.width(), letters);
         List<Band> bands = names.bands(columns);
-        double height = drawFrame(new Canvas(), bands, "").height();
+        double height = drawFrame(new Canvas(), bands, panels(bands), "").height();
         parts = Parts.of(bands, part -> headings(part) + height(part) <= height);
     }
 
@@ -89,14 +90,24 @@ public final class DotPlot {
     }
 
     private boolean isRoomy() {
-        return panels.stream().allMatch(panel -> panel.spare() == 0) && !names.areSqueezed();
+        return panels(names.bands(columns)).stream().allMatch(panel -> panel.spare() == 0)
+                && !names.areSqueezed();
+    }
+
+    /** A column that is empty in these bands gets no panel. */
+    private List<Panel> panels(List<Band> bands) {
+        List<Row> rows = bands.stream().map(Band::row).toList();
+        List<RequestColumn> shown =
+                columns.stream().filter(column -> column.hasCells(rows)).toList();
+        return Panel.of(columns, shown, table.rows(), Frame.MARGIN + names.width(), heading.size());
     }
 
     private Drawing drawing(int index) {
         List<Band> part = parts.get(index);
+        List<Panel> panels = panels(part);
         String number = parts.size() == 1 ? "" : "Part " + (index + 1) + " of " + parts.size();
         Canvas canvas = new Canvas();
-        Box room = drawFrame(canvas, part, number);
+        Box room = drawFrame(canvas, part, panels, number);
         double stretch =
                 Math.max(1, Math.min(STRETCH, (room.height() - headings(part)) / height(part)));
         double y = room.y();
@@ -108,7 +119,7 @@ public final class DotPlot {
                     Frame.MARGIN,
                     y - 5,
                     table.heading(block.getFirst().phase()));
-            y = drawBlock(canvas, block, y, stretch);
+            y = drawBlock(canvas, block, panels, y, stretch);
         }
         for (Panel panel : panels) {
             panel.drawAxis(canvas, y);
@@ -118,14 +129,14 @@ public final class DotPlot {
                 Frame.WIDTH,
                 Frame.HEIGHT,
                 frame.title(),
-                description(part, number));
+                description(part, panels, number));
     }
 
     /** Writes all that surrounds these bands, and returns their room. */
-    private Box drawFrame(Canvas canvas, List<Band> bands, String number) {
+    private Box drawFrame(Canvas canvas, List<Band> bands, List<Panel> panels, String number) {
         double title = frame.drawTitle(canvas);
         double top = names.drawHeadings(canvas, title);
-        double width = panels.getFirst().width() + Panel.GAP / 2;
+        double width = panels.getFirst().width();
         double longestWord = panels.stream()
                 .flatMap(panel -> Stream.of(panel.column().heading(table).split(" ", -1)))
                 .mapToDouble(heading::width)
@@ -133,9 +144,12 @@ public final class DotPlot {
                 .orElseThrow();
         TextStyle look = TextStyle.plain(
                 Math.floor(heading.size() * Math.min(1, width / longestWord)), true);
+        // Headings wrap early, so that neighbours do not read as one.
+        double line =
+                Math.max(width - Panel.GAP / 2, longestWord * look.size() / heading.size() + 0.01);
         for (Panel panel : panels) {
             String words = panel.column().heading(table);
-            top = Math.max(top, Frame.write(canvas, words, look, panel.left(), title, width));
+            top = Math.max(top, Frame.write(canvas, words, look, panel.left(), title, line));
         }
         double footer =
                 frame.drawFooter(canvas, notes.harm(bands), notes.reading(bands, panels), number);
@@ -143,7 +157,8 @@ public final class DotPlot {
     }
 
     /** Returns where the block ends. A line parts its groups. */
-    private double drawBlock(Canvas canvas, List<Band> block, double top, double stretch) {
+    private double drawBlock(
+            Canvas canvas, List<Band> block, List<Panel> panels, double top, double stretch) {
         panels.forEach(panel -> panel.drawBackground(canvas, top, top + height(block) * stretch));
         double y = top;
         for (int i = 0; i < block.size(); i++) {
@@ -164,7 +179,7 @@ public final class DotPlot {
     }
 
     /** A page has the table beside the plot, so the description does not repeat its numbers. */
-    private String description(List<Band> part, String number) {
+    private String description(List<Band> part, List<Panel> panels, String number) {
         return Texts.joined(
                 " ",
                 panels.stream()

@@ -44,13 +44,22 @@ record Panel(
     private static final Style BACKGROUND = new Style.Paint(Role.PANEL, Pen.FULL);
     private static final TextStyle TICK = TextStyle.muted(11);
 
-    /** All latencies share a scale, and so do all shares. */
+    /**
+     * All latencies share a scale, and so do all shares.
+     *
+     * @param columns those of all slides, whose rows set the scales
+     * @param shown those that get a panel
+     */
     static List<Panel> of(
-            List<RequestColumn> columns, List<Row> rows, double from, double letters) {
-        double step = (Frame.WIDTH - Frame.MARGIN - from + GAP) / columns.size();
+            List<RequestColumn> columns,
+            List<RequestColumn> shown,
+            List<Row> rows,
+            double from,
+            double letters) {
+        double step = (Frame.WIDTH - Frame.MARGIN - from + GAP) / shown.size();
         TextStyle look = TextStyle.plain(letters, false);
         List<Panel> panels = new ArrayList<>();
-        for (RequestColumn column : columns) {
+        for (RequestColumn column : shown) {
             List<Printed> numbers = columns.stream()
                     .filter(other -> column.isShare()
                             ? other.isShare()

@@ -221,6 +221,18 @@ class DotPlotTest {
     }
 
     @Test
+    void aSlideHasNoEmptyPanel() {
+        ComparisonTable staleLater = changed(
+                table("levels"),
+                row -> row.phase().equals(Phase.AFTER)
+                        ? row
+                        : with(row, row.reads(), row.writes(), new Stale(0, Double.NaN, 0)));
+        assertThat(DotPlot.of(asking(staleLater), QUESTION, ""))
+                .extracting(part -> words(part).contains("by up to"))
+                .containsExactly(false, false, true);
+    }
+
+    @Test
     void aPhonePinsTheNamesAndPhasesButNoNumber() {
         Drawing plot = first(SampleTables.variants(List.of("a", "b"), SampleTables.ALL));
         assertThat(words(PinnedNames.of(plot)))
