@@ -3,6 +3,10 @@ package dev.anachron.comparison;
 import dev.anachron.base.BinarySearch;
 import dev.anachron.base.Interval;
 import dev.anachron.base.SimTime;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.requests.OperationKind;
+import dev.anachron.check.requests.RequestAccount;
+import dev.anachron.history.Operation;
 import dev.anachron.observation.FaultReport;
 import dev.anachron.report.Judged;
 import dev.anachron.scenario.Scenario.Variant;
@@ -19,14 +23,17 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** The times of the phases of one run. */
-final class Phases {
+public final class Phases {
     /** The union of the times in which the faults of each phase were active. */
     private final Map<Phase, List<Interval>> active = new LinkedHashMap<>();
 
     private final Set<FaultType> types = EnumSet.noneOf(FaultType.class);
     private final long firstNanos;
+    private final Dossier run;
 
-    Phases(Judged judged, List<Variant> rivals) {
+    /** @param rivals all variants of the scenario */
+    public Phases(Judged judged, List<Variant> rivals) {
+        this.run = judged.dossier();
         List<Interval> all = new ArrayList<>();
         DividingFaults.of(judged.variant(), rivals).forEach((phase, faults) -> {
             List<Interval> times =
@@ -77,6 +84,30 @@ final class Phases {
             }
         }
         return active.isEmpty() ? Phase.ALL : firstNanos <= untilNanos ? Phase.AFTER : Phase.BEFORE;
+    }
+
+    public Phase of(Operation request) {
+        return of(
+                request.invokedNanos(),
+                request.invokedNanos() + RequestAccount.waitNanos(request, run.endNanos()));
+    }
+
+    /** The answered requests that a row of this run counts. */
+    public Stream<Operation> answers(Row row, OperationKind kind) {
+        return accounts(row.clients())
+                .filter(account -> account.kind() == kind)
+                .flatMap(account -> account.answered().stream())
+                .filter(answer -> row.phase().equals(Phase.ALL) || row.phase().equals(of(answer)));
+    }
+
+    /** The reads, the writes and the lock requests of some clients, as the table tells them apart. */
+    Stream<RequestAccount> accounts(String clients) {
+        return Stream.concat(
+                Stream.of(
+                        RequestAccount.of(run, true, clients),
+                        RequestAccount.of(run, false, clients)),
+                RequestAccount.of(run, clients).stream()
+                        .filter(account -> account.kind() == OperationKind.LOCK));
     }
 
     /** All phases that {@link #of} can give, in order. */

@@ -11,13 +11,14 @@ import dev.anachron.report.Subject;
 import dev.anachron.report.Subjects;
 import dev.anachron.scenario.Scenario;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -52,26 +53,44 @@ public record ResultTables(
 
     /** The tables of some of the report's variants. */
     public static ResultTables of(Report report, List<Judged> variants) {
-        Pooling pooling =
-                Pooling.of(report.whole().stream().map(Scenario.Variant::setup).toList());
         List<Subject> asked = asked(report);
-        Map<Setting, PooledRuns> settings = new LinkedHashMap<>();
-        List<Outcome> outcomes = new ArrayList<>();
-        for (Judged judged : variants) {
-            Setting setting = new Setting(settings.size(), judged.variant().name(), List.of());
-            PooledRuns runs = new PooledRuns();
-            // A short script has a table of its steps.
-            if (OfferedLoad.hasWorkload(judged) || !Steps.isShort(judged.setup())) {
-                runs.add(RunCounts.exact(judged, pooling.rows(judged.setup()), report.whole()));
-            }
-            settings.put(setting, runs);
-            outcomes.add(Outcome.of(setting, judged, asked));
-        }
         return new ResultTables(
-                ComparisonTable.of(List.of(), settings, 1),
-                outcomes,
+                // A short script has a table of its steps.
+                requests(
+                        report,
+                        variants,
+                        judged ->
+                                OfferedLoad.hasWorkload(judged) || !Steps.isShort(judged.setup())),
+                IntStream.range(0, variants.size())
+                        .mapToObj(i -> Outcome.of(setting(variants, i), variants.get(i), asked))
+                        .toList(),
                 asked,
                 !report.summary().subject().is(Known.OUTCOME));
+    }
+
+    /** The table of requests; for short scripts, which have none, their steps in that form. */
+    public static ComparisonTable requestsOrSteps(Report report) {
+        ComparisonTable shown = of(report).requests();
+        return shown.rows().isEmpty() ? requests(report, report.variants(), _ -> true) : shown;
+    }
+
+    private static ComparisonTable requests(
+            Report report, List<Judged> variants, Predicate<Judged> hasRows) {
+        Pooling pooling =
+                Pooling.of(report.whole().stream().map(Scenario.Variant::setup).toList());
+        Map<Setting, PooledRuns> settings = new LinkedHashMap<>();
+        for (Judged judged : variants) {
+            PooledRuns runs = new PooledRuns();
+            if (hasRows.test(judged)) {
+                runs.add(RunCounts.exact(judged, pooling.rows(judged.setup()), report.whole()));
+            }
+            settings.put(setting(variants, settings.size()), runs);
+        }
+        return ComparisonTable.of(List.of(), settings, 1);
+    }
+
+    private static Setting setting(List<Judged> variants, int index) {
+        return new Setting(index, variants.get(index).variant().name(), List.of());
     }
 
     /** Availability is a mean over clients, so only those who name it get it. */

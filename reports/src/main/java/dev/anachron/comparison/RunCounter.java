@@ -51,16 +51,9 @@ final class RunCounter {
         Predicate<NodeId> clients = run.load().measuring().clients(name);
         Map<Phase, Draft> drafts = new HashMap<>();
         Function<Phase, Draft> draft = phase -> drafts.computeIfAbsent(phase, _ -> new Draft());
-        List<RequestAccount> accounts = Stream.concat(
-                        Stream.of(
-                                RequestAccount.of(run, true, name),
-                                RequestAccount.of(run, false, name)),
-                        RequestAccount.of(run, name).stream()
-                                .filter(one -> one.kind() == OperationKind.LOCK))
-                .toList();
-        for (RequestAccount account : accounts) {
+        for (RequestAccount account : phases.accounts(name).toList()) {
             Function<Operation, WaitsDraft> waits =
-                    one -> draft.apply(phase(one)).kind(account.kind());
+                    one -> draft.apply(phases.of(one)).kind(account.kind());
             account.answered().forEach(one -> waits.apply(one).answered.add(waitNanos(one)));
             account.refused().forEach(one -> waits.apply(one).refused.add(waitNanos(one)));
             account.unanswered().forEach(one -> waits.apply(one).unanswered.add(waitNanos(one)));
@@ -70,7 +63,7 @@ final class RunCounter {
             }
         }
         Staleness.measured(run, name)
-                .forEach(one -> draft.apply(phase(one.read())).judged.add(one));
+                .forEach(one -> draft.apply(phases.of(one.read())).judged.add(one));
         for (LoadCounts.Skipped one : run.load().skipped()) {
             if (clients.test(one.client())
                     && !one.command().locks()
@@ -86,10 +79,6 @@ final class RunCounter {
         return phases.all().stream()
                 .filter(drafts::containsKey)
                 .map(phase -> draft.apply(phase).counted(name, phase));
-    }
-
-    private Phase phase(Operation request) {
-        return phases.of(request.invokedNanos(), request.invokedNanos() + waitNanos(request));
     }
 
     private long waitNanos(Operation request) {

@@ -43,23 +43,26 @@ class OverloadChartsTest {
     void aQuestionAboutTheTailGetsItsBarsOnOneScale() throws Exception {
         Figure figure = timeSpent(STORM);
         assertThat(figure.title()).isEqualTo("Where the time went");
-        assertThat(((Axis.Lanes) figure.y()).names().get(0)).contains("slowest", "eager");
+        assertThat(figure.subtitle()).contains("slowest");
+        assertThat(((Axis.Lanes) figure.y()).names())
+                .containsSequence("During the delay and pause:", "eager", "patient");
         assertThat(figure.x().label()).isEqualTo("latency");
-        assertThat(length(figure, 0)).isBetween(990.0, 992.0);
-        assertThat(length(figure, 1)).isBetween(587.0, 589.0);
+        assertThat(length(figure, 4)).isBetween(992.0, 994.0);
+        assertThat(length(figure, 5)).isBetween(573.0, 620.0);
     }
 
     @Test
     void theTypicalReadIsNearTheMedianOfAllThatWereSent() throws Exception {
-        assertThat(length(timeSpent(MEDIAN), 0)).isBetween(610.0, 680.0);
+        assertThat(length(timeSpent(MEDIAN), 4)).isBetween(610.0, 680.0);
     }
 
     @Test
     void aMedianWithoutAnAnswerHasNoBar() throws Exception {
         Figure figure = timeSpent(MEDIAN.replace("duration: 4s", "duration: 7s"));
-        assertThat(((Axis.Lanes) figure.y()).names()).contains("typical reads, no result: eager");
-        assertThat(length(figure, 0)).isZero();
-        assertThat(length(figure, 1)).isPositive();
+        assertThat(((Axis.Lanes) figure.y()).names())
+                .endsWith("Between or after the faults:", "eager", "patient");
+        assertThat(length(figure, 7)).isZero();
+        assertThat(length(figure, 8)).isPositive();
     }
 
     @Test

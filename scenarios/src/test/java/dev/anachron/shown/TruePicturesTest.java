@@ -17,10 +17,9 @@ import dev.anachron.picture.view.chart.Comparisons;
 import dev.anachron.picture.view.chart.OverviewChart;
 import dev.anachron.picture.view.chart.clock.LeasesChart;
 import dev.anachron.picture.view.chart.cluster.ClusterChart;
-import dev.anachron.picture.view.chart.latency.LatencyComparison;
 import dev.anachron.picture.view.chart.latency.LatencyDistributionChart;
+import dev.anachron.picture.view.chart.latency.RangeComparison;
 import dev.anachron.picture.view.chart.staleness.StalenessChart;
-import dev.anachron.picture.view.chart.staleness.StalenessComparison;
 import dev.anachron.picture.view.chart.staleness.StalenessDistributionChart;
 import dev.anachron.player.Film;
 import dev.anachron.report.Judged;
@@ -158,14 +157,13 @@ class TruePicturesTest {
                 .contains(
                         "During the partition local c1 100 % 4.4 ms 15 ms 96 % 3.8 s c2 100 % 4.1 ms 0 %",
                         "After the partition local c1 100 % 4.5 ms 13 ms 0.4 % 3.8 s c2 100 % 3.6 ms 0 %");
-        assertThat(texts(new LatencyComparison().draw(report).orElseThrow()))
-                .contains(
-                        "c1: read median 4.5 ms, p99 14 ms", "c2: read median 3.7 ms, max 9.9 ms");
-        assertThat(texts(new StalenessComparison().draw(report).orElseThrow()))
-                .contains("c1: 40.9 % stale: median 2 s, p99 3.8 s", "c2: 0 of 38 stale");
+        assertThat(texts(RangeComparison.LATENCY.draw(report).orElseThrow()))
+                .contains("read median 4.4 ms, p99 15 ms", "read median 4.1 ms");
+        assertThat(texts(RangeComparison.STALENESS.draw(report).orElseThrow()))
+                .contains("96 % stale: median 2 s, up to 3.8 s", "0 % stale");
         assertThat(texts(new LatencyDistributionChart()
                         .drawAmong(report.variants().get(0), report.variants())))
-                .contains("c1: read median 4.5 ms", "c2: read max 9.9 ms");
+                .contains("c1: read median 4.5 ms", "c2: read median 3.7 ms");
     }
 
     @Test
@@ -198,7 +196,7 @@ class TruePicturesTest {
 
         assertThat(shown.terminal()).doesNotContain("p99");
         assertThat(figures.flatMap(TruePicturesTest::texts))
-                .contains("Client groups are merged.")
+                .contains("median")
                 .noneMatch(text -> text.contains("p99"));
     }
 

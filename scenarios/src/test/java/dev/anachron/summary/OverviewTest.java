@@ -22,7 +22,7 @@ import dev.anachron.picture.render.Svg;
 import dev.anachron.picture.view.chart.Charts;
 import dev.anachron.picture.view.chart.OverviewChart;
 import dev.anachron.picture.view.chart.latency.LatencyChart;
-import dev.anachron.picture.view.chart.staleness.StalenessComparison;
+import dev.anachron.picture.view.chart.latency.RangeComparison;
 import dev.anachron.picture.view.chart.throughput.ThroughputChart;
 import dev.anachron.picture.view.chart.tradeoff.LatencyStalenessComparison;
 import dev.anachron.picture.view.story.StoryDiagram;
@@ -92,8 +92,8 @@ class OverviewTest {
                 .isEqualTo(
                         "Left out: r3-w1, r3-w3. ‘r1-w1’: R=1, W=1; ‘r1-w2’: R=1, W=2; ‘r1-w3’: R=1, W=3;"
                                 + " ‘r2-w1’: R=2, W=1; ‘r2-w2’: R=2, W=2; ‘r2-w3’: R=2, W=3");
-        assertThat(new StalenessComparison().draw(report).orElseThrow().toString())
-                .containsPattern("0 of 2\\d\\d stale")
+        assertThat(RangeComparison.STALENESS.draw(report).orElseThrow().toString())
+                .contains("words=0 % stale")
                 .doesNotContain("never");
         assertThat(new LatencyStalenessComparison().draw(report)).isPresent();
     }

@@ -70,7 +70,7 @@ public record ClientGroups(List<String> names, List<String> parts, boolean merge
     }
 
     /** The rows of all variants together. */
-    public int rowCount(List<Judged> variants) {
+    private int rowCount(List<Judged> variants) {
         return variants.stream().mapToInt(one -> rows(one).size()).sum();
     }
 

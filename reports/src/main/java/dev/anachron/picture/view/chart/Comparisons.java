@@ -1,10 +1,9 @@
 package dev.anachron.picture.view.chart;
 
 import dev.anachron.picture.view.chart.elections.ElectionTimesComparison;
-import dev.anachron.picture.view.chart.latency.LatencyComparison;
+import dev.anachron.picture.view.chart.latency.RangeComparison;
 import dev.anachron.picture.view.chart.latency.TimeSpentComparison;
 import dev.anachron.picture.view.chart.operations.SameMomentComparison;
-import dev.anachron.picture.view.chart.staleness.StalenessComparison;
 import dev.anachron.picture.view.chart.tradeoff.LatencyStalenessComparison;
 import dev.anachron.picture.view.chart.visibility.VisibilityComparison;
 
@@ -17,9 +16,9 @@ public final class Comparisons {
             ElectionTimesComparison.near(),
             new LatencyStalenessComparison(),
             new VisibilityComparison(),
-            new LatencyComparison(),
+            RangeComparison.LATENCY,
             new TimeSpentComparison(),
-            new StalenessComparison(),
+            RangeComparison.STALENESS,
             new SameMomentComparison());
 
     private Comparisons() {}

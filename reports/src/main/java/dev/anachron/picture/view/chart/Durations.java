@@ -4,6 +4,9 @@ import dev.anachron.base.SimTime;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Scale;
 
+import java.util.LongSummaryStatistics;
+import java.util.stream.LongStream;
+
 /** Lengths of time as the axis of a chart. */
 public final class Durations {
     private static final int[] ROUND = {1, 2, 5};
@@ -23,6 +26,13 @@ public final class Durations {
                 ? new Axis.Numbers(label, "ms", Scale.SYMLOG, -0.5, tickAbove(Math.max(1, top)))
                 : new Axis.Numbers(
                         label, "ms", Scale.LOG, tickBelow(SimTime.toMillis(least)), tickAbove(top));
+    }
+
+    /** An axis with room for all these durations, of which there may be none. */
+    public static Axis.Numbers axis(String label, LongStream nanos) {
+        LongSummaryStatistics all = nanos.summaryStatistics();
+        long most = Math.max(0, all.getMax());
+        return axis(label, Math.min(all.getMin(), most), Math.min(all.getMin(), most), most);
     }
 
     /** A start for a logarithmic axis. It is never a 5, whose label would displace that of the next power of ten. */

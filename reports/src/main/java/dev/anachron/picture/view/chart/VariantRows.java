@@ -1,95 +1,182 @@
 package dev.anachron.picture.view.chart;
 
-import dev.anachron.check.requests.Quantiles;
-import dev.anachron.check.requests.Quantiles.Sample;
+import dev.anachron.base.Enumerations;
+import dev.anachron.check.measure.OperationLatency;
+import dev.anachron.check.requests.OperationKind;
+import dev.anachron.comparison.ComparisonTable;
+import dev.anachron.comparison.Phase;
+import dev.anachron.comparison.ResultTables;
+import dev.anachron.comparison.Row;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.figure.Series.Vertex;
 import dev.anachron.picture.layout.TextWidth;
 import dev.anachron.picture.model.Role;
-import dev.anachron.picture.model.Shape;
 import dev.anachron.report.Report;
+import dev.anachron.report.Texts;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
+import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
-/** A chart with a lane for each variant, in which lines reach from a median to p99. */
-public final class VariantRows {
-    /** More lines of text do not fit beside the plot. */
-    public static final int MOST_ROWS = 24;
+/**
+ * The rows of the table of requests that a chart shows. Rows are never merged, since every number must be one of the table.
+ *
+ * @param asked the kind whose latency the scenario is about, or else reads
+ * @param omitted what the table has more of, such as {@code phases}
+ */
+public record VariantRows(
+        ComparisonTable table, OperationKind asked, List<Line> lines, List<String> omitted) {
+    /** More names do not fit beside a plot. */
+    public static final int MOST_LANES = 26;
 
-    private static final int LONGEST_NAME = 40;
+    private static final int LONGEST_NAME = 32;
 
-    private final List<Series> series = new ArrayList<>();
-    private final Map<String, Series> keys = new LinkedHashMap<>();
-    private long leastNanos = Long.MAX_VALUE;
-    private long mostNanos;
+    /**
+     * The requests of one kind in a row.
+     *
+     * @param block the phase under which it stands; a control's row of the whole run stands under each fault
+     */
+    public record Line(Phase block, Row row, OperationKind kind) {
+        public Row.Requests requests() {
+            return row.requests(kind);
+        }
 
-    /** The distance of one of a lane's rows from its middle. */
-    public static double offset(int row, int rows, int lanes) {
-        return (row - (rows - 1) / 2.0) * Math.min(1.3 * lanes / MOST_ROWS, 0.85 / rows);
+        /** {@code 9 % answered}; empty if all were. */
+        public String answered() {
+            double percent = requests().answeredPercent();
+            return percent < 100 ? Row.percent(percent) + " answered" : "";
+        }
+
+        /** {@code lease, c1}. */
+        public String name() {
+            return Texts.joined(
+                    ", ",
+                    TextWidth.brief(row.setting().variant(), LONGEST_NAME),
+                    row.clients(),
+                    block.equals(row.phase()) ? "" : "whole run");
+        }
     }
 
-    /** Adds an entry to the legend, unless it is there. */
-    public void key(Series key) {
-        keys.putIfAbsent(key.name(), key);
+    /** All rows, in the order of phases, then kinds. */
+    public static VariantRows of(Report report) {
+        ComparisonTable table = ResultTables.requestsOrSteps(report).distinct();
+        List<Line> lines = new ArrayList<>();
+        for (Phase phase : table.phases()) {
+            for (OperationKind kind :
+                    List.of(OperationKind.READ, OperationKind.WRITE, OperationKind.LOCK)) {
+                table.in(phase).stream()
+                        .filter(row -> row.requests(kind).count() > 0)
+                        .forEach(row -> lines.add(new Line(phase, row, kind)));
+            }
+        }
+        boolean writes = OperationLatency.named(report.summary().subject().key())
+                .filter(latency -> !latency.reads())
+                .isPresent();
+        return new VariantRows(
+                table, writes ? OperationKind.WRITE : OperationKind.READ, lines, List.of());
     }
 
-    /** Adds a line from the median to p99, or else to the maximum, at this height of the lanes. */
-    public void range(double y, Role role, Quantiles quantiles) {
-        Vertex from = new Vertex(quantiles.median().millis(), y);
-        Vertex to = new Vertex(quantiles.p99().millis(), y);
-        series.add(new Series.Ways("", role, Series.Pen.FULL, List.of(new Series.Link(from, to))));
-        mark(y, role, quantiles.median(), "median", Shape.CIRCLE);
-        mark(
-                y,
-                role,
-                quantiles.p99(),
-                quantiles.tailName(),
-                quantiles.hasP99() ? Shape.DIAMOND : Shape.SQUARE);
+    public VariantRows reads() {
+        return only(line -> line.kind == OperationKind.READ);
     }
 
-    /** Adds a text beside the plot. */
-    public void label(double y, Role role, String words) {
-        series.add(new Series.Labels("", role, List.of(new Series.Label(y, words))));
-    }
-
-    private void mark(double y, Role role, Sample sample, String name, Shape usual) {
-        Shape shape = sample.over() ? Shape.CROSS : usual;
-        key(new Series.Points(sample.over() ? "no result" : name, Role.MARK, shape, List.of()));
-        series.add(new Series.Points(
-                "", role, shape, List.of(Series.Point.emphasised(sample.millis(), y))));
-        leastNanos = Math.min(leastNanos, sample.nanos());
-        mostNanos = Math.max(mostNanos, sample.nanos());
+    public VariantRows only(Predicate<Line> wanted) {
+        return new VariantRows(table, asked, lines.stream().filter(wanted).toList(), omitted);
     }
 
     /**
-     * The chart.
+     * As many lines as fit. The time after the faults goes first, and variants go last.
      *
-     * @param shown the variants with a lane, which are the first ones of the report
-     * @param measured the label of the axis
+     * @param length what the chart draws of a line; the phase and the clients of the longest stay
      */
-    public Figure figure(
-            Comparison comparison, Report report, int shown, String measured, String details) {
+    public VariantRows fitted(int lanes, ToDoubleFunction<Line> length) {
+        VariantRows rows = this;
+        if (lines.stream()
+                .anyMatch(line ->
+                        !line.block.equals(Phase.AFTER) && length.applyAsDouble(line) > 0)) {
+            rows = rows.cut(lanes, "phases", line -> !line.block.equals(Phase.AFTER));
+        }
+        rows = rows.cut(lanes, "kinds of requests", line -> line.kind == asked);
+        if (rows.lanes().size() <= lanes) {
+            return rows;
+        }
+        Line longest = Collections.max(rows.lines, Comparator.comparingDouble(length));
+        rows = rows.cut(lanes, "kinds of requests", line -> line.kind == longest.kind)
+                .cut(lanes, "phases", line -> line.block.equals(longest.block))
+                .cut(lanes, "clients", line -> line.row.clients().equals(longest.row.clients()));
+        List<Line> first = rows.lines.stream().limit(lanes - 1L).toList();
+        return rows.cut(lanes, "variants", first::contains);
+    }
 
-        List<String> names = report.variants().stream()
-                .limit(shown)
-                .map(judged -> TextWidth.brief(judged.variant().name(), LONGEST_NAME))
+    private VariantRows cut(int lanes, String what, Predicate<Line> stays) {
+        List<Line> kept = only(stays).lines;
+        if (lanes().size() <= lanes || kept.isEmpty() || kept.size() == lines.size()) {
+            return this;
+        }
+        Stream<String> more = Stream.concat(omitted.stream(), Stream.of(what));
+        return new VariantRows(table, asked, kept, more.distinct().toList());
+    }
+
+    /** A sentence for the subtitle; empty if all rows fit. */
+    public String note() {
+        return omitted.isEmpty() ? "" : "The table has more " + Enumerations.all(omitted) + ".";
+    }
+
+    /** {@code read}, or {@code transaction} where those take the place of writes. */
+    public String noun(Line line) {
+        return line.kind == OperationKind.WRITE ? table.writes() : line.kind.noun();
+    }
+
+    /** The phases with a lane for their heading. */
+    private List<Phase> headed() {
+        return lines.stream()
+                .map(Line::block)
+                .distinct()
+                .filter(phase -> !phase.equals(Phase.ALL))
                 .toList();
-        String subject = comparison.title()
-                + (shown < report.variants().size()
-                        ? ", for the first " + shown + " of "
-                                + report.variants().size()
-                        : "");
-        long least = Math.min(leastNanos, mostNanos);
+    }
+
+    public int lane(Line line) {
+        return lines.indexOf(line) + headed().indexOf(line.block) + 1;
+    }
+
+    private int headingLane(Phase phase) {
+        return lane(only(line -> line.block.equals(phase)).lines.getFirst()) - 1;
+    }
+
+    private List<String> lanes() {
+        List<String> names = new ArrayList<>(lines.stream().map(Line::name).toList());
+        headed().forEach(phase -> names.add(headingLane(phase), table.heading(phase) + ":"));
+        return names;
+    }
+
+    /** A text beside the lane of a line, which ends with the share of answers if some are missing. */
+    public Series label(Line line, Role role, String words) {
+        String text = Texts.joined("; ", words, line.answered());
+        return new Series.Labels("", role, List.of(new Series.Label(lane(line), text)));
+    }
+
+    /** A chart with a lane for each line, and a rule above each phase. */
+    public Figure figure(String title, String details, Axis.Numbers x, List<Series> marks) {
+        List<Series> series = new ArrayList<>(marks);
+        for (Phase phase : headed()) {
+            int lane = headingLane(phase);
+            Series.Link rule =
+                    new Series.Link(new Vertex(x.from(), lane), new Vertex(x.to(), lane));
+            series.add(new Series.Ways("", Role.MARK, Series.Pen.THIN, List.of(rule)));
+            // With a label for every lane, crowded labels stay beside theirs.
+            series.add(new Series.Labels("", Role.MARK, List.of(new Series.Label(lane, ""))));
+        }
         return new Figure(
-                TitleWords.heading("", subject, List.of(details), ""),
-                Durations.axis(measured, least, least, mostNanos),
-                new Axis.Lanes("", names),
-                Stream.concat(keys.values().stream(), series.stream()).toList());
+                TitleWords.heading("", title, List.of(Texts.joined(" ", details, note())), ""),
+                x,
+                new Axis.Lanes("", lanes()),
+                series);
     }
 }

@@ -344,7 +344,7 @@ class ChartsTest {
                         "no reads to measure",
                         "no reads to measure",
                         "no operation returned",
-                        "no operation returned",
+                        "no operation succeeded",
                         "no operation ended",
                         "no client asked for anything",
                         "no request had to wait long",

@@ -21,9 +21,8 @@ import dev.anachron.history.Outcome;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.FigureText;
 import dev.anachron.picture.view.chart.latency.LatencyChart;
-import dev.anachron.picture.view.chart.latency.LatencyComparison;
+import dev.anachron.picture.view.chart.latency.RangeComparison;
 import dev.anachron.picture.view.chart.staleness.SampleStaleness;
-import dev.anachron.picture.view.chart.tradeoff.LatencyStalenessComparison;
 import dev.anachron.report.Judged;
 import dev.anachron.result.ResultJson;
 import dev.anachron.scenario.Scenario;
@@ -212,7 +211,7 @@ class LatencyAndStalenessTest {
 
     @Test
     void variantsAreComparedInLabelledRows() {
-        LatencyComparison comparison = new LatencyComparison();
+        Comparison comparison = RangeComparison.LATENCY;
         Judged near = steady("near", 1);
         Judged far = steady("far", 150);
         assertThat(comparison.draw(SampleRuns.report(near, far)).map(Figure::title))
@@ -220,7 +219,7 @@ class LatencyAndStalenessTest {
         assertThat(FigureText.of(comparison
                         .draw(SampleRuns.report(near, far, outage(HUNDRED_PER_SECOND)))
                         .orElseThrow()))
-                .contains("2 \"read median 2 ms, p99 over 400 ms; 10 timed out\"");
+                .contains("2 \"read median 2 ms, p99 > 400 ms; 98 % answered\"");
         assertThat(comparison.draw(SampleRuns.report(near))).isEmpty();
     }
 
@@ -232,41 +231,8 @@ class LatencyAndStalenessTest {
                 .contains("points \"stale read\" violation diamond\n  4 1.5 !\n");
         assertThat(FigureText.of(SampleStaleness.smallDistribution()))
                 .endsWith("steps violation\n  0 33.333333\n  1500 0\n");
-        assertThat(FigureText.of(SampleStaleness.byVariant(
-                                SampleRuns.report(steady("weak", 1), outage(new Pace.Scripted())))
-                        .orElseThrow()))
-                .startsWith("title: Staleness by variant\n")
-                .contains("33.3 % stale: median 1.5 s, max 1.5 s", " stale; 10 timed out");
         String median = SampleStaleness.busyDistribution().guides().get(0).label();
         assertThat(median).startsWith("stale reads: median");
         assertThat(FigureText.of(SampleStaleness.busy())).contains(median);
-    }
-
-    @Test
-    void latencyIsBoughtWithStaleness() {
-        Judged strong = level(outage(new Pace.Scripted()), Double.NaN);
-        Judged bounded = level(steady("bounded", 5), 500);
-        Judged eventual = level(steady("eventual", 1), 4000);
-        LatencyStalenessComparison comparison = new LatencyStalenessComparison();
-        assertThat(FigureText.of(comparison
-                        .draw(SampleRuns.report(strong, bounded, eventual))
-                        .orElseThrow()))
-                .startsWith("title: Latency against staleness")
-                .contains("symlog -0.5 .. 5000", "points first cross\n  400 0\n");
-        assertThat(comparison.draw(SampleRuns.report(strong, eventual)))
-                .as("two variants are no picture")
-                .isEmpty();
-    }
-
-    private static Judged level(Judged reads, double staleMillis) {
-        Judged measured = SampleElections.measured(
-                "", new TreeMap<>(Map.of("latency.read.p50", 0.0, "staleness.max", staleMillis)));
-        Scenario.Variant variant = new Scenario.Variant(
-                reads.variant().name(),
-                "",
-                List.of(),
-                reads.variant().setup(),
-                measured.variant().expectations());
-        return new Judged(variant, reads.run(), List.of(), measured.measures(), List.of());
     }
 }

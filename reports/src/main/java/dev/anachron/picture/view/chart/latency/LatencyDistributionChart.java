@@ -1,43 +1,48 @@
 package dev.anachron.picture.view.chart.latency;
 
 import dev.anachron.check.measure.Waits;
-import dev.anachron.check.requests.OperationKind;
 import dev.anachron.check.requests.Quantiles;
 import dev.anachron.check.requests.Quantiles.Sample;
 import dev.anachron.check.requests.RequestAccount;
+import dev.anachron.comparison.Phase;
+import dev.anachron.comparison.Phases;
+import dev.anachron.comparison.Row;
+import dev.anachron.history.Operation;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Scale;
 import dev.anachron.picture.figure.Series;
-import dev.anachron.picture.figure.Series.Vertex;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
 import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.ClientGroups;
+import dev.anachron.picture.view.chart.Durations;
 import dev.anachron.picture.view.chart.PercentileLines;
 import dev.anachron.picture.view.chart.TitleWords;
-import dev.anachron.picture.view.chart.Unit;
 import dev.anachron.report.Judged;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 
-/** A line for each row of the table of requests, with the percentiles of its latency. */
+/** A line for each kind of request and group of clients, with the percentiles of its latency in the whole run. */
 public final class LatencyDistributionChart extends AbstractChart implements Chart {
     private static final double LAST_PERCENTILE = 99.9;
 
     private static final int LINES_AT_MOST = 6;
 
-    /** The distance between the crosses on a line, in nines. */
-    private static final double CROSS_STEP = 0.1;
+    private static final Figure.Guide MEDIAN = new Figure.Guide(50, "median");
+    private static final Figure.Guide P99 = new Figure.Guide(99, "p99");
 
     public LatencyDistributionChart() {
         super(
                 "latency-distribution",
                 "Latency by percentile",
                 "The height at 99 is the latency that 99 of 100 operations did not exceed. Operations"
-                        + " without a result count as the slowest, and have crosses.");
+                        + " without an answer count as the slowest. They have no latency, so a line ends where they begin.");
     }
 
     @Override
@@ -51,76 +56,69 @@ public final class LatencyDistributionChart extends AbstractChart implements Cha
     }
 
     private Figure draw(Judged judged, List<Judged> variants) {
-        List<RequestAccount> kinds = RequestAccount.of(judged.dossier());
         ClientGroups groups =
                 ClientGroups.of(variants, some -> some.rows(judged).size() <= LINES_AT_MOST);
-        List<ClientGroups.Row> rows = groups.rows(judged).stream()
-                .filter(row -> row.requests().measured())
-                .toList();
+        List<ClientGroups.Row> rows = groups.rows(judged);
         List<Series> series = new ArrayList<>();
-        for (int i = 0; i < rows.size(); i++) {
-            RequestAccount one = rows.get(i).requests();
-            Role role = groups.names().size() > 1 ? Role.numbered(i) : KindStyles.role(one.kind());
-            add(series, one, groups.prefix(judged, rows.get(i).group(), one.kind()), role);
-        }
-        List<Figure.Guide> guides = new ArrayList<>();
-        if (!rows.isEmpty()) {
-            guides.add(new Figure.Guide(50, "median"));
-        }
-        if (rows.stream().anyMatch(row -> row.requests().sent().hasP99())) {
-            guides.add(new Figure.Guide(99, "p99"));
-        }
-
-        return new Figure(
-                heading(
-                        judged,
-                        Waits::isLatency,
-                        new LatencyDetails(judged, kinds).details(groups),
-                        series.isEmpty() ? "no operation returned" : ""),
-                new Axis.Numbers("percentile of operations", "", Scale.NINES, 0, LAST_PERCENTILE),
-                LatencyMarks.axis(List.of(judged)),
-                series,
-                List.of(),
-                guides);
-    }
-
-    private static void add(List<Series> series, RequestAccount one, String prefix, Role role) {
-        OperationKind kind = one.kind();
-        Quantiles sent = one.sent();
-        List<Series.Point> marks = List.of(
-                Series.Point.emphasised(50, sent.median().millis()),
-                Series.Point.emphasised(
-                        sent.hasP99() ? 99 : LAST_PERCENTILE, sent.p99().millis()));
-        List<Series.Link> toLabels = marks.stream()
-                .map(mark -> new Series.Link(
-                        mark.at(), new Vertex(LAST_PERCENTILE, mark.at().y())))
-                .toList();
-        series.add(new Series.Ways("", role, Series.Pen.THIN, toLabels));
-        series.add(new Series.Line(
-                prefix + kind.noun(),
-                role,
-                true,
-                false,
-                PercentileLines.steps(sent, LAST_PERCENTILE)));
-        List<Series.Point> crosses = crosses(sent);
-        if (!crosses.isEmpty()) {
-            series.add(new Series.Points(prefix + one.fate(), role, Shape.CROSS, crosses));
-        }
-        series.add(new Series.Points("", role, KindStyles.shape(kind), marks));
-        series.add(PercentileLines.labels(sent, prefix + kind.noun(), role, Unit.MILLIS));
-    }
-
-    /** Marks the percentiles that fall among the operations without an answer. */
-    private static List<Series.Point> crosses(Quantiles sent) {
-        List<Series.Point> crosses = new ArrayList<>();
-        double last = Scale.NINES.position(LAST_PERCENTILE);
-        for (int i = 0; (i + 0.5) * CROSS_STEP < last; i++) {
-            double percentile = 100 * (1 - StrictMath.pow(10, -(i + 0.5) * CROSS_STEP));
-            Sample sample = sent.at(percentile);
-            if (sample.over()) {
-                crosses.add(Series.Point.of(percentile, sample.millis()));
+        List<RequestAccount> kinds = RequestAccount.of(judged.dossier());
+        Axis.Numbers latency = Durations.axis(
+                "latency",
+                kinds.stream()
+                        .flatMap(kind -> kind.answered().stream())
+                        .mapToLong(Operation::latencyNanos));
+        Set<Figure.Guide> guides = new LinkedHashSet<>();
+        for (ClientGroups.Row row : rows) {
+            RequestAccount account = row.requests();
+            Quantiles sent = account.sent();
+            Role role = groups.names().size() > 1
+                    ? Role.numbered(rows.indexOf(row))
+                    : KindStyles.role(account.kind());
+            String name = groups.prefix(judged, row.group(), account.kind())
+                    + account.kind().noun();
+            double end =
+                    Math.min(LAST_PERCENTILE, 100.0 * account.answered().size() / sent.count());
+            if (end > 0) {
+                series.add(
+                        new Series.Line(name, role, true, false, PercentileLines.steps(sent, end)));
+            }
+            if (end < LAST_PERCENTILE) {
+                series.add(
+                        label(role, latency.to(), name + "s: " + Row.percent(end) + " answered"));
+            }
+            for (Figure.Guide guide : sent.hasP99() ? List.of(MEDIAN, P99) : List.of(MEDIAN)) {
+                guides.add(guide);
+                Sample sample = sent.at(guide.at());
+                if (!sample.over()) {
+                    Series.Point mark = Series.Point.emphasised(guide.at(), sample.millis());
+                    series.add(label(
+                            role,
+                            sample.millis(),
+                            name + " " + guide.label() + " " + sample.text()));
+                    series.add(new Series.Points("", role, Shape.CIRCLE, List.of(mark)));
+                }
             }
         }
-        return crosses;
+        List<String> details = new ArrayList<>(new LatencyDetails(judged, kinds).details(groups));
+        Phases phases =
+                new Phases(judged, variants.stream().map(Judged::variant).toList());
+        Stream<Phase> ofRequests =
+                kinds.stream().flatMap(RequestAccount::requests).map(phases::of);
+        if (ofRequests.distinct().count() > 1) {
+            details.addFirst("All phases together; the table has each.");
+        }
+        String notice = kinds.stream().allMatch(kind -> kind.answered().isEmpty())
+                ? "no operation succeeded"
+                : "";
+        return new Figure(
+                heading(judged, Waits::isLatency, details, notice),
+                new Axis.Numbers("percentile of operations", "", Scale.NINES, 0, LAST_PERCENTILE),
+                latency,
+                series,
+                List.of(),
+                List.copyOf(guides));
+    }
+
+    private static Series label(Role role, double millis, String words) {
+        return new Series.Labels("", role, List.of(new Series.Label(millis, words)));
     }
 }

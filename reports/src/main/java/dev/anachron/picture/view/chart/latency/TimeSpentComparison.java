@@ -1,23 +1,23 @@
 package dev.anachron.picture.view.chart.latency;
 
-import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.measure.OperationLatency;
 import dev.anachron.check.measure.Percentile;
-import dev.anachron.check.requests.OperationKind;
-import dev.anachron.check.requests.RequestAccount;
+import dev.anachron.comparison.Amount;
+import dev.anachron.comparison.Phases;
+import dev.anachron.comparison.Row;
 import dev.anachron.history.Operation;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Scale;
 import dev.anachron.picture.figure.Series;
-import dev.anachron.picture.layout.TextWidth;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.view.chart.AbstractChart;
-import dev.anachron.picture.view.chart.ClientGroups;
 import dev.anachron.picture.view.chart.Comparison;
-import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.picture.view.chart.Unit;
+import dev.anachron.picture.view.chart.VariantRows;
+import dev.anachron.picture.view.chart.VariantRows.Line;
+import dev.anachron.report.Grouping;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 import dev.anachron.trace.CriticalPaths;
@@ -27,47 +27,22 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.IntStream;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The critical paths of typical operations in each variant, or of the slowest hundredth if the scenario is about those. */
 public final class TimeSpentComparison extends AbstractChart implements Comparison {
-    private static final int MOST_ROWS = 16;
-
-    /** The mean parts of some operations. */
-    private static final class Row {
-        final String variant;
-        final String prefix;
-        final OperationKind kind;
-        final String omitted;
-        final Map<Kind, Double> parts = new EnumMap<>(Kind.class);
-
-        Row(String variant, String prefix, OperationKind kind, String omitted) {
-            this.variant = variant;
-            this.prefix = prefix;
-            this.kind = kind;
-            this.omitted = omitted;
-        }
-
-        double total() {
-            return parts.values().stream().reduce(0.0, Double::sum);
-        }
-
-        double nanos(Kind part) {
-            return parts.getOrDefault(part, 0.0);
-        }
-    }
+    /** With more lanes, the parts of a bar have no room for their numbers. */
+    private static final int LABELLED_LANES = 8;
 
     public TimeSpentComparison() {
         super(
                 "where-the-time-went",
                 "Where the time went",
-                "Each bar divides the mean latency of answered operations along their critical paths. Typical"
+                "Each bar is a row of the table of requests, and divides the mean latency of some answers along their critical paths. Typical"
                         + " operations are the tenth around the median. Operations without a result count as the slowest, and have no path.");
     }
 
@@ -82,133 +57,94 @@ public final class TimeSpentComparison extends AbstractChart implements Comparis
     }
 
     private Optional<Figure> draw(Report report, boolean tail) {
-        List<Row> rows = new ArrayList<>();
-        ClientGroups clients = ClientGroups.of(
-                report.variants(), some -> some.rowCount(report.variants()) <= MOST_ROWS);
-        int variants = 0;
-        for (Judged judged : report.variants()) {
-            if (rows.size() + clients.rows(judged).size() > MOST_ROWS) {
-                break;
-            }
-            rows.addAll(rows(judged, clients, tail));
-            variants++;
-        }
-        double longest = rows.stream().mapToDouble(Row::total).max().orElse(0);
+        VariantRows rows = VariantRows.of(report).fitted(VariantRows.MOST_LANES, line -> {
+            Amount median = line.requests().median();
+            return median.isExact() ? median.value() : 0;
+        });
+        Map<Line, Map<Kind, Double>> bars = new HashMap<>();
+        Grouping.by(rows.lines().stream(), line -> line.row().setting().index())
+                .forEach((variant, lines) -> bars.putAll(
+                        meanNanos(report, report.variants().get(variant), lines, tail)));
+        long longest = Math.round(bars.values().stream()
+                .mapToDouble(parts -> parts.values().stream().reduce(0.0, Double::sum))
+                .max()
+                .orElse(0));
         if (longest == 0) {
             return Optional.empty();
         }
-        rows.sort(Comparator.comparing((Row row) -> row.kind));
-        Unit unit = Unit.suiting(Math.round(longest));
+        Unit unit = Unit.suiting(longest);
+        boolean roomy = rows.lane(rows.lines().getLast()) < LABELLED_LANES;
+        Map<Kind, List<Series.Span>> spans = new EnumMap<>(Kind.class);
         List<Series> series = new ArrayList<>();
-        for (Kind kind : Kind.values()) {
-            List<Series.Span> spans = IntStream.range(0, rows.size())
-                    .filter(i -> rows.get(i).nanos(kind) > 0)
-                    .mapToObj(i -> span(i, rows, kind, longest))
-                    .toList();
-            series.addAll(Series.withMarks(
-                    new Series.Spans(words(kind), role(kind), Series.Height.FULL, spans)));
+        for (Line line : rows.lines()) {
+            long from = 0;
+            for (Map.Entry<Kind, Double> part :
+                    bars.getOrDefault(line, Map.of()).entrySet()) {
+                long nanos = Math.round(part.getValue());
+                spans.computeIfAbsent(part.getKey(), _ -> new ArrayList<>())
+                        .add(new Series.Span(
+                                rows.lane(line),
+                                unit.of(from),
+                                unit.of(from + nanos),
+                                roomy && nanos >= 0.14 * longest ? SimTime.length(nanos) : ""));
+                from += nanos;
+            }
+            Row.Requests requests = line.requests();
+            // A single request, as in a script, is both the slowest and the median.
+            boolean p99 = tail && requests.count() > 1;
+            String number = (p99 ? requests.p99() : requests.median()).text();
+            String statistic = number.isEmpty() ? "s" : p99 ? " p99 " : " median ";
+            series.add(rows.label(line, Role.MARK, rows.noun(line) + statistic + number));
         }
-        series.add(new Series.Labels(
-                "",
-                Role.MARK,
-                IntStream.range(0, rows.size())
-                        .filter(i -> !rows.get(i).omitted.isEmpty())
-                        .mapToObj(i -> new Series.Label(i, rows.get(i).omitted))
-                        .toList()));
-        List<String> names = rows.stream()
-                .map(row -> row.prefix
-                        + (!tail
-                                ? "typical "
-                                : row.omitted.isEmpty() ? "slowest " : "slowest answered ")
-                        + row.kind.plural() + ", "
-                        + (row.total() == 0 ? "no result" : SimTime.length(Math.round(row.total())))
-                        + (report.variants().size() > 1
-                                ? ": " + TextWidth.brief(row.variant, 32)
-                                : ""))
-                .toList();
-        return Optional.of(new Figure(
-                TitleWords.heading(
-                        "",
-                        title()
-                                + (variants < report.variants().size()
-                                        ? ", for the first " + variants + " variants"
-                                        : ""),
-                        List.of(
-                                tail
-                                        ? "The slowest hundredth of the operations."
-                                        : "Typical operations.",
-                                clients.note()),
-                        ""),
-                new Axis.Numbers(
-                        "latency", unit.text(), Scale.LINEAR, 0, unit.of(Math.round(longest))),
-                new Axis.Lanes("", names),
+        spans.forEach((kind, own) ->
+                series.add(new Series.Spans(words(kind), role(kind), Series.Height.FULL, own)));
+        return Optional.of(rows.figure(
+                title(),
+                tail
+                        ? "Means of the slowest hundredth of the answers."
+                        : "Means of typical requests.",
+                new Axis.Numbers("latency", unit.text(), Scale.LINEAR, 0, unit.of(longest)),
                 series));
     }
 
-    private static Series.Span span(int lane, List<Row> rows, Kind kind, double longest) {
-        Row row = rows.get(lane);
-        Unit unit = Unit.suiting(Math.round(longest));
-        double from = Stream.of(Kind.values())
-                .takeWhile(one -> one != kind)
-                .mapToDouble(row::nanos)
-                .reduce(0, Double::sum);
-        return new Series.Span(
-                lane,
-                unit.of(Math.round(from)),
-                unit.of(Math.round(from + row.nanos(kind))),
-                row.nanos(kind) < 0.14 * longest || rows.size() > MOST_ROWS / 2
-                        ? ""
-                        : SimTime.length(Math.round(row.nanos(kind))));
+    /** The parts of the critical paths of some lines of one variant. */
+    private static Map<Line, Map<Kind, Double>> meanNanos(
+            Report report, Judged judged, List<Line> lines, boolean tail) {
+        Phases phases = new Phases(judged, report.whole());
+        Map<Integer, Long> invokedNanos = new HashMap<>();
+        Map<Line, List<Operation>> chosen = new HashMap<>();
+        for (Line line : lines) {
+            List<Operation> some = operations(line, phases.answers(line.row(), line.kind()), tail);
+            some.forEach(answer -> invokedNanos.put(answer.id(), answer.invokedNanos()));
+            chosen.put(line, some);
+        }
+        Map<Integer, List<CriticalPaths.Part>> paths = new HashMap<>();
+        CriticalPaths.of(judged.run().trace(), judged.timeline(), invokedNanos, paths::put);
+        Map<Line, Map<Kind, Double>> bars = new HashMap<>();
+        chosen.forEach((line, some) -> bars.put(
+                line,
+                some.stream()
+                        .flatMap(answer -> paths.getOrDefault(answer.id(), List.of()).stream())
+                        .filter(part -> part.nanos() > 0)
+                        .collect(Collectors.toMap(
+                                CriticalPaths.Part::kind,
+                                part -> (double) part.nanos() / some.size(),
+                                Double::sum,
+                                () -> new EnumMap<>(Kind.class)))));
+        return bars;
     }
 
-    /** The operations of a bar. The median is that of all sent ones, as in the latency chart, so it may have no answer. */
-    private static List<Operation> operations(RequestAccount account, boolean tail) {
-        List<Operation> sorted = account.answered().stream()
-                .sorted(Comparator.comparingLong(Operation::latencyNanos))
+    /** The operations of a bar. The median is that of all sent ones, as in the table, so it may have no answer. */
+    private static List<Operation> operations(Line line, Stream<Operation> answers, boolean tail) {
+        List<Operation> sorted = answers.sorted(Comparator.comparingLong(Operation::latencyNanos))
                 .toList();
         int count = sorted.size();
         if (tail) {
             return sorted.subList(count - (count + 99) / 100, count);
         }
-        int median = (count + account.unanswered().size() + account.refused().size()) / 2;
+        int median = (int) (line.requests().count() - 1) / 2;
         int reach = Math.min(median / 10, count - 1 - median);
         return reach < 0 ? List.of() : sorted.subList(median - reach, median + reach + 1);
-    }
-
-    private static List<Row> rows(Judged judged, ClientGroups clients, boolean tail) {
-        Map<Row, List<Operation>> groups = new LinkedHashMap<>();
-        for (ClientGroups.Row sent : clients.rows(judged)) {
-            RequestAccount account = sent.requests();
-            long lost = account.sent().count() - account.answered().size();
-            String omitted = lost == 0
-                    ? ""
-                    : Digits.grouped(lost) + " of "
-                            + Digits.grouped(account.sent().count()) + " " + account.fate();
-            groups.put(
-                    new Row(
-                            judged.variant().name(),
-                            clients.prefix(judged, sent.group(), account.kind()),
-                            account.kind(),
-                            omitted),
-                    operations(account, tail));
-        }
-        Map<Integer, Long> invokedNanos = new HashMap<>();
-        Map<Integer, Row> rowOf = new HashMap<>();
-        groups.forEach((row, operations) -> operations.forEach(one -> {
-            invokedNanos.put(one.id(), one.invokedNanos());
-            rowOf.put(one.id(), row);
-        }));
-        CriticalPaths.of(judged.run().trace(), judged.timeline(), invokedNanos, (id, parts) -> {
-            Row row = Objects.requireNonNull(rowOf.get(id));
-            parts.forEach(part -> row.parts.merge(
-                    part.kind(),
-                    (double) part.nanos() / groups.getOrDefault(row, List.of()).size(),
-                    Double::sum));
-        });
-        return groups.keySet().stream()
-                .filter(row ->
-                        row.total() > 0 || groups.getOrDefault(row, List.of()).isEmpty())
-                .toList();
     }
 
     private static String words(Kind kind) {

@@ -61,11 +61,6 @@ record StaleShare(int reads, Quantiles stale, List<Operation> unanswered, String
         return MeasureSentences.amount("stale-share", Measurement.exactly(percent()), "%");
     }
 
-    /** {@code 13 timed out}. */
-    String missing() {
-        return Digits.grouped(unanswered.size()) + " " + fate;
-    }
-
     /** {@code 0 of 214 reads were stale}. */
     String finding() {
         return reads == 0

@@ -2,9 +2,6 @@ package dev.anachron.picture.view.chart.staleness;
 
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.view.chart.SampleRuns;
-import dev.anachron.report.Report;
-
-import java.util.Optional;
 
 /** The staleness chart with made-up measurements. */
 public final class SampleStaleness {
@@ -25,16 +22,5 @@ public final class SampleStaleness {
 
     public static Figure small() {
         return new StalenessChart().draw(SampleRuns.oneStaleRead());
-    }
-
-    /** The comparison of variants, of which only the first has the stale read of the small run. */
-    public static Optional<Figure> byVariant(Report report) {
-        return new StalenessComparison()
-                .draw(
-                        report,
-                        (judged, group) -> SampleRuns.smallStaleness().stream()
-                                .filter(read -> !read.stale()
-                                        || judged.equals(report.variants().get(0)))
-                                .toList());
     }
 }
