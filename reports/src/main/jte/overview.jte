@@ -6,9 +6,9 @@
 <section id="overview" class="run-part">
 <h2>Overview</h2>
 <figure class="chart" data-picture="overview">
-<div class="on-wide">$unsafe{Svg.render(page.overview().untitled().drawing(""), "overview")}</div>
+<div class="on-wide">$unsafe{Svg.render(page.overview().wide(), "overview")}</div>
 <div class="on-narrow">@for(var column : ForSupport.of(page.overview().stacked()))$unsafe{Svg.render(column.get(), "overview-" + column.getIndex())}@endfor</div>
-<figcaption>Each mark is a request, at the moment when it was sent. ${page.overview().note()}</figcaption>
+<figcaption>${page.overview().note()}</figcaption>
 </figure>
 </section>
 @endif

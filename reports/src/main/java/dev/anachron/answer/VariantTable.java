@@ -31,22 +31,6 @@ final class VariantTable {
     /** Further promises share a column. */
     private static final int PROMISES_AT_MOST = 3;
 
-    /** The promises that most readers know, the strongest first. */
-    private static final List<String> KNOWN = List.of(
-            "mutual-exclusion",
-            "linearizable",
-            "sequential",
-            "causal",
-            "read-your-writes",
-            "monotonic-reads",
-            "strict-serializable",
-            "serializable",
-            "snapshot-isolation",
-            "read-committed",
-            "agreement",
-            "convergence",
-            "durability");
-
     private final ResultTables tables;
     private final List<Outcome> outcomes;
     private final Map<Column, List<Cell>> differing = new LinkedHashMap<>();
@@ -149,7 +133,7 @@ final class VariantTable {
     private void addPromises(int most) {
         List<String> further = new ArrayList<>();
         int columns = 0;
-        for (String promise : promises()) {
+        for (String promise : tables.promises()) {
             Verdicts first = outcomes.getFirst().promises().get(promise);
             if (first != null
                     && outcomes.stream()
@@ -179,40 +163,6 @@ final class VariantTable {
                     .toList();
             return new Cell(String.join(", ", own), !own.isEmpty());
         });
-    }
-
-    /** That of the question, each violated one that no other explains, and without those an undecided one. If all is well, one that held. */
-    private List<String> promises() {
-        List<String> named = Stream.of(
-                        tables.asked().stream().map(Subject::key),
-                        outcomes.stream()
-                                .flatMap(one ->
-                                        BrokenPromises.named(
-                                                one.promises(its -> its.violated() > 0))
-                                                .stream())
-                                .distinct()
-                                .sorted(BrokenPromises.gravestFirst()),
-                        outcomes.stream()
-                                .filter(one ->
-                                        one.promises(its -> its.violated() > 0).isEmpty())
-                                .flatMap(one -> mostKnown(
-                                        one.promises(its -> its.status() == Status.UNKNOWN))))
-                .flatMap(some -> some)
-                .distinct()
-                .filter(name -> outcomes.stream().anyMatch(one -> one.promises().containsKey(name)))
-                .toList();
-        return named.isEmpty()
-                ? mostKnown(outcomes.stream()
-                                .flatMap(one -> one.promises(Verdicts::kept).stream())
-                                .toList())
-                        .filter(KNOWN::contains)
-                        .toList()
-                : named;
-    }
-
-    private static Stream<String> mostKnown(List<String> promises) {
-        return Stream.concat(KNOWN.stream().filter(promises::contains), promises.stream())
-                .limit(1);
     }
 
     private static boolean isViolated(Outcome outcome, String promise) {

@@ -1,5 +1,8 @@
 package dev.anachron.comparison;
 
+import dev.anachron.check.Verdict.Status;
+import dev.anachron.comparison.Outcome.Verdicts;
+import dev.anachron.report.BrokenPromises;
 import dev.anachron.comparison.Row.Setting;
 import dev.anachron.report.Harm;
 import dev.anachron.report.Judged;
@@ -41,6 +44,22 @@ public record ResultTables(
                     "fresh-after.p999")
             .map(Subject::named)
             .toList();
+
+    /** The promises that most readers know, the strongest first. */
+    private static final List<String> KNOWN = List.of(
+            "mutual-exclusion",
+            "linearizable",
+            "sequential",
+            "causal",
+            "read-your-writes",
+            "monotonic-reads",
+            "strict-serializable",
+            "serializable",
+            "snapshot-isolation",
+            "read-committed",
+            "agreement",
+            "convergence",
+            "durability");
 
     /** They are computed once, when they are first needed. */
     public static ResultTables of(Report report) {
@@ -119,6 +138,40 @@ public record ResultTables(
 
     public boolean asksFor(RequestColumn column) {
         return asked.stream().anyMatch(column::shows);
+    }
+
+    /** The promises to show: the asked one, each violated one that no other explains, or else an undecided one, or else one that held. */
+    public List<String> promises() {
+        List<String> named = Stream.of(
+                        asked.stream().map(Subject::key),
+                        outcomes.stream()
+                                .flatMap(one ->
+                                        BrokenPromises.named(
+                                                one.promises(its -> its.violated() > 0))
+                                                .stream())
+                                .distinct()
+                                .sorted(BrokenPromises.gravestFirst()),
+                        outcomes.stream()
+                                .filter(one ->
+                                        one.promises(its -> its.violated() > 0).isEmpty())
+                                .flatMap(one -> mostKnown(
+                                        one.promises(its -> its.status() == Status.UNKNOWN))))
+                .flatMap(some -> some)
+                .distinct()
+                .filter(name -> outcomes.stream().anyMatch(one -> one.promises().containsKey(name)))
+                .toList();
+        return named.isEmpty()
+                ? mostKnown(outcomes.stream()
+                                .flatMap(one -> one.promises(Verdicts::kept).stream())
+                                .toList())
+                        .filter(KNOWN::contains)
+                        .toList()
+                : named;
+    }
+
+    private static Stream<String> mostKnown(List<String> promises) {
+        return Stream.concat(KNOWN.stream().filter(promises::contains), promises.stream())
+                .limit(1);
     }
 
     public Subject subject() {

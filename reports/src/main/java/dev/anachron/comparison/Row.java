@@ -54,7 +54,7 @@ public record Row(
         };
     }
 
-    Row with(Setting other, Phase otherPhase) {
+    public Row with(Setting other, Phase otherPhase) {
         return new Row(
                 other,
                 clients,

@@ -30,7 +30,7 @@ public final class ChartOrder {
     }
 
     private static boolean isOpen(Picture chart, boolean afterOverview) {
-        return MAIN.contains(chart.name())
-                && !(afterOverview && IN_OVERVIEW.contains(chart.name()));
+        String name = PartNames.first(chart.name());
+        return MAIN.contains(name) && !(afterOverview && IN_OVERVIEW.contains(name));
     }
 }

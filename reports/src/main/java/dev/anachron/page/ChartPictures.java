@@ -1,5 +1,6 @@
 package dev.anachron.page;
 
+import java.util.ArrayList;
 import dev.anachron.page.VariantView.Picture;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.view.chart.Chart;
@@ -19,22 +20,28 @@ final class ChartPictures {
 
     static List<Picture> of(
             List<Chart> charts, Judged judged, List<Judged> variants, boolean files) {
-        return charts.stream()
-                .filter(chart -> files || chart.section() != Chart.Section.FILE)
-                .map(chart -> picture(chart, chart.drawAmong(judged, variants)))
-                .toList();
+        List<Picture> pictures = new ArrayList<>();
+        for (Chart chart : charts) {
+            if (files || chart.section() != Chart.Section.FILE) {
+                List<Figure> parts = chart.parts(judged, variants);
+                for (int part = 0; part < parts.size(); part++) {
+                    pictures.add(picture(chart, part, parts.get(part)));
+                }
+            }
+        }
+        return pictures;
     }
 
     /** The charts that compare all variants. */
     static List<Picture> of(Report report, boolean files) {
         return Comparisons.ALL.stream()
                 .filter(kind -> files || kind.section() != Chart.Section.FILE)
-                .flatMap(kind -> kind.draw(report).map(figure -> picture(kind, figure)).stream())
+                .flatMap(kind -> kind.draw(report).map(figure -> picture(kind, 0, figure)).stream())
                 .toList();
     }
 
-    private static Picture picture(ChartKind kind, Figure figure) {
+    private static Picture picture(ChartKind kind, int part, Figure figure) {
         return new Picture(
-                kind.name(), kind.title(), figure.caption(kind.caption()), kind.section(), figure);
+                PartNames.of(kind.name(), part), kind.title(), figure.caption(kind.caption()), kind.section(), figure);
     }
 }

@@ -1,14 +1,15 @@
 package dev.anachron.page;
 
+import dev.anachron.picture.view.chart.latency.LatencyChart;
 import dev.anachron.scenario.AimedSlide;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The files of a dot plot that needs several slides: {@code comparison}, {@code comparison-2}, and so on. */
+/** The files of a picture in several parts: {@code comparison}, {@code comparison-2}, and so on. */
 public final class PartNames {
     private static final Pattern FURTHER =
-            Pattern.compile("(" + AimedSlide.COMPARISON + "|slide-\\d+)-\\d+");
+            Pattern.compile("(" + AimedSlide.COMPARISON + "|" + LatencyChart.NAME + "|slide-\\d+)-\\d+");
 
     private PartNames() {}
 

@@ -8,7 +8,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Turns the page of a {@code report.json} of an earlier format into one of format 7. */
+/** Turns the page of a {@code report.json} of an earlier format into one of format 8. */
 final class ReportMigration {
     static final int OLDEST = 4;
 
@@ -40,6 +40,10 @@ final class ReportMigration {
     private static final String NO_FAULTS = """
             {"setUpLines": {"sharedFaults": "", "ownFaults": []}}""";
 
+    /** Before format 8, the note of an overview had the settings of its columns. */
+    private static final String NO_SETTINGS = """
+            {"overview": {"columns": [{"settings": ""}]}}""";
+
     private ReportMigration() {}
 
     /** Changes the page in place. Damaged parts stay as they are, so that the reader refuses them. */
@@ -47,6 +51,19 @@ final class ReportMigration {
         if (format < 6) {
             toFormat6(page);
         }
+        if (format < 7) {
+            toFormat7(page);
+        }
+        fill(page, JsonTree.of(NO_SETTINGS));
+        // The label of an axis now names its band, and must be short.
+        for (JsonNode axis : page.path("overview").findParents("label")) {
+            if (axis.path("label").asString("").startsWith("staleness: ")) {
+                ((ObjectNode) axis).put("label", "staleness");
+            }
+        }
+    }
+
+    private static void toFormat7(ObjectNode page) {
         fill(page, JsonTree.of(NO_FAULTS));
         renamePercentiles(page);
         StoredNumbers.gather(page);

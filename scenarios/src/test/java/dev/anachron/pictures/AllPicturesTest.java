@@ -57,6 +57,7 @@ class AllPicturesTest {
         }
         DotPlot.of(ResultTables.of(report), report.title(), name)
                 .forEach(plot -> wrong.addAll(unreadable(plot)));
+        wrong.addAll(ChartChecks.of(report));
         wrong.addAll(MisplacedLabels.beyondTheTable(name, pictures, inGallery(name, report)));
         assertThat(String.join("\n", wrong)).as(name).isEmpty();
         if (SAMPLE.contains(name)) {

@@ -64,8 +64,8 @@ class ChartTitlesTest {
     void anotherFindingLeavesTheNameOfTheChart() throws Exception {
         Figure figure = latency(report("two-of-five.yaml"));
 
-        assertThat(figure.title()).isEqualTo("Latency over time");
-        assertThat(figure.subtitle()).endsWith(", of which 56 timed out.");
+        assertThat(figure.title()).isEqualTo("Read latency over time");
+        assertThat(figure.subtitle()).containsPattern("^Raft · 5 nodes.*\n\\d+ of \\d+ unanswered$");
         assertThat(figure.caption("Marks.")).endsWith("Marks.").doesNotContain("never sent");
     }
 

@@ -68,7 +68,7 @@ class OverloadChartsTest {
     @Test
     void readsWithoutAnAnswerDoNotLookStale() throws Exception {
         Figure figure = new StalenessChart().draw(report(STORM).variants().get(0));
-        assertThat(Svg.render(figure.drawing())).contains(">no value<").doesNotContain(">10<");
+        assertThat(Svg.render(figure.drawing())).contains(">no answer<").doesNotContain(">10<");
     }
 
     @Test
@@ -82,7 +82,7 @@ class OverloadChartsTest {
                         .orElseThrow()
                         .figure()
                         .subtitle())
-                .contains("776 writes", "350 got no result");
+                .contains("350 of 776 unanswered");
         assertThat(variant.glance().bare())
                 .as("ticks that merge into a long bar")
                 .containsPattern("class=\"told\" d=\"[^\"]*h1\\d\\d");

@@ -174,8 +174,8 @@ class TruePicturesTest {
         assertThat(OverviewChart.of(report).columns().get(0).figures().get(1).title())
                 .startsWith("c1: 268 of 655 stale");
         assertThat(texts(new StalenessChart().draw(report.main())))
-                .contains("c1: median 2 s")
-                .anyMatch(text -> text.contains("c1: 268 of 655, c2: 0 of 38"));
+                .contains("stale reads: median 2 s")
+                .anyMatch(text -> text.contains("c1: 268 of 655 stale"));
         assertThat(distribution.series())
                 .singleElement()
                 .isInstanceOfSatisfying(Series.Line.class, line -> {

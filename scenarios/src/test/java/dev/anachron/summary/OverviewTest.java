@@ -53,7 +53,7 @@ class OverviewTest {
                 .containsExactly("strong", "bounded", "eventual", "writer");
         assertThat(levels.stream().map(one -> one.figures().get(0).y()).distinct())
                 .hasSize(1);
-        assertThat(points(levels.get(1).figures().get(0), "read"))
+        assertThat(points(levels.get(1).figures().get(0), "request"))
                 .filteredOn(at -> at.x() > 5 && at.x() < 6.9)
                 .isNotEmpty()
                 .allMatch(at -> at.y() > 80);
@@ -71,8 +71,8 @@ class OverviewTest {
         assertThat(List.of(chart.x().fraction(3), chart.x().fraction(6))).containsExactly(0.0, 1.0);
         assertThat(chart.legend())
                 .extracting(Series::name)
-                .contains("strong: read", "bounded: read");
-        assertThat(chart.title()).isEqualTo("Latency over time");
+                .contains("strong", "bounded");
+        assertThat(chart.title()).isEqualTo("Read latency over time");
     }
 
     @Test
@@ -88,10 +88,11 @@ class OverviewTest {
     @Test
     void ofEightVariantsTwoAreNamedAsLeftOut() throws Exception {
         Report report = report("summary/eight");
-        assertThat(OverviewChart.of(report).note())
-                .isEqualTo(
-                        "Left out: r3-w1, r3-w3. ‘r1-w1’: R=1, W=1; ‘r1-w2’: R=1, W=2; ‘r1-w3’: R=1, W=3;"
-                                + " ‘r2-w1’: R=2, W=1; ‘r2-w2’: R=2, W=2; ‘r2-w3’: R=2, W=3");
+        assertThat(OverviewChart.of(report).note()).isEqualTo("Left out: r3-w1, r3-w3.");
+        assertThat(OverviewChart.of(report).columns())
+                .extracting(Column::settings)
+                .containsExactly(
+                        "R=1, W=1", "R=1, W=2", "R=1, W=3", "R=2, W=1", "R=2, W=2", "R=2, W=3");
         assertThat(RangeComparison.STALENESS.draw(report).orElseThrow().toString())
                 .contains("words=0 % stale")
                 .doesNotContain("never");
@@ -116,17 +117,20 @@ class OverviewTest {
     void aDenseChartKeepsItsSlowMarks() throws Exception {
         Figure chart = new LatencyChart().draw(report("overview/long").main());
         assertThat(chart.legend()).allMatch(Series.Points.class::isInstance);
-        assertThat(points(chart, "reader: read"))
+        assertThat(points(chart, "reader"))
                 .anyMatch(at -> at.y() > 100 && Math.abs(at.x() - 200) < 1);
     }
 
     @Test
     void denseReadsAreDrawnLikeSparseWrites() throws Exception {
         Judged run = report("overview/dense-reads").main();
-        Figure chart = new LatencyChart().draw(run);
+        List<Figure> charts = new LatencyChart().parts(run, List.of(run));
         assertThat(RequestAccount.of(run.dossier(), true, "").answered()).hasSizeGreaterThan(2000);
         for (RequestAccount kind : RequestAccount.of(run.dossier())) {
-            List<Series.Vertex> marks = points(chart, kind.kind().noun());
+            List<Series.Vertex> marks = charts.stream()
+                    .filter(chart -> chart.y().label().equals(kind.kind().noun() + " latency"))
+                    .flatMap(chart -> points(chart, "request").stream())
+                    .toList();
             assertThat(kind.answered())
                     .filteredOn(one -> one.latencyNanos() > 100e6)
                     .isNotEmpty()
@@ -143,33 +147,25 @@ class OverviewTest {
         String count = (long) report.variants().get(0).measure("lost-writes") + " lost writes";
         assertThat(overview.columns())
                 .extracting(Column::harm)
-                .containsExactly(
-                        "violated durability, state-machine-safety, leader-completeness; " + count,
-                        "");
-        assertThat(points(
-                        overview.columns().get(0).figures().get(0),
-                        "write acknowledged, then lost"))
+                .containsExactly("✗\u00a0durability, " + count, "");
+        assertThat(overview.columns().get(0).figures().stream()
+                        .flatMap(band -> points(band, "acknowledged, then lost").stream()))
                 .hasSizeGreaterThan(10)
                 .allMatch(at -> at.x() > 1.9 && at.x() < 3);
-        assertThat(words(overview.drawing("")))
-                .contains(
-                        "violated durability, state-machine-safety,",
-                        "leader-completeness; " + count);
+        assertThat(words(overview.drawing(""))).contains("✗\u00a0durability, " + count);
         assertThat(OverviewChart.of(report("overview/lost-writes", "measure.from=4s"))
                         .columns()
                         .get(0)
                         .harm())
-                .startsWith(
-                        "violated durability, state-machine-safety, leader-completeness; " + count)
+                .startsWith("✗\u00a0durability, " + count)
                 .endsWith("outside this time)");
     }
 
     @Test
     void eachVariantHasItsVerdictAndOnlyVariantsAreNamedInTitles() throws Exception {
         Report report = report("overview/own-writes");
-        assertThat(words(OverviewChart.of(report).drawing("")))
-                .containsSubsequence(
-                        "violated read-your-writes", "read-your-writes held in this run");
+        assertThat(String.join(" ", words(OverviewChart.of(report).drawing(""))))
+                .containsSubsequence("✗\u00a0read-your-writes", "✓\u00a0read-your-writes");
         Judged base = report.variants().get(0);
         assertThat(new ThroughputChart().drawAmong(base, report.variants()).toString())
                 .contains("· base");
@@ -184,10 +180,10 @@ class OverviewTest {
         Overview overview = OverviewChart.of(report);
         for (Drawing one : List.of(
                 overview.drawing(""),
-                overview.untitled().drawing(""),
+                overview.wide(),
                 overview.stacked().get(0))) {
             assertThat(words(one))
-                    .contains("latency", "all 50 answered", "staleness", "sent at (s)");
+                    .contains("read latency", "all 19 answered", "staleness", "0 of 19 stale");
         }
         assertThat(overview.columns().get(0).figures())
                 .flatMap(Figure::legend)
@@ -202,15 +198,15 @@ class OverviewTest {
     @Test
     void refusedRequestsAreNotCalledAnswered() throws Exception {
         assertThat(words(OverviewChart.of(report("merged-cart")).drawing("")))
-                .contains("26 of 177 failed")
-                .doesNotContain("without result");
+                .anyMatch(words -> words.contains(" refused"))
+                .noneMatch(words -> words.contains("unanswered"));
     }
 
     @Test
     void anOpenClientHasAllItsAnswersAndItsTimeOutsAreCounted() throws Exception {
         Report report = report("overview/open-client");
         Drawing overview = OverviewChart.of(report).drawing("");
-        assertThat(words(overview)).contains("515 of 4,787 without result");
+        assertThat(words(overview)).contains("233 of 2,366 unanswered", "282 of 2,421 unanswered");
         Mark.Plot plot = (Mark.Plot) overview.marks().stream()
                 .filter(Mark.Plot.class::isInstance)
                 .findFirst()
@@ -227,6 +223,35 @@ class OverviewTest {
                         .wide()))
                 .anyMatch(one -> one.startsWith("outage for 3."))
                 .noneMatch(one -> one.startsWith("no answer") || one.startsWith("no success"));
+    }
+
+    @Test
+    void missingAnswersLieInTheLaneOfTheirOwnKind() throws Exception {
+        Report report = report("overview/open-client");
+        List<Figure> bands = OverviewChart.of(report).columns().getFirst().figures();
+
+        for (RequestAccount kind : RequestAccount.of(report.main().dossier())) {
+            Figure band = bands.get(kind.kind().ordinal());
+            double slowest = kind.sent().answered().max().millis();
+            assertThat(points(band, "request")).allMatch(at -> at.y() <= slowest);
+            assertThat(band.series())
+                    .flatMap(series -> series instanceof Series.Rug rug ? rug.at() : List.of())
+                    .hasSize(kind.unanswered().size() + kind.refused().size());
+        }
+    }
+
+    @Test
+    void sharedFaultsAreNamedOnceAndOthersAboveTheirColumn() throws Exception {
+        Overview overview = OverviewChart.of(report("dethroned-leader"));
+
+        assertThat(words(overview.drawing("")))
+                .containsOnlyOnce(
+                        "Partition of n2 and c1 from c2, n1 and n3",
+                        "Clock of n2 running 60% slow",
+                        "Pause of n2");
+        assertThat(overview.columns().getFirst().figures())
+                .extracting(band -> band.y().label())
+                .containsExactly("read latency", "staleness");
     }
 
     @Test
@@ -281,7 +306,7 @@ class OverviewTest {
     void onlyTheFailureHasReadsThatWentBackwards() throws Exception {
         assertThat(OverviewChart.of(report("monotonic-reads")).columns())
                 .extracting(
-                        one -> points(one.figures().get(1), "went backwards").size())
+                        one -> points(one.figures().get(1), "read went back").size())
                 .containsExactly(7, 0, 0);
     }
 
@@ -310,7 +335,7 @@ class OverviewTest {
 
     private static List<Series.Vertex> points(Figure figure, String name) {
         return figure.series().stream()
-                .filter(one -> one.name().equals(name))
+                .filter(one -> one instanceof Series.Points && one.name().equals(name))
                 .flatMap(one -> ((Series.Points) one).points().stream())
                 .map(Series.Point::at)
                 .toList();

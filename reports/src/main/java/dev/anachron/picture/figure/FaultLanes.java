@@ -44,7 +44,7 @@ record FaultLanes(Figure figure, double width) {
     }
 
     private List<String> lines(String label) {
-        return TextWidth.lines(label, LOOK, width, labels().size() > 2 ? 1 : 2);
+        return TextWidth.wrapped(label, LOOK, width, Integer.MAX_VALUE);
     }
 
     double height() {

@@ -76,6 +76,10 @@ public record Figure(
         }
     }
 
+    public Figure with(Heading other) {
+        return new Figure(other, x, y, series, bands, guides);
+    }
+
     Figure on(Axis otherX, Axis otherY, List<Series> marks) {
         return new Figure(heading, otherX, otherY, marks, bands, guides);
     }
@@ -99,6 +103,13 @@ public record Figure(
                 .filter(one -> !one.name().isEmpty())
                 .forEach(one -> keys.putIfAbsent(List.of(one.name(), one.role()), one));
         return List.copyOf(keys.values());
+    }
+
+    /** The series in the lane "no answer". */
+    List<Series> inLane() {
+        return series.stream()
+                .filter(some -> some instanceof Series.Rug rug && rug.edge() == Series.Edge.TOP)
+                .toList();
     }
 
     /** The series with these names, and unnamed ones in their colours; all if no name matches. */

@@ -37,6 +37,7 @@ final class FigureLayout {
     private static final double LARGEST_TITLE = 23;
     private static final double SMALLEST_TITLE = 19;
     private static final int MOST_LINES = 3;
+    private static final String NO_ANSWER = "no answer";
     private static final TextStyle SUBTITLE = TextStyle.plain(15, false);
     private static final TextStyle BODY = TextStyle.plain(14, false);
     private static final TextStyle AXIS = TextStyle.muted(14);
@@ -107,20 +108,19 @@ final class FigureLayout {
     static Mark.Plot plot(PlotScale place, List<Figure.Band> shaded, Canvas canvas) {
         Figure figure = place.figure();
         Box plot = place.plot();
+        List<Tick> heights = new ArrayList<>(apart(
+                ticks(yTicks(figure, plot.height() < LOW_PLOT ? 5 : 7), place::height),
+                _ -> Mark.Plot.TICK.size()));
+        if (place.lane() > 0) {
+            heights.add(new Tick(plot.y() + PlotScale.IN_LANE / 2, NO_ANSWER));
+        }
+        int across = (int) Math.clamp(plot.width() / TICK_ROOM, 5, 10);
         return new Mark.Plot(
                 plot,
                 apart(
-                        ticks(
-                                figure.x(),
-                                (int) Math.max(5, Math.min(10, plot.width() / TICK_ROOM)),
-                                f -> plot.x() + f * plot.width()),
+                        ticks(Ticks.of(figure.x(), across), f -> plot.x() + f * plot.width()),
                         tick -> Mark.Plot.TICK.width(tick.label()) + 2),
-                apart(
-                        ticks(
-                                figure.y(),
-                                plot.height() < LOW_PLOT ? 5 : 7,
-                                f -> plot.bottom() - f * plot.height()),
-                        tick -> Mark.Plot.TICK.size()),
+                heights,
                 shaded.stream().map(band -> place.band(band.from(), band.to())).toList(),
                 MarkLayout.of(figure, place, canvas),
                 figure.x() instanceof Axis.Numbers x && x.isTime()
@@ -134,7 +134,10 @@ final class FigureLayout {
         double fitting = Math.floor(room / TextStyle.plain(1, true).width(figure.title()));
         double size = Math.max(SMALLEST_TITLE, Math.min(LARGEST_TITLE, fitting));
         double y = lines(figure.title(), TextStyle.plain(size, true), 36);
-        return 10 + (figure.subtitle().isEmpty() ? y : lines(figure.subtitle(), SUBTITLE, y + 26));
+        for (String paragraph : figure.subtitle().lines().toList()) {
+            y = lines(paragraph, SUBTITLE, y + 24);
+        }
+        return y + 10;
     }
 
     /** Writes a text from this base line on; returns its last one. */
@@ -150,7 +153,7 @@ final class FigureLayout {
 
     /** The label of the y axis, and the legend to the right of it, or above it if a key is too long; returns where they end. */
     private double legend(double y) {
-        String label = label(figure.y());
+        String label = hasUnitsAtTicks(figure) ? figure.y().label() : label(figure.y());
         double from = MARGIN + AXIS.width(label) + 30;
         double base = y + 18;
         List<Series> row = new ArrayList<>();
@@ -211,21 +214,33 @@ final class FigureLayout {
 
     /** Where the plot begins: right of the widest label of the y axis. */
     private double left() {
-        double widest = Ticks.of(figure.y(), 7).stream()
+        double widest = yTicks(figure, 7).stream()
                 .mapToDouble(mark -> Mark.Plot.TICK.width(mark.label()))
-                .max()
-                .orElse(0);
+                .reduce(figure.inLane().isEmpty() ? 0 : Mark.Plot.TICK.width(NO_ANSWER), Math::max);
         return Math.rint(MARGIN + Math.max(24, widest) + 10);
     }
 
-    private static List<Tick> ticks(Axis axis, int most, DoubleUnaryOperator at) {
-        return Ticks.of(axis, most).stream()
+    /** Durations over time reach from milliseconds to seconds, so each of their ticks has its unit. */
+    private static boolean hasUnitsAtTicks(Figure figure) {
+        return figure.x().isTime()
+                && figure.y().withUsualTicks() instanceof Axis.Numbers y
+                && List.of("ms", "s").contains(y.unit());
+    }
+
+    private static List<Ticks.Entry> yTicks(Figure figure, int most) {
+        return hasUnitsAtTicks(figure)
+                ? Ticks.withUnits(figure.y(), most)
+                : Ticks.of(figure.y(), most);
+    }
+
+    private static List<Tick> ticks(List<Ticks.Entry> ticks, DoubleUnaryOperator at) {
+        return ticks.stream()
                 .map(mark -> new Tick(at.applyAsDouble(mark.fraction()), mark.label()))
                 .toList();
     }
 
     /** Only as many ticks as there is room for, given the extent of each label along the axis. */
-    private static List<Tick> apart(List<Tick> ticks, ToDoubleFunction<Tick> extent) {
+    static List<Tick> apart(List<Tick> ticks, ToDoubleFunction<Tick> extent) {
         List<Tick> kept = new ArrayList<>();
         Tick last = null;
         for (Tick tick : ticks) {

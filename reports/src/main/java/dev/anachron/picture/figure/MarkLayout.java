@@ -24,13 +24,10 @@ final class MarkLayout {
     /** More marks than this are a cloud, which texts may cover. */
     private static final int CLOUD = 60;
 
-    /** More dots than this are paler. */
-    private static final int MANY = 100;
-
     private static final double DOT = 7;
+    private static final double DOT_OVER_TIME = 5;
     private static final double SPOT = 3;
     private static final double BIG_DOT = 11;
-    private static final double RUG_INSET = 9;
     private static final TextStyle LABEL = TextStyle.plain(13, true);
 
     /** The parts of a lane that a span fills, from the lane's middle downwards. */
@@ -89,7 +86,7 @@ final class MarkLayout {
     }
 
     private static Mark.Dots dots(Role role, Shape shape, double size, List<Position> places) {
-        Pen pen = shape.open() ? Pen.OUTLINE : places.size() > MANY ? Pen.FAINT : Pen.TRANSLUCENT;
+        Pen pen = shape.open() ? Pen.OUTLINE : Pen.TRANSLUCENT;
         return new Mark.Dots(new Style.Paint(role, pen), shape, size, places);
     }
 
@@ -107,8 +104,6 @@ final class MarkLayout {
             return key(series.role(), points.shape(), BIG_DOT, at);
         } else if (series instanceof Series.Cards cards) {
             return key(series.role(), cards.shape(), BIG_DOT, at);
-        } else if (series instanceof Series.Rug) {
-            return key(series.role(), Shape.CROSS, DOT, at);
         } else if (series instanceof Series.Line line) {
             return key(series.role(), line.dashed(), at);
         } else if (series instanceof Series.Ways ways) {
@@ -189,7 +184,8 @@ final class MarkLayout {
             }
         }
         if (!plain.isEmpty()) {
-            marks.add(dots(points.role(), points.shape(), DOT, plain));
+            double size = place.figure().x().isTime() ? DOT_OVER_TIME : DOT;
+            marks.add(dots(points.role(), points.shape(), size, plain));
         }
         if (!big.isEmpty()) {
             marks.add(dots(points.role(), points.shape(), BIG_DOT, big));
@@ -331,16 +327,20 @@ final class MarkLayout {
         canvas.optionalText(LABEL, Anchor.START, start, y, words);
     }
 
+    /** Each series has a stripe of the lane, so that no client hides another. */
     private void rug(Series.Rug rug) {
-        double y = rug.edge() == Series.Edge.TOP
-                ? place.plot().y() + RUG_INSET
-                : place.plot().bottom() - RUG_INSET;
-        // A cross at the very edge would be cut in half.
-        double least = place.plot().x() + DOT;
-        double most = place.plot().right() - DOT;
-        List<Position> places = rug.at().stream()
-                .map(x -> new Position(Math.max(least, Math.min(most, place.x(x))), y))
+        List<Series> stripes = Series.withMarks(place.figure().inLane().toArray(Series[]::new));
+        double height = PlotScale.IN_LANE / Math.max(1, stripes.size());
+        double top = rug.edge() == Series.Edge.TOP
+                ? place.plot().y() + stripes.indexOf(rug) * height
+                : place.plot().bottom() - height;
+        List<Box> strokes = rug.at().stream()
+                .map(at -> Math.rint(place.x(at)))
+                .distinct()
+                .map(x -> new Box(x - 1.5, top, 3, height))
                 .toList();
-        marks.add(dots(rug.role(), Shape.CROSS, DOT, places));
+        if (!strokes.isEmpty()) {
+            marks.add(boxes(rug.role(), false, strokes));
+        }
     }
 }

@@ -6,7 +6,7 @@ import dev.anachron.report.SetUpLine;
 import java.util.List;
 
 /**
- * Latency above staleness, in columns that share their axes.
+ * Bands of latency above one of staleness, in columns that share their axes.
  *
  * @param note what is left out; often empty
  * @param first whether nothing broke; {@code report.json} keeps this key
@@ -16,14 +16,17 @@ public record Overview(
     /** This value is used for a run without requests. */
     public static final Overview NONE = new Overview("", SetUpLine.NONE, "", List.of(), false);
 
-    /** @param figures from top to bottom; their titles are their captions */
-    public record Column(String name, List<Figure> figures) {
-        /** The broken promise and the lost writes, which the first figure has as its notice. */
+    /**
+     * @param settings those that not all columns share
+     * @param figures from top to bottom; their titles are their captions
+     */
+    public record Column(String name, String settings, List<Figure> figures) {
+        /** The broken promises and the lost writes, which the first figure has as its notice. */
         public String harm() {
             return figures.get(0).heading().notice();
         }
 
-        /** The verdict on a promise that did not break, which the first figure has as its subtitle. */
+        /** The verdict on the promises that did not break, which the first figure has as its subtitle. */
         public String verdict() {
             return figures.get(0).subtitle();
         }
@@ -31,21 +34,18 @@ public record Overview(
 
     /** The picture in the format of a slide, with the name of its run in a corner. */
     public Drawing drawing(String source) {
-        return new OverviewLayout(this, FigureLayout.WIDTH).drawing(source);
+        return OverviewLayout.slide(this, source);
     }
 
-    /** Omits the title, the set-up and the note, which a page has as text. */
-    public Overview untitled() {
-        return new Overview("", SetUpLine.NONE, "", columns, first);
+    /** A wide picture without the title, the set-up and the note, which a page has as text. */
+    public Drawing wide() {
+        return OverviewLayout.onPage(columns, 1200);
     }
 
     /** A narrow picture of each column, for a phone. */
     public List<Drawing> stacked() {
         return columns.stream()
-                .map(one -> new OverviewLayout(
-                                new Overview("", SetUpLine.NONE, "", List.of(one), first),
-                                OverviewLayout.PHONE)
-                        .drawing(""))
+                .map(column -> OverviewLayout.onPage(List.of(column), 400))
                 .toList();
     }
 }

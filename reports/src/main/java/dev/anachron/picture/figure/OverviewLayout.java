@@ -1,5 +1,13 @@
 package dev.anachron.picture.figure;
 
+import dev.anachron.base.Digits;
+import java.util.LinkedHashMap;
+import java.util.Comparator;
+import dev.anachron.report.Texts;
+import dev.anachron.report.SetUpLine;
+import dev.anachron.report.Grouping;
+import dev.anachron.picture.model.Position;
+import dev.anachron.picture.layout.TextWidth;
 import dev.anachron.picture.figure.Overview.Column;
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.model.Anchor;
@@ -20,131 +28,288 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Places the figures of an {@link Overview} under one title and one legend. */
+/** Places the bands of an {@link Overview} under one title and one legend. Long texts make the sheet grow. */
 final class OverviewLayout {
-    static final double PHONE = 400;
-    private static final double HEIGHT = 540;
-    private static final double MARGIN = SharedHeading.MARGIN;
-    private static final double LEFT = 84;
-    private static final double GAP = 22;
-    private static final double UNDER_PLOTS = 44;
+    /** The least share of a slide's height that its plots take. */
+    private static final double PLOTS = 0.605;
 
-    private static final TextStyle NAME = TextStyle.plain(15, true);
-    private static final TextStyle BODY = SharedHeading.BODY;
+    private static final double PLOTS_ON_PAGE = 330;
+    private static final double MARGIN = 12;
+    private static final double GAP = 24;
+    private static final double UNDER_PLOTS = 42;
 
-    private static final TextStyle ROW = TextStyle.plain(13, true);
+    /** A longer text would make the sheet so large that none could be read. */
+    private static final int LETTERS_AT_MOST = 500;
+
+    /** Faults with more names have lanes, since grey bands cannot tell them apart. */
+    private static final int IN_LEGEND_AT_MOST = 3;
+
+    private static final TextStyle TITLE = TextStyle.plain(23, true);
+    private static final TextStyle SET_UP = TextStyle.muted(14);
+    private static final TextStyle NAME = TextStyle.plain(16, true);
+    private static final TextStyle SETTINGS = TextStyle.muted(13);
+    private static final TextStyle BODY = TextStyle.plain(13, false);
+    private static final TextStyle BAND = TextStyle.plain(13, true);
     private static final TextStyle HARM = TextStyle.of(13, true, Role.VIOLATION);
 
     private final Overview overview;
     private final List<Column> columns;
+    private final List<Figure> bands;
+    private final List<Figure.Band> sharedFaults;
     private final double width;
+    private final double left;
     private final double columnWidth;
     private final Canvas canvas = new Canvas();
-    private final SharedHeading heading;
 
-    OverviewLayout(Overview overview, double width) {
+    /** The lower end of the texts above the first band. */
+    private final double top;
+
+    private OverviewLayout(Overview overview, double width) {
         this.overview = overview;
         this.columns = overview.columns();
+        this.bands = columns.getFirst().figures();
+        this.sharedFaults = sharedFaults(columns);
         this.width = width;
-        this.heading = new SharedHeading(canvas, width);
-        this.columnWidth = Math.floor((width - LEFT) / columns.size() - GAP);
+        this.left = 2 * MARGIN
+                + bands.stream()
+                        .mapToDouble(band -> BAND.width(band.y().label()))
+                        .reduce(72, Math::max);
+        this.columnWidth = Math.floor((width - left) / columns.size() - GAP);
+        this.top = columnHeads(legend(heading()));
     }
 
-    Drawing drawing(String source) {
-        double y = heading.write(overview.title(), overview.setUp(), overview.note(), keys());
-        y = rowHeading(0, verdicts(captions(Column::name, NAME, y + 2)));
-        y += columns.stream()
-                .mapToDouble(one -> new FaultLanes(one.figures().get(0), columnWidth).height())
+    /** The picture in the format 16:9, on the smallest sheet that leaves the plots their share. */
+    static Drawing slide(Overview overview, String source) {
+        for (double width = FigureLayout.WIDTH; ; width += 32) {
+            OverviewLayout layout = new OverviewLayout(overview, width);
+            double height = width * 9 / 16;
+            if (layout.textHeight() <= (1 - PLOTS) * height) {
+                return layout.drawing(height, source);
+            }
+        }
+    }
+
+    static Drawing onPage(List<Column> columns, double width) {
+        OverviewLayout layout =
+                new OverviewLayout(new Overview("", SetUpLine.NONE, "", columns, false), width);
+        return layout.drawing(layout.textHeight() + PLOTS_ON_PAGE, "");
+    }
+
+    /** The faults that every column with faults has in the same words. A single column labels its faults itself. */
+    private static List<Figure.Band> sharedFaults(List<Column> columns) {
+        List<List<Figure.Band>> struck = columns.stream()
+                .map(column -> column.figures().getFirst().bands())
+                .filter(faults -> !faults.isEmpty())
+                .toList();
+        if (struck.size() < 2) {
+            return List.of();
+        }
+        List<Figure.Band> shared = struck.getFirst().stream()
+                .filter(fault -> struck.stream().allMatch(faults -> isAmong(fault, faults)))
+                .toList();
+        long names = shared.stream().map(Figure.Band::label).distinct().count();
+        return names <= IN_LEGEND_AT_MOST ? shared : List.of();
+    }
+
+    private static boolean isAmong(Figure.Band fault, List<Figure.Band> faults) {
+        return faults.stream().anyMatch(other -> other.label().equals(fault.label()));
+    }
+
+    private double heading() {
+        double room = width - 2 * MARGIN;
+        double y = write(overview.title(), TITLE, MARGIN, 3, room) + 2;
+        for (String line : TextWidth.lines(overview.setUp(), SET_UP, room)) {
+            y = write(line, SET_UP, MARGIN, y, room);
+        }
+        return write(overview.note(), BODY, MARGIN, y, room);
+    }
+
+    /** Names the shared faults, and then the marks. Returns where the legend ends. */
+    private double legend(double above) {
+        Map<String, Series> keys = new LinkedHashMap<>();
+        Map<String, List<Figure.Band>> faults =
+                Grouping.by(sharedFaults.stream(), Figure.Band::label);
+        faults.forEach((label, times) -> keys.put(
+                faults.size() == 1 ? label : label + " (" + during(times) + ")",
+                new Series.Area(label, Role.GRID, List.of())));
+        columns.stream()
+                .flatMap(column -> column.figures().stream())
+                .flatMap(band -> band.legend().stream())
+                .sorted(Comparator.comparing(series -> series instanceof Series.Rug))
+                .forEach(series -> keys.putIfAbsent(series.name(), series));
+        double x = MARGIN;
+        double line = above + 3;
+        double bottom = line;
+        for (Map.Entry<String, Series> key : keys.entrySet()) {
+            double keyWidth = 36 + BODY.width(key.getKey());
+            if (x > MARGIN && x + keyWidth > width) {
+                x = MARGIN;
+                line = bottom;
+            }
+            canvas.add(MarkLayout.key(key.getValue(), new Position(x + 10, line + 11)));
+            bottom = write(key.getKey(), BODY, x + 23, line, width - x - 23);
+            x += keyWidth;
+        }
+        return bottom + 5;
+    }
+
+    private static String during(List<Figure.Band> times) {
+        String from = Digits.brief(times.getFirst().from()) + " s";
+        String to = Digits.brief(times.getLast().to()) + " s";
+        return from.equals(to) ? from : from + " to " + to;
+    }
+
+    /** Writes name, settings and verdict above each column, and returns where the longest ends. */
+    private double columnHeads(double above) {
+        double bottom = above;
+        double verdicts = above;
+        for (int i = 0; i < columns.size(); i++) {
+            double y = write(columns.get(i).name(), NAME, left(i), above, room());
+            verdicts = Math.max(
+                    verdicts, write(columns.get(i).settings(), SETTINGS, left(i), y, room()));
+        }
+        for (int i = 0; i < columns.size(); i++) {
+            double y = write(columns.get(i).harm(), HARM, left(i), verdicts, room());
+            bottom = Math.max(bottom, write(columns.get(i).verdict(), BODY, left(i), y, room()));
+        }
+        return bottom + 4;
+    }
+
+    /** The height of all that is no plot. */
+    private double textHeight() {
+        return top
+                + lanesHeight()
+                + IntStream.range(0, bands.size())
+                        .mapToDouble(this::captionHeight)
+                        .sum()
+                + UNDER_PLOTS;
+    }
+
+    private double lanesHeight() {
+        return columns.stream()
+                .mapToDouble(column -> ownFaults(column).height())
                 .max()
                 .orElse(0);
-        int rows = columns.get(0).figures().size();
-        double bottom = HEIGHT - UNDER_PLOTS;
-        // Without a stale read, the lower axis has only its zero, and needs little height.
-        double upper = rows == 1
-                ? 1
-                : columns.get(0).figures().get(1).y() instanceof Axis.Ticked ? 0.75 : 0.48;
-        double middle = Math.rint(y + upper * (bottom - y));
-        row(0, y, middle, rows == 1);
-        if (rows > 1) {
-            row(1, rowHeading(1, middle + 10), bottom, true);
+    }
+
+    private FaultLanes ownFaults(Column column) {
+        Figure first = column.figures().getFirst();
+        List<Figure.Band> own = first.bands().stream()
+                .filter(fault -> !isAmong(fault, sharedFaults))
+                .toList();
+        return new FaultLanes(
+                new Figure(first.heading(), first.x(), first.y(), List.of(), own, List.of()),
+                columnWidth);
+    }
+
+    private double captionHeight(int band) {
+        int lines = columns.stream()
+                .mapToInt(column ->
+                        lines(column.figures().get(band).title(), BODY, room()).size())
+                .reduce(1, Math::max);
+        return lines * (BODY.size() + 2) + (band == 0 ? 8 : 13);
+    }
+
+    private Drawing drawing(double height, String source) {
+        double share = (height - textHeight())
+                / bands.stream().mapToDouble(OverviewLayout::weight).sum();
+        double y = top + lanesHeight();
+        for (int i = 0; i < columns.size(); i++) {
+            ownFaults(columns.get(i)).draw(new Box(left(i), y, columnWidth, 0), canvas);
         }
-        canvas.text(TextStyle.muted(13), Anchor.END, width - GAP, HEIGHT - 6, "sent at (s)");
-        canvas.optionalText(TextStyle.muted(12), Anchor.START, MARGIN, HEIGHT - 6, source);
-        String alt = columns.stream()
-                .map(one -> Stream.concat(
-                                Stream.of(one.name(), one.harm(), one.verdict()),
-                                one.figures().stream().map(Figure::title))
+        for (int band = 0; band < bands.size(); band++) {
+            double captions = band == 0 ? y : y + 5;
+            write(bands.get(band).y().label(), BAND, MARGIN, captions, left);
+            y += captionHeight(band);
+            double plotHeight = share * weight(bands.get(band));
+            for (int i = 0; i < columns.size(); i++) {
+                write(columns.get(i).figures().get(band).title(), BODY, left(i), captions, room());
+                plot(i, band, new Box(left(i), y, columnWidth, plotHeight));
+            }
+            y += plotHeight;
+        }
+        boolean judged = columns.stream()
+                .anyMatch(column -> !(column.harm() + column.verdict()).isEmpty());
+        String footer = Texts.joined(
+                " · ",
+                source,
+                "a dot per request, when it was sent",
+                judged ? "✓ held in this run, ✗ violated" : "");
+        canvas.optionalText(TextStyle.muted(12), Anchor.START, MARGIN, height - 6, footer);
+        return canvas.drawing(new Style.Classes("figure"), width, height, overview.title(), alt());
+    }
+
+    /** Without a stale read, an axis has only its zero, and needs little height. */
+    private static double weight(Figure band) {
+        return band.y() instanceof Axis.Ticked ? 0.2 : 1;
+    }
+
+
+    private String alt() {
+        return columns.stream()
+                .map(column -> Stream.concat(
+                                Stream.of(column.name(), column.harm(), column.verdict()),
+                                column.figures().stream().map(Figure::title))
                         .filter(words -> !words.isEmpty())
                         .collect(Collectors.joining(", ")))
                 .collect(Collectors.joining("; ", "Latency and staleness over time. ", ""));
-        return canvas.drawing(new Style.Classes("figure"), width, HEIGHT, overview.title(), alt);
-    }
-
-    private double left(int column) {
-        return LEFT + column * (columnWidth + GAP);
-    }
-
-    /** Writes what each column broke, lost or kept, and returns where the longest ends. */
-    private double verdicts(double top) {
-        double bottom = top;
-        double room = columnWidth + GAP / 2;
-        for (int i = 0; i < columns.size(); i++) {
-            double y = heading.lines(columns.get(i).harm(), HARM, left(i), top, room);
-            bottom = Math.max(
-                    bottom, heading.lines(columns.get(i).verdict(), BODY, left(i), y, room));
-        }
-        return bottom;
-    }
-
-    /** Writes a row's name and captions, and returns where they end. The name has its line even without captions. */
-    private double rowHeading(int row, double top) {
-        double y = top + ROW.size() + 3;
-        canvas.text(ROW, Anchor.START, 4, y, row == 0 ? "latency" : "staleness");
-        return Math.max(y, captions(one -> one.figures().get(row).title(), BODY, top)) + 12;
-    }
-
-    /** Writes a text for each column, and returns where the longest ends. */
-    private double captions(Function<Column, String> text, TextStyle look, double top) {
-        return IntStream.range(0, columns.size())
-                .mapToDouble(i -> heading.lines(
-                        text.apply(columns.get(i)), look, left(i), top, columnWidth + GAP / 2))
-                .max()
-                .orElse(top);
-    }
-
-    private Collection<Series> keys() {
-        Map<String, Series> keys = new TreeMap<>();
-        columns.stream()
-                .flatMap(one -> one.figures().stream())
-                .flatMap(one -> one.legend().stream())
-                .forEach(one -> keys.putIfAbsent(one.name(), one));
-        return keys.values();
     }
 
     /** Only the outer plots label their ticks, since all have the same. */
-    private void row(int row, double top, double bottom, boolean last) {
-        for (int i = 0; i < columns.size(); i++) {
-            Figure figure = columns.get(i).figures().get(row);
-            Box area = new Box(left(i), top, columnWidth, Math.max(GAP, bottom - top));
-            FaultLanes lanes = new FaultLanes(figure, columnWidth);
-            if (row == 0) {
-                lanes.draw(area, canvas);
-            }
-            Mark.Plot plot = FigureLayout.plot(new PlotScale(figure, area), lanes.shaded(), canvas);
-            String unit = " " + ((Axis.Numbers) figure.y().withUsualTicks()).unit();
-            canvas.add(new Mark.Plot(
-                    area,
-                    labelled(plot.xTicks(), last, ""),
-                    labelled(plot.yTicks(), i == 0, unit),
-                    plot.bands(),
-                    plot.marks(),
-                    null));
-        }
+    private void plot(int column, int band, Box area) {
+        Figure figure = columns.get(column).figures().get(band);
+        List<Figure.Band> shaded = sharedFaults.isEmpty()
+                ? new FaultLanes(figure, columnWidth).shaded()
+                : figure.bands();
+        Mark.Plot plot = FigureLayout.plot(new PlotScale(figure, area), shaded, canvas);
+        List<Tick> times = FigureLayout.apart(
+                plot.xTicks().stream()
+                        .map(tick -> new Tick(tick.at(), tick.label() + " s"))
+                        .filter(tick -> tick.at() - halfWidth(tick) > area.x() - GAP / 2
+                                && tick.at() + halfWidth(tick) < area.right() + GAP / 2 - 2)
+                        .toList(),
+                tick -> 2 * halfWidth(tick) + 6);
+        // A tick at the upper edge would touch the name of the band.
+        List<Tick> heights =
+                plot.yTicks().stream().filter(tick -> tick.at() > area.y() + 4).toList();
+        canvas.add(new Mark.Plot(
+                area,
+                labelled(times, band == bands.size() - 1),
+                labelled(heights, column == 0),
+                plot.bands(),
+                plot.marks(),
+                null));
     }
 
-    private static List<Tick> labelled(List<Tick> ticks, boolean shown, String unit) {
-        return ticks.stream()
-                .map(tick -> new Tick(tick.at(), shown ? tick.label() + unit : ""))
-                .toList();
+    private static double halfWidth(Tick tick) {
+        return Mark.Plot.TICK.width(tick.label()) / 2;
+    }
+
+    private static List<Tick> labelled(List<Tick> ticks, boolean shown) {
+        return shown ? ticks : ticks.stream().map(tick -> new Tick(tick.at(), "")).toList();
+    }
+
+    private double left(int column) {
+        return left + column * (columnWidth + GAP);
+    }
+
+    /** The width of a column's texts. */
+    private double room() {
+        return columnWidth + GAP / 2;
+    }
+
+    private static List<String> lines(String words, TextStyle look, double room) {
+        String shown = TextWidth.brief(words, LETTERS_AT_MOST).replace(" · ", "\u00a0· ");
+        return TextWidth.wrapped(shown, look, room, Integer.MAX_VALUE);
+    }
+
+    /** Writes a text in as many lines as it needs, and returns where it ends. */
+    private double write(String words, TextStyle look, double x, double above, double room) {
+        double y = above;
+        for (String line : lines(words, look, room)) {
+            y += look.size() + 2;
+            canvas.text(look, Anchor.START, x, y, line);
+        }
+        return y + (words.isEmpty() ? 0 : 2);
     }
 }

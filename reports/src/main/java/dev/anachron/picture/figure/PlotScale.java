@@ -4,14 +4,30 @@ import dev.anachron.picture.figure.Series.Vertex;
 import dev.anachron.picture.model.Box;
 import dev.anachron.picture.model.Position;
 
-/** Converts values of a figure into positions in the plot. */
-record PlotScale(Figure figure, Box plot) {
+/**
+ * Converts values of a figure into positions in the plot.
+ *
+ * @param lane the height of the lane "no answer" with the gap below it; 0 if there is none
+ */
+record PlotScale(Figure figure, Box plot, double lane) {
+    /** The part of that lane which its marks fill. */
+    static final double IN_LANE = 16;
+
+    PlotScale(Figure figure, Box plot) {
+        this(figure, plot, figure.inLane().isEmpty() ? 0 : IN_LANE + 9);
+    }
+
     double x(double value) {
         return plot.x() + figure.x().fraction(value) * plot.width();
     }
 
     double y(double value) {
-        return plot.bottom() - figure.y().fraction(value) * plot.height();
+        return height(figure.y().fraction(value));
+    }
+
+    /** The place of a fraction of the y axis, which ends below the lane. */
+    double height(double fraction) {
+        return plot.bottom() - fraction * (plot.height() - lane);
     }
 
     Position at(Vertex vertex) {

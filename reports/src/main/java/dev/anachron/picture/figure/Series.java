@@ -253,8 +253,11 @@ public sealed interface Series {
         BOTTOM
     }
 
-    /** Marks along an edge, for values of x without a y. */
+    /** Marks along an edge, for values of x without a y. At the top they lie in the lane "no answer". */
     record Rug(String name, Role role, Edge edge, List<Double> at) implements Series {
+        /** The lane without marks. */
+        public static final Rug EMPTY = new Rug("", Role.MARK, Edge.TOP, List.of());
+
         public Rug {
             at.forEach(x -> FiniteNumbers.require(x, "a place"));
             at = List.copyOf(at);

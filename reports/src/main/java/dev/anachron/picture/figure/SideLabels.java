@@ -35,10 +35,6 @@ final class SideLabels {
             if (series instanceof Series.Labels some) {
                 some.labels()
                         .forEach(one -> labels.add(new Label(some.role(), one.y(), one.words())));
-            } else if (series instanceof Series.Rug rug
-                    && rug.edge() == Series.Edge.TOP
-                    && figure.y().withUsualTicks() instanceof Axis.Numbers y) {
-                labels.add(new Label(rug.role(), y.to(), "no value"));
             }
         }
         size = labels.isEmpty() ? SIZE : Math.min(SIZE, Math.max(1, room - GAP) / widest());

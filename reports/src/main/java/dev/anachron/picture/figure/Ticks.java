@@ -1,5 +1,6 @@
 package dev.anachron.picture.figure;
 
+import java.util.function.DoubleFunction;
 import dev.anachron.base.Digits;
 
 import java.util.ArrayList;
@@ -16,6 +17,21 @@ final class Ticks {
 
     /** At most about {@code most} ticks. */
     static List<Entry> of(Axis axis, int most) {
+        return of(axis, most, value -> Digits.plain(value, 6));
+    }
+
+    /** The same for durations, as {@code 100 ms} and {@code 1 s}. */
+    static List<Entry> withUnits(Axis axis, int most) {
+        String unit = ((Axis.Numbers) axis.withUsualTicks()).unit();
+        return of(
+                axis,
+                most,
+                value -> unit.equals("ms") && Math.abs(value) >= 1000
+                        ? Digits.plain(value / 1000, 6) + " s"
+                        : Digits.plain(value, 6) + (value == 0 ? "" : " " + unit));
+    }
+
+    private static List<Entry> of(Axis axis, int most, DoubleFunction<String> label) {
         List<Entry> ticks = new ArrayList<>();
         if (axis instanceof Axis.Lanes lanes) {
             for (int i = 0; i < lanes.names().size(); i++) {
@@ -24,12 +40,12 @@ final class Ticks {
         } else if (axis instanceof Axis.Ticked ticked) {
             ticked.ticks()
                     .forEach(value ->
-                            ticks.add(new Entry(axis.fraction(value), Digits.plain(value, 6))));
+                            ticks.add(new Entry(axis.fraction(value), label.apply(value))));
         } else if (axis instanceof Axis.Numbers numbers) {
             for (double value : values(numbers, most)) {
                 double fraction = numbers.fraction(value);
                 if (fraction >= -1e-9 && fraction <= 1 + 1e-9) {
-                    ticks.add(new Entry(fraction, Digits.plain(value, 6)));
+                    ticks.add(new Entry(fraction, label.apply(value)));
                 }
             }
         }

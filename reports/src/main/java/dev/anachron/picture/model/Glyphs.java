@@ -21,8 +21,8 @@ final class Glyphs {
         58, 71, 37, 71, 84
     };
 
-    private static final String NARROW = "‘’·";
-    private static final String SLIM = "–≥≤";
+    private static final String NARROW = "‘’·\u00a0";
+    private static final String SLIM = "–≥≤✓✗";
 
     private Glyphs() {}
 

@@ -35,6 +35,11 @@ public interface Chart extends ChartKind {
         return draw(TitleWords.namedAmong(judged, variants));
     }
 
+    /** The same for a chart that may need several pictures. */
+    default List<Figure> parts(Judged judged, List<Judged> variants) {
+        return List.of(drawAmong(judged, variants));
+    }
+
     /** The texts around a chart. Its title is the run's finding if the chart shows that measure, and otherwise the chart's name. */
     default Figure.Heading heading(
             Judged judged, Predicate<String> shows, List<String> details, String notice) {

@@ -1,5 +1,6 @@
 package dev.anachron.picture.view.chart;
 
+import dev.anachron.report.SetUpLine;
 import dev.anachron.base.Interval;
 import dev.anachron.base.Measuring;
 import dev.anachron.base.SimTime;
@@ -24,6 +25,8 @@ public final class OverTime {
     public static final int LONGEST_NAME = 100;
     private static final int LANES_AT_MOST = 5;
 
+    private static final double INSET = 0.008;
+
     private OverTime() {}
 
     /** Seconds since the start of the run. */
@@ -34,6 +37,34 @@ public final class OverTime {
     /** The place of a value at an instant. */
     public static Series.Vertex at(long atNanos, double y) {
         return new Series.Vertex(seconds(atNanos), y);
+    }
+
+    /** The seconds of an instant, moved so far from the ends of the axis that a mark there is whole. */
+    public static double inside(Axis.Numbers x, long atNanos) {
+        double inset = INSET * (x.to() - x.from());
+        return Math.clamp(seconds(atNanos), x.from() + inset, x.to() - inset);
+    }
+
+    /** A band of the overview, with its caption as its title. */
+    public static Figure band(
+            String caption,
+            Judged judged,
+            Axis.Numbers x,
+            Axis y,
+            List<Series> series) {
+        Figure.Heading heading = new Figure.Heading(caption, "", "", "");
+        return new Figure(heading, x, y, series, bands(judged, x), List.of());
+    }
+
+    /** A band as a picture of its own, which names the variant and its set-up. */
+    public static Figure enlarged(
+            Figure band, String title, Judged judged, List<Judged> variants, String notice) {
+        String name = TitleWords.namedAmong(judged, variants).variant().name();
+        String setUp = SetUpLine.of(judged, variants)
+                .named(name)
+                .text(text -> text.length() <= 2 * TitleWords.LONGEST_SUBTITLE);
+        String subtitle = TitleWords.joined(setUp, "\n", band.title());
+        return band.with(new Figure.Heading(title, subtitle, title + ". " + subtitle, notice));
     }
 
     /** The stretch of a lane between two instants. */
@@ -60,16 +91,14 @@ public final class OverTime {
     public static List<Figure.Band> bands(Run run) {
         return bands(
                 run,
-                LONGEST_NAME,
                 fault -> Stream.of(new Interval(fault.atNanos(), fault.untilNanos())));
     }
 
-    /** The bands on an axis, with one for each pause of a garbage collector. A longer label than given names only the type. */
-    public static List<Figure.Band> bands(Judged judged, Axis.Numbers x, int letters) {
+    /** The bands on an axis, with one for each pause of a garbage collector. */
+    private static List<Figure.Band> bands(Judged judged, Axis.Numbers x) {
         return within(
                 bands(
                         judged.run(),
-                        letters,
                         fault -> fault.type() == FaultType.GARBAGE_COLLECTION
                                 ? judged.timeline().stops().stream()
                                         .filter(stop -> stop.began().fault() == fault.number())
@@ -81,7 +110,7 @@ public final class OverTime {
 
     /** Many faults are labelled by type, so that they need few lanes. Faults of recorded histories keep their spelling. */
     private static List<Figure.Band> bands(
-            Run run, int letters, Function<FaultReport, Stream<Interval>> times) {
+            Run run, Function<FaultReport, Stream<Interval>> times) {
         long end = endNanos(run);
         boolean many = run.faults().stream().map(FaultReport::label).distinct().count()
                 > LANES_AT_MOST - 1;
@@ -93,7 +122,7 @@ public final class OverTime {
                     types.size() > LANES_AT_MOST && types.indexOf(fault.type()) >= LANES_AT_MOST - 1
                             ? "other faults"
                             : fault.type().noun();
-            String name = many || fault.label().length() > letters ? type : fault.label();
+            String name = many || fault.label().length() > LONGEST_NAME ? type : fault.label();
             String label = name.equals(fault.what()) ? name : Texts.capital(name);
             times.apply(fault)
                     .filter(time -> time.fromNanos() <= end)

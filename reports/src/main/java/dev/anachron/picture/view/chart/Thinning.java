@@ -1,5 +1,7 @@
 package dev.anachron.picture.view.chart;
 
+import java.util.stream.Stream;
+import dev.anachron.report.Judged;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Series;
 
@@ -9,13 +11,35 @@ import java.util.List;
 
 /** Thins out marks that would hide each other, so that a long run makes no larger picture. */
 public final class Thinning {
-    /** Up to this many important marks are drawn larger than others. */
-    public static final int FEW = 60;
-
     private static final int COLUMNS = 400;
     private static final int ROWS = 160;
 
+    private static final int FEW = 60;
+    private static final int STRETCHES = 36;
+
     private Thinning() {}
+
+    /** Whether there are so few requests that all their dots can be large. */
+    public static boolean areFew(List<Judged> variants) {
+        return variants.stream().allMatch(judged -> judged.operations().size() <= FEW);
+    }
+
+    /** The series in pieces, so that they take turns to lie on top along the axis, and none hides another. */
+    public static Stream<Series> interleaved(List<Series.Points> all, Axis x) {
+        List<Series> pieces = new ArrayList<>();
+        for (int turn = 0; turn < all.size(); turn++) {
+            int own = turn;
+            for (int i = 0; i < all.size(); i++) {
+                Series.Points whole = all.get((turn + i) % all.size());
+                List<Series.Point> points = whole.points().stream()
+                        .filter(point ->
+                                cell(x.fraction(point.at().x()), STRETCHES) % all.size() == own)
+                        .toList();
+                pieces.add(new Series.Points(whole.name(), whole.role(), whole.shape(), points));
+            }
+        }
+        return pieces.stream();
+    }
 
     /** The first mark in each cell of a fine grid, and all marks with a note. */
     public static List<Series.Point> visible(List<Series.Point> points, Axis x, Axis y) {

@@ -145,13 +145,11 @@ class LatencyAndStalenessTest {
     }
 
     @Test
-    void aPercentileAmongTimeOutsIsOverTheTimeOut() {
+    void aTimeOutIsNotDrawnAsALatency() {
         Figure figure = new LatencyChart().draw(outage(HUNDRED_PER_SECOND));
-        assertThat(figure.title()).isEqualTo("Latency over time · cut-off");
-        assertThat(FigureText.of(figure))
-                .contains("points \"read without result\" read cross\n  2 400 !\n")
-                .doesNotContain("line read")
-                .contains("400 \"read p99 over 400 ms\"", "2 \"read median 2 ms\"");
+        assertThat(figure.title()).isEqualTo("Read latency over time");
+        assertThat(figure.subtitle()).matches("10 of \\d+ unanswered");
+        assertThat(FigureText.of(figure)).contains("rug \"request\" read top").doesNotContain(" 400");
     }
 
     /** At 100 per second, 400 reads were due in the outage. The 39 during the last wait would have been answered. */
@@ -228,7 +226,7 @@ class LatencyAndStalenessTest {
     void everyChartGivesThePercentilesOfTheStaleReads() {
         assertThat(FigureText.of(SampleStaleness.small()))
                 .startsWith("title: 1 of 3 reads were stale, by up to 1.5 s\n")
-                .contains("points \"stale read\" violation diamond\n  4 1.5 !\n");
+                .contains("points \"stale read\" violation circle\n  4 1500 !\n");
         assertThat(FigureText.of(SampleStaleness.smallDistribution()))
                 .endsWith("steps violation\n  0 33.333333\n  1500 0\n");
         String median = SampleStaleness.busyDistribution().guides().get(0).label();

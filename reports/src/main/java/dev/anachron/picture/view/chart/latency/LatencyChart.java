@@ -1,5 +1,9 @@
 package dev.anachron.picture.view.chart.latency;
 
+import dev.anachron.check.measure.OperationLatency;
+import java.util.Comparator;
+import dev.anachron.report.Texts;
+import dev.anachron.check.requests.OperationKind;
 import dev.anachron.check.measure.Waits;
 import dev.anachron.check.requests.RequestAccount;
 import dev.anachron.picture.figure.Figure;
@@ -16,17 +20,16 @@ import dev.anachron.report.Judged;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A mark for each operation at its invocation, at the height of its latency. */
+/** The overview's bands of latency, enlarged. Each kind of request has a picture of its own. */
 public final class LatencyChart extends AbstractChart implements Chart {
-    /** Each row has two labels beside the plot. */
-    private static final int ROWS_AT_MOST = 12;
+    public static final String NAME = "latency";
 
     public LatencyChart() {
         super(
-                "latency",
+                NAME,
                 "Latency over time",
-                "Each mark is an operation, at the moment its client sent it and as high as the client"
-                        + " waited. A cross got no result. An orange write was acknowledged, then lost.");
+                "Each dot is a request, at the moment its client sent it and as high as the client"
+                        + " waited. Refusals and timeouts lie in the lane \"no answer\".");
     }
 
     @Override
@@ -36,33 +39,48 @@ public final class LatencyChart extends AbstractChart implements Chart {
 
     @Override
     public Figure drawAmong(Judged judged, List<Judged> variants) {
+        return draw(kinds(variants).getFirst(), judged, variants);
+    }
+
+    @Override
+    public List<Figure> parts(Judged judged, List<Judged> variants) {
+        return kinds(variants).stream()
+                .map(kind -> draw(kind, judged, variants))
+                .toList();
+    }
+
+    /** The kind whose latency the question is about comes first. A run without requests has an empty band of reads. */
+    private static List<OperationKind> kinds(List<Judged> variants) {
+        List<OperationKind> kinds = LatencyMarks.kinds(variants).stream()
+                .sorted(Comparator.comparing(kind -> !isAsked(kind, variants)))
+                .toList();
+        return kinds.isEmpty() ? List.of(OperationKind.READ) : kinds;
+    }
+
+    /** Whether a variant's finding is a latency of this kind. */
+    public static boolean isAsked(OperationKind kind, List<Judged> variants) {
+        return variants.stream()
+                .flatMap(judged -> judged.shown().stream())
+                .anyMatch(finding -> isLatency(kind, finding.checker()));
+    }
+
+    private static boolean isLatency(OperationKind kind, String measure) {
+        return kind != OperationKind.LOCK
+                && OperationLatency.named(measure)
+                        .filter(latency -> latency.reads() == (kind == OperationKind.READ))
+                        .isPresent();
+    }
+
+    private Figure draw(OperationKind kind, Judged judged, List<Judged> variants) {
         ClientGroups groups = ClientGroups.coloured(variants);
-        LatencyMarks marks = LatencyMarks.of(judged, variants, groups);
-        List<Series> series = new ArrayList<>(marks.series(groups.names()));
-        ClientGroups numbered =
-                ClientGroups.of(variants, some -> some.rows(judged).size() <= ROWS_AT_MOST);
-        for (ClientGroups.Row row : numbered.rows(judged)) {
-            RequestAccount one = row.requests();
-            if (one.measured()) {
-                series.add(PercentileLines.labels(
-                        one.sent(),
-                        numbered.prefix(judged, row.group(), one.kind())
-                                + one.kind().noun(),
-                        groups.colour(row.group(), KindStyles.role(one.kind())),
-                        Unit.MILLIS));
-            }
-        }
-        List<RequestAccount> kinds = RequestAccount.of(judged.dossier());
-        return new Figure(
-                heading(
-                        TitleWords.namedAmong(judged, variants),
-                        Waits::isLatency,
-                        new LatencyDetails(judged, kinds).details(numbered),
-                        kinds.isEmpty() ? "no operation returned" : ""),
-                marks.x(),
-                marks.y(),
-                series,
-                OverTime.bands(judged, marks.x(), OverTime.LONGEST_NAME),
-                List.of());
+        Figure band = new LatencyMarks(kind, judged, variants, groups)
+                .band(groups.names(), OverTime.LONGEST_NAME);
+        String title = judged.shown()
+                .filter(finding -> isLatency(kind, finding.checker()))
+                .map(finding -> finding.verdict().reason())
+                .orElse(Texts.capital(kind.noun()) + " latency over time");
+        boolean empty = RequestAccount.of(judged.dossier()).isEmpty();
+        return OverTime.enlarged(
+                band, title, judged, variants, empty ? "no operation returned" : "");
     }
 }

@@ -1,5 +1,7 @@
 package dev.anachron.picture.view.chart.latency;
 
+import dev.anachron.picture.figure.Figure;
+import dev.anachron.check.requests.OperationKind;
 import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
@@ -29,107 +31,128 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The series of a variant's latencies over time, on axes that fit all variants. */
-public record LatencyMarks(Judged judged, ClientGroups groups, Axis.Numbers x, Axis.Numbers y) {
-    /** A mark that is nearer to an end of the axis than this share would be cut. */
-    private static final double INSET = 0.008;
+/** The band of one kind of request: the latencies of a variant over time, on axes that fit all variants. */
+public record LatencyMarks(
+        OperationKind kind, Judged judged, List<Judged> variants, ClientGroups groups) {
 
-    public static LatencyMarks of(Judged judged, List<Judged> variants, ClientGroups groups) {
-        return new LatencyMarks(judged, groups, OverTime.measured(variants), axis(variants));
+    /** The kinds of requests that any variant has sent, reads first. */
+    public static List<OperationKind> kinds(List<Judged> variants) {
+        return accounts(variants).map(RequestAccount::kind).distinct().sorted().toList();
+    }
+
+    private static Stream<RequestAccount> accounts(List<Judged> variants) {
+        return variants.stream().flatMap(judged -> RequestAccount.of(judged.dossier()).stream());
     }
 
     static Axis.Numbers axis(List<Judged> variants) {
-        List<Quantiles> all = variants.stream()
-                .flatMap(one -> RequestAccount.of(one.dossier()).stream())
-                .map(RequestAccount::sent)
-                .toList();
-        return Durations.axis(
-                "latency",
-                all.stream().mapToLong(one -> one.ranked(0).nanos()).min().orElse(0),
-                all.stream().mapToLong(one -> one.at(10).nanos()).min().orElse(0),
-                all.stream().mapToLong(one -> one.max().nanos()).max().orElse(0));
+        return axis("latency", accounts(variants).map(RequestAccount::sent));
     }
 
-    /** The series of some groups, with lost writes and the requests that did not succeed on top. */
-    public List<Series> series(List<String> names) {
-        List<Series> series = new ArrayList<>();
-        List<Series> onTop = new ArrayList<>();
+    private static Axis.Numbers axis(String label, Stream<Quantiles> latencies) {
+        List<Quantiles> all = latencies.filter(some -> some.count() > 0).toList();
+        return Durations.axis(
+                label,
+                all.stream().mapToLong(some -> some.ranked(0).nanos()).min().orElse(0),
+                all.stream().mapToLong(some -> some.at(10).nanos()).min().orElse(0),
+                all.stream().mapToLong(some -> some.max().nanos()).max().orElse(0));
+    }
+
+    private Stream<RequestAccount> ofAllVariants() {
+        return accounts(variants).filter(account -> account.kind() == kind);
+    }
+
+    /** Whether a request of this kind got no answer in any variant. */
+    public boolean anyMissing() {
+        return ofAllVariants().anyMatch(account -> !missing(account).isEmpty());
+    }
+
+    /**
+     * The band of some client groups. Its title counts their requests.
+     *
+     * @param letters the room for that title
+     */
+    public Figure band(List<String> names, int letters) {
+        Axis.Numbers x = OverTime.measured(variants);
+        Axis.Numbers y = axis(
+                kind.noun() + " latency",
+                ofAllVariants().map(account -> account.sent().answered()));
+        String caption = groups.caption(
+                names,
+                name -> ofGroups(List.of(name)).anyMatch(own -> !missing(own).isEmpty()),
+                this::counts,
+                letters);
+        return OverTime.band(caption, judged, x, y, series(names, x, y));
+    }
+
+    private List<Series> series(List<String> names, Axis.Numbers x, Axis y) {
         Set<Integer> lost = Stream.concat(lostWrites(names).stream(), lostUpdates(names).stream())
                 .map(Operation::id)
                 .collect(Collectors.toSet());
-        // One rule for all series, or the slow requests of a sparse one would seem to be more.
-        boolean fewSlow = accounts(names)
-                        .mapToLong(one -> countFrom(one.answered(), largeNanos(one)))
-                        .sum()
-                <= Thinning.FEW;
+        boolean large = Thinning.areFew(variants);
+        List<Series.Points> answers = new ArrayList<>();
+        List<Series> onTop = new ArrayList<>();
         for (String group : names) {
-            for (RequestAccount one : RequestAccount.of(judged.dossier(), group)) {
-                Role role = groups.colour(group, KindStyles.role(one.kind()));
-                Shape shape = KindStyles.shape(one.kind());
-                String name =
-                        groups.prefix(judged, group, one.kind()) + one.kind().noun();
-                add(
-                        series,
-                        name,
-                        role,
-                        shape,
-                        one.answered().stream()
-                                .filter(answer -> !lost.contains(answer.id()))
-                                .toList(),
-                        fewSlow ? largeNanos(one) : SimTime.NEVER);
-                add(
-                        onTop,
-                        one.kind().noun() + " acknowledged, then lost",
-                        Role.VIOLATION,
-                        shape,
-                        one.answered().stream()
-                                .filter(answer -> lost.contains(answer.id()))
-                                .toList(),
-                        0);
-                add(onTop, name + " failed", role, Shape.HOLLOW_DIAMOND, one.refused(), 0);
-                add(onTop, name + " without result", role, Shape.CROSS, one.unanswered(), 0);
+            String name = groups.names().size() > 1 ? group : "request";
+            Role role = groups.colour(group, Role.READ);
+            for (RequestAccount own : ofGroups(List.of(group)).toList()) {
+                answers.add(new Series.Points(
+                        name, role, Shape.CIRCLE, points(own.answered().stream(), large, x, y)));
+                onTop.add(new Series.Rug(name, role, Series.Edge.TOP, sentAt(missing(own), x)));
             }
         }
-        // A sparse series would vanish below a denser one.
-        series.sort(Comparator.comparingInt(one ->
-                one instanceof Series.Points some ? -some.points().size() : Integer.MIN_VALUE));
-        series.addAll(onTop);
-        return series;
+        Stream<Operation> acknowledged = ofGroups(names)
+                .flatMap(own -> own.answered().stream())
+                .filter(answer -> lost.contains(answer.id()));
+        onTop.add(new Series.Points(
+                "acknowledged, then lost",
+                Role.VIOLATION,
+                Shape.CROSS,
+                points(acknowledged, true, x, y)));
+        return Stream.concat(
+                        Stream.concat(Thinning.interleaved(answers, x), onTop.stream())
+                                .flatMap(series -> Series.withMarks(series).stream()),
+                        // The empty lane gives all variants the same axis.
+                        Stream.of(Series.Rug.EMPTY).filter(_ -> anyMissing()))
+                .toList();
     }
 
-    /** The latency from which a mark is large, since the few slow requests matter most. */
-    private static long largeNanos(RequestAccount one) {
-        return one.answered().size() <= 2 * RequestAccount.FEWEST
-                ? 0
-                : 5 * one.sent().median().nanos();
+    /** The time until a refusal or a timeout is no latency. */
+    private static List<Operation> missing(RequestAccount account) {
+        return account.requests().filter(request -> !request.ok()).toList();
     }
 
-    /** {@code c1: 516 of 4,416 without result; 3 failed}. */
-    public String caption(List<String> names, int letters) {
-        return groups.caption(
-                names,
-                name -> accounts(List.of(name))
-                        .anyMatch(one ->
-                                !one.unanswered().isEmpty() || !one.refused().isEmpty()),
-                this::counts,
-                letters);
+    private static List<Double> sentAt(List<Operation> requests, Axis.Numbers x) {
+        return requests.stream()
+                .map(request -> OverTime.inside(x, request.invokedNanos()))
+                .toList();
     }
 
+    private static List<Series.Point> points(
+            Stream<Operation> answered, boolean large, Axis.Numbers x, Axis y) {
+        List<Series.Point> points = answered.map(request -> new Series.Point(
+                        new Vertex(
+                                OverTime.inside(x, request.invokedNanos()),
+                                SimTime.toMillis(request.latencyNanos())),
+                        large,
+                        ""))
+                .toList();
+        return Thinning.visible(points, x, y);
+    }
+
+    /** {@code 516 of 4,416 unanswered, 3 refused}. */
     private String counts(List<String> names) {
-        long sent = accounts(names).mapToLong(one -> one.sent().count()).sum();
+        long sent = ofGroups(names).mapToLong(own -> own.sent().count()).sum();
         long unanswered =
-                accounts(names).mapToLong(one -> one.unanswered().size()).sum();
-        long failed = accounts(names).mapToLong(one -> one.refused().size()).sum();
-        if (unanswered + failed == 0) {
-            return sent == 0
-                    ? "no requests to measure"
-                    : "all " + Digits.grouped(sent) + " answered";
+                ofGroups(names).mapToLong(own -> own.unanswered().size()).sum();
+        long refused = ofGroups(names).mapToLong(own -> own.refused().size()).sum();
+        String verb = kind == OperationKind.TRANSACTION ? " aborted" : " refused";
+        if (unanswered + refused == 0) {
+            return sent == 0 ? "no " + kind.plural() : (sent > 1 ? "all " : "") + Digits.grouped(sent) + " answered";
+        } else if (unanswered == 0) {
+            return Digits.grouped(refused) + " of " + Digits.grouped(sent) + verb;
         }
-        if (unanswered == 0) {
-            return Digits.grouped(failed) + " of " + Digits.grouped(sent) + " failed";
-        }
-        return Digits.grouped(unanswered) + " of " + Digits.grouped(sent) + " without result"
-                + (failed == 0 ? "" : "; " + Digits.grouped(failed) + "\u00a0failed");
+        return Digits.grouped(unanswered) + " of " + Digits.grouped(sent) + " unanswered"
+                + (refused == 0 ? "" : ", " + Digits.grouped(refused) + verb);
     }
 
     /** {@code 25 lost writes}, or updates, counted over the whole run as in the table; empty for none. */
@@ -142,7 +165,7 @@ public record LatencyMarks(Judged judged, ClientGroups groups, Axis.Numbers x, A
 
     private String counted(List<Operation> lost, String noun) {
         long unmarked =
-                lost.stream().filter(one -> !judged.dossier().counts(one)).count();
+                lost.stream().filter(write -> !judged.dossier().counts(write)).count();
         return lost.isEmpty()
                 ? ""
                 : Counts.grouped(lost.size(), noun)
@@ -165,46 +188,13 @@ public record LatencyMarks(Judged judged, ClientGroups groups, Axis.Numbers x, A
     private List<Operation> ofClients(List<Operation> all, List<String> names) {
         return names.stream()
                 .map(judged.dossier().load().measuring()::clients)
-                .flatMap(clients -> all.stream().filter(one -> clients.test(one.client())))
+                .flatMap(clients -> all.stream().filter(write -> clients.test(write.client())))
                 .toList();
     }
 
-    private Stream<RequestAccount> accounts(List<String> names) {
-        return names.stream().flatMap(name -> RequestAccount.of(judged.dossier(), name).stream());
-    }
-
-    private long countFrom(List<Operation> operations, long leastNanos) {
-        return operations.stream().filter(one -> waitNanos(one) >= leastNanos).count();
-    }
-
-    /** Requests that the end cut off are drawn at the longest wait, since their ever shorter waits would look like a recovery. */
-    private void add(
-            List<Series> series,
-            String name,
-            Role role,
-            Shape shape,
-            List<Operation> operations,
-            long largeNanos) {
-        long longestNanos = operations.stream().mapToLong(this::waitNanos).max().orElse(0);
-        boolean few = countFrom(operations, largeNanos) <= Thinning.FEW;
-        double inset = INSET * (x.to() - x.from());
-        List<Series.Point> points = new ArrayList<>();
-        for (Operation one : operations) {
-            double seconds = Math.max(
-                    x.from() + inset,
-                    Math.min(x.to() - inset, OverTime.seconds(one.invokedNanos())));
-            double millis = SimTime.toMillis(
-                    one.returnedNanos() == SimTime.NEVER ? longestNanos : waitNanos(one));
-            points.add(new Series.Point(
-                    new Vertex(seconds, Math.max(y.from(), millis)),
-                    few && waitNanos(one) >= largeNanos,
-                    ""));
-        }
-        series.addAll(Series.withMarks(
-                new Series.Points(name, role, shape, Thinning.visible(points, x, y))));
-    }
-
-    private long waitNanos(Operation one) {
-        return RequestAccount.waitNanos(one, judged.run().simulatedNanos());
+    private Stream<RequestAccount> ofGroups(List<String> names) {
+        return names.stream()
+                .flatMap(name -> RequestAccount.of(judged.dossier(), name).stream())
+                .filter(account -> account.kind() == kind);
     }
 }

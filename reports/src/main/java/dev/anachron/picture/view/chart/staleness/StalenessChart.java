@@ -1,5 +1,6 @@
 package dev.anachron.picture.view.chart.staleness;
 
+import dev.anachron.check.requests.Quantiles.Sample;
 import dev.anachron.check.staleness.Staleness;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Series;
@@ -22,7 +23,7 @@ public final class StalenessChart extends AbstractChart implements Chart {
         super(
                 "staleness",
                 "Staleness over time",
-                "Each mark is a read, at the moment its client sent it. Its staleness is the time since"
+                "Each dot is a read, at the moment its client sent it. Its staleness is the time since"
                         + " the value that it returned had been overwritten; fresh reads lie at zero.");
     }
 
@@ -34,38 +35,25 @@ public final class StalenessChart extends AbstractChart implements Chart {
     @Override
     public Figure drawAmong(Judged judged, List<Judged> variants) {
         ClientGroups groups = ClientGroups.coloured(variants);
-        StalenessMarks marks = StalenessMarks.of(judged, variants, groups);
-        StaleShare share = StaleShare.of(judged, Staleness.measured(judged.dossier(), ""));
-        List<Series> series = new ArrayList<>(marks.series(groups.names()));
-        if (!share.unanswered().isEmpty()) {
-            series.add(new Series.Rug(
-                    share.fate(),
-                    Role.MARK,
-                    Series.Edge.TOP,
-                    share.unanswered().stream()
-                            .map(read -> OverTime.seconds(read.invokedNanos()))
-                            .toList()));
-        }
-        Map<String, StaleShare> shares = marks.shares();
-        shares.forEach((group, own) -> {
+        StalenessMarks marks = new StalenessMarks(judged, variants, groups);
+        Figure band = marks.band(groups.names(), OverTime.LONGEST_NAME);
+        List<Series> series = new ArrayList<>(band.series());
+        marks.shares().forEach((group, own) -> {
             if (own.stale().count() > 1) {
-                series.add(PercentileLines.labels(
-                        own.stale(),
-                        shares.size() > 1 ? group + ":" : "stale reads:",
-                        marks.colour(group),
-                        marks.unit()));
+                Sample median = own.stale().median();
+                Series.Label label =
+                        new Series.Label(median.millis(), "stale reads: median " + median.text());
+                series.add(new Series.Labels("", marks.colour(group), List.of(label)));
             }
         });
-        return new Figure(
-                findingHeading(
-                        TitleWords.namedAmong(judged, variants),
-                        share.finding(),
-                        share.details(shares),
-                        share.notice()),
-                marks.x(),
-                marks.y(),
-                series,
-                OverTime.bands(judged, marks.x(), OverTime.LONGEST_NAME),
-                List.of());
+        StaleShare share = StaleShare.of(judged, Staleness.measured(judged.dossier(), ""));
+        // Without this lane, reads that got no answer would pass for a time without stale reads.
+        List<Double> unanswered = share.unanswered().stream()
+                .map(read -> OverTime.seconds(read.invokedNanos()))
+                .toList();
+        series.addAll(Series.withMarks(new Series.Rug("", Role.MARK, Series.Edge.TOP, unanswered)));
+        Figure labelled =
+                new Figure(band.heading(), band.x(), band.y(), series, band.bands(), List.of());
+        return OverTime.enlarged(labelled, share.finding(), judged, variants, share.notice());
     }
 }

@@ -45,7 +45,7 @@ public final class StalenessDistributionChart extends AbstractChart implements C
     @Override
     public Figure draw(Judged judged) {
         List<Judged> alone = List.of(judged);
-        StalenessMarks marks = StalenessMarks.of(judged, alone, ClientGroups.coloured(alone));
+        StalenessMarks marks = new StalenessMarks(judged, alone, ClientGroups.coloured(alone));
         Map<String, StaleShare> groups = marks.shares();
         return groups.size() > 1
                 ? draw(judged, Staleness.measured(judged.dossier(), ""), groups, marks::colour)

@@ -1,5 +1,10 @@
 package dev.anachron.picture.view.chart.staleness;
 
+import dev.anachron.base.Digits;
+import dev.anachron.observation.FaultReport;
+import java.util.function.ToLongFunction;
+import dev.anachron.picture.view.chart.Durations;
+import dev.anachron.picture.figure.Figure;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.measure.LostItems;
 import dev.anachron.check.measure.ReturnedItems;
@@ -27,65 +32,91 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/**
- * The series of a variant's reads over time, on axes that fit all variants.
- *
- * @param severalStale whether several groups had stale reads, which then need the colours of their groups
- */
-public record StalenessMarks(
-        Judged judged,
-        ClientGroups groups,
-        Axis.Numbers x,
-        Axis y,
-        Unit unit,
-        boolean severalStale) {
-    public static StalenessMarks of(Judged judged, List<Judged> variants, ClientGroups groups) {
-        long mostNanos = variants.stream()
-                .flatMap(one -> Staleness.measured(one.dossier(), "").stream())
-                .mapToLong(ReadStaleness::staleNanos)
-                .max()
-                .orElse(0);
-        Unit unit = Unit.suiting(mostNanos);
-        // Without stale reads, the axis has some height, but no numbers that suggest a staleness.
-        double top = 1.3 * unit.of(mostNanos == 0 ? SimTime.millis(8) : mostNanos);
-        Axis.Numbers scale =
-                new Axis.Numbers(StaleShare.AXIS, unit.text(), Scale.LINEAR, -0.06 * top, top);
-        long staleGroups = groups.names().stream()
-                .filter(name -> variants.stream()
-                        .anyMatch(one -> new StaleReads().measure(one.dossier(), name) > 0))
-                .count();
-        return new StalenessMarks(
-                judged,
-                groups,
-                OverTime.measured(variants),
-                mostNanos > 0 ? scale : new Axis.Ticked(scale, List.of(0.0)),
-                unit,
-                staleGroups > 1);
-    }
+/** The band of staleness: the reads of a variant over time, on axes that fit all variants. */
+public record StalenessMarks(Judged judged, List<Judged> variants, ClientGroups groups) {
+    /** Beside a staleness that is this many times as great, a linear axis makes a read look fresh. */
+    private static final int FLATTENED = 20;
 
-    public List<Series> series(List<String> names) {
+    /**
+     * The band of some client groups. Its title counts their stale reads.
+     *
+     * @param letters the room for that title
+     */
+    public Figure band(List<String> names, int letters) {
+        Axis.Numbers x = OverTime.measured(variants);
+        Axis y = axis();
         List<ReadStaleness> all = reads(names);
-        List<Series> series = new ArrayList<>(
-                points("fresh read", Role.FAINT, Shape.CIRCLE, all, one -> !one.stale()));
-        for (String group : names) {
-            series.addAll(points(
-                    groups.prefix(judged, group, OperationKind.READ) + "stale read",
-                    colour(group),
-                    Shape.DIAMOND,
-                    reads(List.of(group)),
-                    ReadStaleness::stale));
-        }
-        series.addAll(points(
-                "went backwards",
-                severalStale ? Role.VIOLATION : Role.MARK,
+        boolean byClient = hasSeveralReaders();
+        List<Series> series = new ArrayList<>();
+        series.add(points("fresh read", Role.FAINT, Shape.CIRCLE, all, read -> !read.stale(), y));
+        List<Series.Points> ofGroups = names.stream()
+                .map(group -> points(
+                        byClient ? group : "stale read",
+                        colour(group),
+                        Shape.CIRCLE,
+                        reads(List.of(group)),
+                        ReadStaleness::stale,
+                        y))
+                .toList();
+        Thinning.interleaved(ofGroups, x).forEach(series::add);
+        series.add(points(
+                "read went back",
+                byClient ? Role.VIOLATION : Role.MARK,
                 Shape.HOLLOW_DIAMOND,
                 all,
-                backwards()));
-        return series;
+                backwards(),
+                y));
+        Predicate<String> stale =
+                name -> reads(List.of(name)).stream().anyMatch(ReadStaleness::stale);
+        String caption = groups.caption(names, stale, this::counts, letters)
+                + (names.stream().anyMatch(stale) ? lasting() : "");
+        return OverTime.band(
+                caption, judged, x, y, Series.withMarks(series.toArray(Series[]::new)));
     }
 
+    /** The axis is linear, so that a ramp looks like one, unless that would hide the stale reads of the healthy time. */
+    private Axis axis() {
+        long mostNanos = mostNanos(_ -> SimTime.NEVER);
+        long healthyNanos = mostNanos(variant -> variant.run().faults().stream()
+                .mapToLong(FaultReport::atNanos)
+                .min()
+                .orElse(SimTime.NEVER));
+        if (healthyNanos > 0 && FLATTENED * healthyNanos < mostNanos) {
+            return Durations.axis("staleness", 0, 0, mostNanos);
+        }
+        // Without stale reads, the axis has some height, but no numbers that suggest a staleness.
+        double top = mostNanos == 0 ? 1 : 1.15 * SimTime.toMillis(mostNanos);
+        Axis.Numbers scale = new Axis.Numbers(
+                "staleness", "ms", Scale.LINEAR, (mostNanos == 0 ? -0.5 : -0.06) * top, top);
+        return mostNanos > 0 ? scale : new Axis.Ticked(scale, List.of(0.0));
+    }
+
+    /** The greatest staleness of the reads that each variant sent before a moment. */
+    private long mostNanos(ToLongFunction<Judged> untilNanos) {
+        long mostNanos = 0;
+        for (Judged variant : variants) {
+            long endNanos = untilNanos.applyAsLong(variant);
+            for (ReadStaleness judgedRead : Staleness.measured(variant.dossier(), "")) {
+                if (judgedRead.read().invokedNanos() < endNanos) {
+                    mostNanos = Math.max(mostNanos, judgedRead.staleNanos());
+                }
+            }
+        }
+        return mostNanos;
+    }
+
+    /** The stale reads of the only reader need not say whose they are, and have the colour of harm. */
     Role colour(String group) {
-        return severalStale ? groups.colour(group, Role.VIOLATION) : Role.VIOLATION;
+        return hasSeveralReaders() ? groups.colour(group, Role.VIOLATION) : Role.VIOLATION;
+    }
+
+    private boolean hasSeveralReaders() {
+        return variants.stream()
+                        .flatMap(variant -> groups.reads(variant).stream())
+                        .map(ClientGroups.Row::group)
+                        .distinct()
+                        .count()
+                > 1;
     }
 
     /** The staleness of each group that read. */
@@ -100,14 +131,7 @@ public record StalenessMarks(
         return shares;
     }
 
-    /** {@code c1: 9 of 68 stale, up to 1.8 s; 3 backwards}. */
-    public String caption(List<String> names, int letters) {
-        Predicate<String> stale =
-                name -> reads(List.of(name)).stream().anyMatch(ReadStaleness::stale);
-        return groups.caption(names, stale, this::counts, letters)
-                + (names.stream().anyMatch(stale) ? lasting() : "");
-    }
-
+    /** {@code 9 of 68 stale, up to 1.8 s, 3 went back}. */
     private String counts(List<String> names) {
         List<ReadStaleness> reads = reads(names);
         StaleShare share = StaleShare.of(judged, reads);
@@ -118,7 +142,7 @@ public record StalenessMarks(
                         + (share.anyStale()
                                 ? ", up to " + share.stale().max().text().replace(' ', '\u00a0')
                                 : "")
-                        + (back == 0 ? "" : "; " + back + "\u00a0backwards");
+                        + (back == 0 ? "" : ", " + Digits.grouped(back) + " went back");
     }
 
     /** Such items keep reads stale for good, even when all replicas agree. */
@@ -140,24 +164,27 @@ public record StalenessMarks(
         Set<Integer> ids = new SharedData<>(
                         StalenessMarks.class, () -> SimilarViolations.backwards(judged))
                 .in(judged);
-        return one -> !ids.isEmpty() && ids.contains(one.read().id());
+        return judgedRead -> !ids.isEmpty() && ids.contains(judgedRead.read().id());
     }
 
-    private List<Series> points(
+    private Series.Points points(
             String name,
             Role role,
             Shape shape,
             List<ReadStaleness> reads,
-            Predicate<ReadStaleness> which) {
-        List<ReadStaleness> some = reads.stream().filter(which).toList();
-        boolean large = shape.open() || (shape != Shape.CIRCLE && some.size() <= Thinning.FEW / 2);
-        List<Series.Point> points = some.stream()
-                .map(one -> new Series.Point(
-                        OverTime.at(one.read().invokedNanos(), unit.of(one.staleNanos())),
+            Predicate<ReadStaleness> which,
+            Axis y) {
+        Axis.Numbers x = OverTime.measured(variants);
+        boolean large = shape.open() || Thinning.areFew(variants);
+        List<Series.Point> points = reads.stream()
+                .filter(which)
+                .map(judgedRead -> new Series.Point(
+                        new Series.Vertex(
+                                OverTime.inside(x, judgedRead.read().invokedNanos()),
+                                SimTime.toMillis(judgedRead.staleNanos())),
                         large,
                         ""))
                 .toList();
-        return Series.withMarks(
-                new Series.Points(name, role, shape, Thinning.visible(points, x, y)));
+        return new Series.Points(name, role, shape, Thinning.visible(points, x, y));
     }
 }
