@@ -97,7 +97,7 @@ class CatalogueReferenceTest {
         table("## Charts of all variants together", "file", "how to read it");
         row(
                 "comparison.png",
-                "The variants before, during and after the faults. Each dot is a median, and its line ends at p99, or for staleness at the maximum.");
+                "The variants before, during and after the faults. Each dot is a number of the table of requests.");
         Comparisons.ALL.forEach(
                 chart -> row(chart.name() + ".png", chart.title() + ". " + chart.caption()));
     }

@@ -127,10 +127,6 @@ public final class Quantiles {
         return hasP99() ? "p99" : "max";
     }
 
-    /** {@code p99 14.2 ms}, or {@code max 14.2 ms}. */
-    public String tailText() {
-        return tailName() + " " + p99().text();
-    }
 
     public Sample p99() {
         return at(99);

@@ -10,7 +10,7 @@ import dev.anachron.picture.model.Role;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The curve of all percentiles, and the values of the median and of p99 beside the plot. */
+/** The curve of all percentiles. */
 public final class PercentileLines {
     /** A step of a curve that is narrower than this, in nines, would not be visible. */
     private static final double NARROWEST_STEP = 0.01;
@@ -20,16 +20,6 @@ public final class PercentileLines {
 
     private PercentileLines() {}
 
-    /** {@code read median 8.2 ms} and {@code read p99 over 300 ms}, each at its height. */
-    public static Series labels(Quantiles quantiles, String subject, Role role, Unit unit) {
-        Sample median = quantiles.median();
-
-        Series.Label typical =
-                new Series.Label(unit.of(median.nanos()), subject + " median " + median.text());
-        Series.Label tail = new Series.Label(
-                unit.of(quantiles.p99().nanos()), subject + " " + quantiles.tailText());
-        return new Series.Labels("", role, List.of(tail, typical));
-    }
 
     /** The steps of the milliseconds over the percentiles, up to the given one. They never fall. */
     public static List<Vertex> steps(Quantiles quantiles, double lastPercentile) {

@@ -4,7 +4,7 @@ import dev.anachron.check.requests.OperationKind;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
 
-/** The colour and the mark of each kind of operation. */
+/** The colour of each kind of operation. */
 final class KindStyles {
     private KindStyles() {}
 
@@ -17,12 +17,4 @@ final class KindStyles {
         };
     }
 
-    static Shape shape(OperationKind kind) {
-        return switch (kind) {
-            case READ -> Shape.CIRCLE;
-            case WRITE -> Shape.TRIANGLE;
-            case TRANSACTION -> Shape.SQUARE;
-            case LOCK -> Shape.DIAMOND;
-        };
-    }
 }

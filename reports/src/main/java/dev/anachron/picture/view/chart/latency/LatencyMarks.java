@@ -44,9 +44,6 @@ public record LatencyMarks(
         return variants.stream().flatMap(judged -> RequestAccount.of(judged.dossier()).stream());
     }
 
-    static Axis.Numbers axis(List<Judged> variants) {
-        return axis("latency", accounts(variants).map(RequestAccount::sent));
-    }
 
     private static Axis.Numbers axis(String label, Stream<Quantiles> latencies) {
         List<Quantiles> all = latencies.filter(some -> some.count() > 0).toList();
