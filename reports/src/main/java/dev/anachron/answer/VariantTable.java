@@ -11,7 +11,6 @@ import dev.anachron.comparison.Outcome.Verdicts;
 import dev.anachron.comparison.RequestColumn;
 import dev.anachron.comparison.ResultTables;
 import dev.anachron.comparison.Row;
-import dev.anachron.report.BrokenPromises;
 import dev.anachron.report.Known;
 import dev.anachron.report.Subject;
 import dev.anachron.report.Texts;

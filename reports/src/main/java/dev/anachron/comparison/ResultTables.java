@@ -2,8 +2,8 @@ package dev.anachron.comparison;
 
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.comparison.Outcome.Verdicts;
-import dev.anachron.report.BrokenPromises;
 import dev.anachron.comparison.Row.Setting;
+import dev.anachron.report.BrokenPromises;
 import dev.anachron.report.Harm;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Known;

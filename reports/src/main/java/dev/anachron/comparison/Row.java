@@ -54,7 +54,7 @@ public record Row(
         };
     }
 
-    public Row with(Setting other, Phase otherPhase) {
+    Row with(Setting other, Phase otherPhase) {
         return new Row(
                 other,
                 clients,

@@ -1,6 +1,5 @@
 package dev.anachron.page;
 
-import java.util.ArrayList;
 import dev.anachron.page.VariantView.Picture;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.view.chart.Chart;
@@ -9,6 +8,7 @@ import dev.anachron.picture.view.chart.Comparisons;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -42,6 +42,10 @@ final class ChartPictures {
 
     private static Picture picture(ChartKind kind, int part, Figure figure) {
         return new Picture(
-                PartNames.of(kind.name(), part), kind.title(), figure.caption(kind.caption()), kind.section(), figure);
+                PartNames.of(kind.name(), part),
+                kind.title(),
+                figure.caption(kind.caption()),
+                kind.section(),
+                figure);
     }
 }

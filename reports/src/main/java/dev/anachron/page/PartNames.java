@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 
 /** The files of a picture in several parts: {@code comparison}, {@code comparison-2}, and so on. */
 public final class PartNames {
-    private static final Pattern FURTHER =
-            Pattern.compile("(" + AimedSlide.COMPARISON + "|" + LatencyChart.NAME + "|slide-\\d+)-\\d+");
+    private static final Pattern FURTHER = Pattern.compile(
+            "(" + AimedSlide.COMPARISON + "|" + LatencyChart.NAME + "|slide-\\d+)-\\d+");
 
     private PartNames() {}
 

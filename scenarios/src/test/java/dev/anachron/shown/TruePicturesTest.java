@@ -174,7 +174,7 @@ class TruePicturesTest {
         assertThat(OverviewChart.of(report).columns().get(0).figures().get(1).title())
                 .startsWith("c1: 268 of 655 stale");
         assertThat(texts(new StalenessChart().draw(report.main())))
-                .contains("stale reads: median 2 s")
+                .contains("c1: median of stale reads 2 s")
                 .anyMatch(text -> text.contains("c1: 268 of 655 stale"));
         assertThat(distribution.series())
                 .singleElement()

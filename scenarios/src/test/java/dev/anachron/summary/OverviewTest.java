@@ -69,9 +69,7 @@ class OverviewTest {
                 .draw(report("summary/levels", "measure={ from: 3s, until: 6s }")
                         .main());
         assertThat(List.of(chart.x().fraction(3), chart.x().fraction(6))).containsExactly(0.0, 1.0);
-        assertThat(chart.legend())
-                .extracting(Series::name)
-                .contains("strong", "bounded");
+        assertThat(chart.legend()).extracting(Series::name).contains("strong", "bounded");
         assertThat(chart.title()).isEqualTo("Read latency over time");
     }
 
@@ -179,9 +177,7 @@ class OverviewTest {
         Report report = report("overview/healthy-read");
         Overview overview = OverviewChart.of(report);
         for (Drawing one : List.of(
-                overview.drawing(""),
-                overview.wide(),
-                overview.stacked().get(0))) {
+                overview.drawing(""), overview.wide(), overview.stacked().get(0))) {
             assertThat(words(one))
                     .contains("read latency", "all 19 answered", "staleness", "0 of 19 stale");
         }
@@ -198,7 +194,7 @@ class OverviewTest {
     @Test
     void refusedRequestsAreNotCalledAnswered() throws Exception {
         assertThat(words(OverviewChart.of(report("merged-cart")).drawing("")))
-                .anyMatch(words -> words.contains(" refused"))
+                .contains("26 of 136 refused")
                 .noneMatch(words -> words.contains("unanswered"));
     }
 
@@ -252,6 +248,27 @@ class OverviewTest {
         assertThat(overview.columns().getFirst().figures())
                 .extracting(band -> band.y().label())
                 .containsExactly("read latency", "staleness");
+    }
+
+    @Test
+    void aViolationWithoutAStaleReadIsMarkedAndShowsItsValue() throws Exception {
+        Overview overview = OverviewChart.of(report("bank-balance"));
+
+        assertThat(overview.columns())
+                .extracting(column -> points(column.figures().getFirst(), "example of a violation")
+                        .size())
+                .containsExactly(0, 1, 0);
+        assertThat(words(overview.drawing(""))).contains("C read balance → 100");
+    }
+
+    @Test
+    void writesThatAreFarSlowerThanReadsKeepTheirBand() throws Exception {
+        assertThat(OverviewChart.of(report("consistency-levels"))
+                        .columns()
+                        .getFirst()
+                        .figures())
+                .extracting(band -> band.y().label())
+                .containsExactly("read latency", "write latency", "staleness");
     }
 
     @Test

@@ -8,12 +8,8 @@ import java.util.stream.Stream;
 public final class Aligned {
     private Aligned() {}
 
-    /**
-     * The figures with axes that cover the values of all. If some use seconds and others
-     * milliseconds, all use seconds. Axes with other differences stay as they are.
-     */
-    public static List<Figure> of(List<Figure> all) {
-        List<Figure> figures = inOneUnit(all);
+    /** The figures with axes that cover the values of all. Axes of different kinds stay as they are. */
+    public static List<Figure> of(List<Figure> figures) {
         List<Axis> x = axes(figures.stream().map(Figure::x).toList());
         List<Axis> y =
                 axes(figures.stream().map(figure -> figure.y().withUsualTicks()).toList());
@@ -23,32 +19,6 @@ public final class Aligned {
             aligned.add(figure.on(x.get(i), y.get(i), figure.series()));
         }
         return aligned;
-    }
-
-    private static List<Figure> inOneUnit(List<Figure> figures) {
-        boolean seconds = figures.stream().anyMatch(figure -> measuredIn(figure, "s"));
-        return figures.stream()
-                .map(figure -> seconds && measuredIn(figure, "ms") ? inSeconds(figure) : figure)
-                .toList();
-    }
-
-    private static boolean measuredIn(Figure figure, String unit) {
-        return figure.y().withUsualTicks() instanceof Axis.Numbers numbers
-                && numbers.scale() == Scale.LINEAR
-                && numbers.unit().equals(unit);
-    }
-
-    private static Figure inSeconds(Figure figure) {
-        Axis.Numbers millis = (Axis.Numbers) figure.y().withUsualTicks();
-        return figure.on(
-                figure.x(),
-                new Axis.Numbers(
-                        millis.label(),
-                        "s",
-                        millis.scale(),
-                        millis.from() / 1e3,
-                        millis.to() / 1e3),
-                figure.series().stream().map(one -> one.timesY(1e-3)).toList());
     }
 
     private static List<Axis> axes(List<Axis> axes) {

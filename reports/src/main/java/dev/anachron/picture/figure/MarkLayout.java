@@ -25,7 +25,10 @@ final class MarkLayout {
     private static final int CLOUD = 60;
 
     private static final double DOT = 7;
-    private static final double DOT_OVER_TIME = 5;
+
+    /** The dots of a plot that is narrower than half a slide. */
+    private static final double SMALL_DOT = 5.5;
+
     private static final double SPOT = 3;
     private static final double BIG_DOT = 11;
     private static final TextStyle LABEL = TextStyle.plain(13, true);
@@ -184,7 +187,7 @@ final class MarkLayout {
             }
         }
         if (!plain.isEmpty()) {
-            double size = place.figure().x().isTime() ? DOT_OVER_TIME : DOT;
+            double size = 2 * place.plot().width() < FigureLayout.WIDTH ? SMALL_DOT : DOT;
             marks.add(dots(points.role(), points.shape(), size, plain));
         }
         if (!big.isEmpty()) {

@@ -1,29 +1,26 @@
 package dev.anachron.picture.figure;
 
 import dev.anachron.base.Digits;
-import java.util.LinkedHashMap;
-import java.util.Comparator;
-import dev.anachron.report.Texts;
-import dev.anachron.report.SetUpLine;
-import dev.anachron.report.Grouping;
-import dev.anachron.picture.model.Position;
-import dev.anachron.picture.layout.TextWidth;
 import dev.anachron.picture.figure.Overview.Column;
 import dev.anachron.picture.layout.Canvas;
+import dev.anachron.picture.layout.TextWidth;
 import dev.anachron.picture.model.Anchor;
 import dev.anachron.picture.model.Box;
 import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.model.Mark;
 import dev.anachron.picture.model.Mark.Plot.Tick;
+import dev.anachron.picture.model.Position;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Style;
 import dev.anachron.picture.model.TextStyle;
+import dev.anachron.report.Grouping;
+import dev.anachron.report.SetUpLine;
+import dev.anachron.report.Texts;
 
-import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -135,7 +132,7 @@ final class OverviewLayout {
         columns.stream()
                 .flatMap(column -> column.figures().stream())
                 .flatMap(band -> band.legend().stream())
-                .sorted(Comparator.comparing(series -> series instanceof Series.Rug))
+                .sorted(Comparator.comparingInt(OverviewLayout::placeInLegend))
                 .forEach(series -> keys.putIfAbsent(series.name(), series));
         double x = MARGIN;
         double line = above + 3;
@@ -151,6 +148,11 @@ final class OverviewLayout {
             x += keyWidth;
         }
         return bottom + 5;
+    }
+
+    /** Clients come first. */
+    private static int placeInLegend(Series series) {
+        return series instanceof Series.Points ? Role.OF_GROUPS.contains(series.role()) ? 0 : 1 : 2;
     }
 
     private static String during(List<Figure.Band> times) {
@@ -207,7 +209,7 @@ final class OverviewLayout {
                 .mapToInt(column ->
                         lines(column.figures().get(band).title(), BODY, room()).size())
                 .reduce(1, Math::max);
-        return lines * (BODY.size() + 2) + (band == 0 ? 8 : 13);
+        return lines * (BODY.size() + 2) + (band == 0 ? 11 : 16);
     }
 
     private Drawing drawing(double height, String source) {
@@ -228,8 +230,8 @@ final class OverviewLayout {
             }
             y += plotHeight;
         }
-        boolean judged = columns.stream()
-                .anyMatch(column -> !(column.harm() + column.verdict()).isEmpty());
+        boolean judged =
+                columns.stream().anyMatch(column -> !(column.harm() + column.verdict()).isEmpty());
         String footer = Texts.joined(
                 " · ",
                 source,
@@ -243,7 +245,6 @@ final class OverviewLayout {
     private static double weight(Figure band) {
         return band.y() instanceof Axis.Ticked ? 0.2 : 1;
     }
-
 
     private String alt() {
         return columns.stream()
@@ -269,13 +270,10 @@ final class OverviewLayout {
                                 && tick.at() + halfWidth(tick) < area.right() + GAP / 2 - 2)
                         .toList(),
                 tick -> 2 * halfWidth(tick) + 6);
-        // A tick at the upper edge would touch the name of the band.
-        List<Tick> heights =
-                plot.yTicks().stream().filter(tick -> tick.at() > area.y() + 4).toList();
         canvas.add(new Mark.Plot(
                 area,
                 labelled(times, band == bands.size() - 1),
-                labelled(heights, column == 0),
+                labelled(plot.yTicks(), column == 0),
                 plot.bands(),
                 plot.marks(),
                 null));
@@ -286,7 +284,9 @@ final class OverviewLayout {
     }
 
     private static List<Tick> labelled(List<Tick> ticks, boolean shown) {
-        return shown ? ticks : ticks.stream().map(tick -> new Tick(tick.at(), "")).toList();
+        return shown
+                ? ticks
+                : ticks.stream().map(tick -> new Tick(tick.at(), "")).toList();
     }
 
     private double left(int column) {

@@ -34,23 +34,11 @@ public sealed interface Series {
                 || (one instanceof Rug rug && rug.at().isEmpty());
     }
 
-    /**
-     * This series with all heights multiplied, for another unit of y. Lanes and edges have no
-     * heights.
-     */
-    default Series timesY(double factor) {
-        return this;
-    }
-
     /** A place in a picture. */
     record Vertex(double x, double y) {
         public Vertex {
             FiniteNumbers.require(x, "a place");
             FiniteNumbers.require(y, "a place");
-        }
-
-        Vertex timesY(double factor) {
-            return new Vertex(x, y * factor);
         }
     }
 
@@ -79,17 +67,6 @@ public sealed interface Series {
         public Points {
             points = List.copyOf(points);
         }
-
-        @Override
-        public Series timesY(double factor) {
-            return new Points(
-                    name,
-                    role,
-                    shape,
-                    points.stream()
-                            .map(p -> new Point(p.at.timesY(factor), p.emphasised, p.note))
-                            .toList());
-        }
     }
 
     /**
@@ -102,12 +79,6 @@ public sealed interface Series {
             implements Series {
         public Line {
             vertices = List.copyOf(vertices);
-        }
-
-        @Override
-        public Series timesY(double factor) {
-            List<Vertex> moved = vertices.stream().map(at -> at.timesY(factor)).toList();
-            return new Line(name, role, stepped, dashed, moved);
         }
     }
 
@@ -123,12 +94,6 @@ public sealed interface Series {
         public Bars {
             FiniteNumbers.require(width, "a bar's width");
             tops = List.copyOf(tops);
-        }
-
-        @Override
-        public Series timesY(double factor) {
-            List<Vertex> moved = tops.stream().map(at -> at.timesY(factor)).toList();
-            return new Bars(name, role, width, moved);
         }
     }
 
@@ -234,16 +199,6 @@ public sealed interface Series {
     record Labels(String name, Role role, List<Label> labels) implements Series {
         public Labels {
             labels = List.copyOf(labels);
-        }
-
-        @Override
-        public Series timesY(double factor) {
-            return new Labels(
-                    name,
-                    role,
-                    labels.stream()
-                            .map(one -> new Label(one.y * factor, one.words))
-                            .toList());
         }
     }
 

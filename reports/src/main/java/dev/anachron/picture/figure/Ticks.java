@@ -1,10 +1,10 @@
 package dev.anachron.picture.figure;
 
-import java.util.function.DoubleFunction;
 import dev.anachron.base.Digits;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.DoubleFunction;
 
 /** The positions and labels of an axis' ticks. */
 final class Ticks {

@@ -127,7 +127,6 @@ public final class Quantiles {
         return hasP99() ? "p99" : "max";
     }
 
-
     public Sample p99() {
         return at(99);
     }

@@ -92,7 +92,7 @@ public record ClientGroups(List<String> names, List<String> parts, boolean merge
     }
 
     /**
-     * Gives the numbers of each harmed group or part, since those of the others would dilute them.
+     * Gives the numbers of each harmed group, since those of the others would dilute them.
      *
      * @param letters the room; if it does not suffice, the numbers are those of all groups together
      */
@@ -101,13 +101,11 @@ public record ClientGroups(List<String> names, List<String> parts, boolean merge
             Predicate<String> harmed,
             Function<List<String>, String> numbers,
             int letters) {
-        List<String> each =
-                shown.equals(ALL.names) && !parts.stream().allMatch(harmed) ? parts : shown;
-        String apart = each.stream()
+        String apart = shown.stream()
                 .filter(harmed)
                 .map(name -> name + ": " + numbers.apply(List.of(name)))
                 .collect(Collectors.joining("; "));
-        return each.size() == 1 || apart.isEmpty() || apart.length() > letters
+        return shown.size() == 1 || apart.isEmpty() || apart.length() > letters
                 ? numbers.apply(shown)
                 : apart;
     }

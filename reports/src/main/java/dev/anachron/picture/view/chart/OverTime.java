@@ -1,28 +1,36 @@
 package dev.anachron.picture.view.chart;
 
-import dev.anachron.report.SetUpLine;
 import dev.anachron.base.Interval;
 import dev.anachron.base.Measuring;
 import dev.anachron.base.SimTime;
+import dev.anachron.check.Verdict.Status;
 import dev.anachron.engine.Run;
+import dev.anachron.history.Operation;
 import dev.anachron.observation.FaultReport;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Scale;
 import dev.anachron.picture.figure.Series;
+import dev.anachron.report.BrokenPromises;
+import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
+import dev.anachron.report.SetUpLine;
+import dev.anachron.report.SimilarViolations;
 import dev.anachron.report.Texts;
 import dev.anachron.spi.Spelling;
 import dev.anachron.trace.FaultType;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Common parts of all charts over true time: the axis and the windows of the faults. */
 public final class OverTime {
     public static final int LONGEST_NAME = 100;
+    public static final String VIOLATING = "example of a violation";
     private static final int LANES_AT_MOST = 5;
 
     private static final double INSET = 0.008;
@@ -45,13 +53,20 @@ public final class OverTime {
         return Math.clamp(seconds(atNanos), x.from() + inset, x.to() - inset);
     }
 
+    /** The numbers of the operations that prove the violations which a table names. Stale reads stand out anyway. */
+    public static Set<Integer> violating(Judged judged) {
+        return BrokenPromises.named(Findings.names(judged.findings(), Status.INVALID)).stream()
+                .flatMap(promise -> Findings.named(judged, promise).stream())
+                .flatMap(finding -> judged.proof(finding).wrong().stream())
+                .filter(wrong ->
+                        SimilarViolations.staleReads(judged.dossier()).noneMatch(wrong::equals))
+                .map(Operation::id)
+                .collect(Collectors.toSet());
+    }
+
     /** A band of the overview, with its caption as its title. */
     public static Figure band(
-            String caption,
-            Judged judged,
-            Axis.Numbers x,
-            Axis y,
-            List<Series> series) {
+            String caption, Judged judged, Axis.Numbers x, Axis y, List<Series> series) {
         Figure.Heading heading = new Figure.Heading(caption, "", "", "");
         return new Figure(heading, x, y, series, bands(judged, x), List.of());
     }
@@ -89,9 +104,7 @@ public final class OverTime {
 
     /** A band for each fault, cut off at the end of the run. */
     public static List<Figure.Band> bands(Run run) {
-        return bands(
-                run,
-                fault -> Stream.of(new Interval(fault.atNanos(), fault.untilNanos())));
+        return bands(run, fault -> Stream.of(new Interval(fault.atNanos(), fault.untilNanos())));
     }
 
     /** The bands on an axis, with one for each pause of a garbage collector. */
@@ -109,8 +122,7 @@ public final class OverTime {
     }
 
     /** Many faults are labelled by type, so that they need few lanes. Faults of recorded histories keep their spelling. */
-    private static List<Figure.Band> bands(
-            Run run, Function<FaultReport, Stream<Interval>> times) {
+    private static List<Figure.Band> bands(Run run, Function<FaultReport, Stream<Interval>> times) {
         long end = endNanos(run);
         boolean many = run.faults().stream().map(FaultReport::label).distinct().count()
                 > LANES_AT_MOST - 1;

@@ -1,11 +1,8 @@
 package dev.anachron.picture.view.chart;
 
 import dev.anachron.check.requests.Quantiles;
-import dev.anachron.check.requests.Quantiles.Sample;
 import dev.anachron.picture.figure.Scale;
-import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.figure.Series.Vertex;
-import dev.anachron.picture.model.Role;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +16,6 @@ public final class PercentileLines {
     private static final double LOWEST_STEP = 1.05;
 
     private PercentileLines() {}
-
 
     /** The steps of the milliseconds over the percentiles, up to the given one. They never fall. */
     public static List<Vertex> steps(Quantiles quantiles, double lastPercentile) {

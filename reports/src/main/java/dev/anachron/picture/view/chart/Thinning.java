@@ -1,9 +1,8 @@
 package dev.anachron.picture.view.chart;
 
-import java.util.stream.Stream;
-import dev.anachron.report.Judged;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Series;
+import dev.anachron.report.Judged;
 
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -25,7 +24,7 @@ public final class Thinning {
     }
 
     /** The series in pieces, so that they take turns to lie on top along the axis, and none hides another. */
-    public static Stream<Series> interleaved(List<Series.Points> all, Axis x) {
+    public static List<Series> interleaved(List<Series.Points> all, Axis x) {
         List<Series> pieces = new ArrayList<>();
         for (int turn = 0; turn < all.size(); turn++) {
             int own = turn;
@@ -35,10 +34,11 @@ public final class Thinning {
                         .filter(point ->
                                 cell(x.fraction(point.at().x()), STRETCHES) % all.size() == own)
                         .toList();
-                pieces.add(new Series.Points(whole.name(), whole.role(), whole.shape(), points));
+                pieces.addAll(Series.withMarks(
+                        new Series.Points(whole.name(), whole.role(), whole.shape(), points)));
             }
         }
-        return pieces.stream();
+        return pieces;
     }
 
     /** The first mark in each cell of a fine grid, and all marks with a note. */

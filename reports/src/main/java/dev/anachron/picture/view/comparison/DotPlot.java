@@ -70,7 +70,7 @@ public final class DotPlot {
      * @param source the small line in a corner; may be empty
      */
     public static List<Drawing> of(ResultTables tables, String title, String source) {
-        List<RequestColumn> columns = tables.columns(true);
+        List<RequestColumn> columns = columns(tables);
         if (columns.isEmpty()) {
             return List.of();
         }
@@ -87,6 +87,15 @@ public final class DotPlot {
             plot = larger;
         }
         return IntStream.range(0, plot.parts.size()).mapToObj(plot::drawing).toList();
+    }
+
+    /** A panel of stale reads says nothing if none was stale, unless the question is about them. */
+    static List<RequestColumn> columns(ResultTables tables) {
+        boolean stale =
+                tables.requests().rows().stream().anyMatch(row -> row.stale().any());
+        return tables.columns(true).stream()
+                .filter(column -> stale || !column.isOfStaleness() || tables.asksFor(column))
+                .toList();
     }
 
     private boolean isRoomy() {

@@ -99,6 +99,8 @@ final class SweepMarks {
             return inLegend(Shape.DIAMOND, "overloaded");
         } else if (estimate.amount().atLeast()) {
             return inLegend(Shape.TRIANGLE, "lower bound");
+        } else if (estimate.unanswered().areMany()) {
+            return inLegend(Shape.HOLLOW_DIAMOND, "many requests unanswered");
         }
         return tally.outcome() == SearchOutcome.NOT_MET
                 ? inLegend(Shape.SQUARE, "missed an expectation")

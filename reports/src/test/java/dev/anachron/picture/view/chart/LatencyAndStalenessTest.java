@@ -149,7 +149,9 @@ class LatencyAndStalenessTest {
         Figure figure = new LatencyChart().draw(outage(HUNDRED_PER_SECOND));
         assertThat(figure.title()).isEqualTo("Read latency over time");
         assertThat(figure.subtitle()).matches("10 of \\d+ unanswered");
-        assertThat(FigureText.of(figure)).contains("rug \"request\" read top").doesNotContain(" 400");
+        assertThat(FigureText.of(figure))
+                .contains("rug \"request\" read top")
+                .doesNotContain(" 400");
     }
 
     /** At 100 per second, 400 reads were due in the outage. The 39 during the last wait would have been answered. */
@@ -231,6 +233,7 @@ class LatencyAndStalenessTest {
                 .endsWith("steps violation\n  0 33.333333\n  1500 0\n");
         String median = SampleStaleness.busyDistribution().guides().get(0).label();
         assertThat(median).startsWith("stale reads: median");
-        assertThat(FigureText.of(SampleStaleness.busy())).contains(median);
+        assertThat(FigureText.of(SampleStaleness.busy()))
+                .contains(median.replace("stale reads: median", "median of stale reads"));
     }
 }

@@ -69,7 +69,7 @@ class DotPlotTest {
     @MethodSource("tables")
     void eachNumberOfTheTableIsPrintedOnceBesideItsDot(String name) {
         ComparisonTable table = table(name).distinct();
-        List<String> headings = asking(table).columns(true).stream()
+        List<String> headings = DotPlot.columns(asking(table)).stream()
                 .map(column -> column.heading(table))
                 .toList();
         Map<List<String>, Amount> amounts = new HashMap<>();

@@ -12,7 +12,6 @@ import dev.anachron.picture.model.Role;
 import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.OverTime;
-import dev.anachron.picture.view.chart.Unit;
 import dev.anachron.report.Grouping;
 import dev.anachron.report.Judged;
 import dev.anachron.trace.TraceEvent.ClockChanged;
@@ -67,18 +66,17 @@ public final class ClockErrorChart extends AbstractChart implements Chart {
                 wrong.stream().flatMap(Clocks::all).mapToLong(Off::aheadNanos).summaryStatistics();
         long least = Math.min(0, ahead.getMin());
         long most = Math.max(0, ahead.getMax());
-        Unit unit = Unit.suiting(Math.max(most, -least));
-        double room = Math.max(unit.of(most - least) * 0.12, 0.001);
+        double room = Math.max(SimTime.toMillis(most - least) * 0.12, 0.001);
         return OverTime.figure(
                 judged.run(),
                 heading(judged, wrong),
                 new Axis.Numbers(
                         "ahead of true time",
-                        unit.text(),
+                        "ms",
                         Scale.LINEAR,
-                        unit.of(least) - room,
-                        unit.of(most) + room),
-                series(judged.setup().cluster().nodes(), wrong, unit));
+                        SimTime.toMillis(least) - room,
+                        SimTime.toMillis(most) + room),
+                series(judged.setup().cluster().nodes(), wrong));
     }
 
     private static List<Clocks> wrong(Run run) {
@@ -114,23 +112,23 @@ public final class ClockErrorChart extends AbstractChart implements Chart {
         }
     }
 
-    private static List<Series> series(List<NodeId> nodes, List<Clocks> wrong, Unit unit) {
+    private static List<Series> series(List<NodeId> nodes, List<Clocks> wrong) {
         List<Series> series = new ArrayList<>();
         for (Clocks clocks : wrong) {
             Role role = Role.numbered(Math.max(0, nodes.indexOf(clocks.node())));
             String name = clocks.node().name();
-            series.add(new Series.Line(name, role, false, false, line(clocks.wall(), unit)));
+            series.add(new Series.Line(name, role, false, false, line(clocks.wall())));
             if (!clocks.monotonic().equals(clocks.wall())) {
-                List<Series.Vertex> own = line(clocks.monotonic(), unit);
+                List<Series.Vertex> own = line(clocks.monotonic());
                 series.add(new Series.Line(name + ", timers", role, false, true, own));
             }
         }
         return series;
     }
 
-    private static List<Series.Vertex> line(List<Off> corners, Unit unit) {
+    private static List<Series.Vertex> line(List<Off> corners) {
         return corners.stream()
-                .map(off -> OverTime.at(off.atNanos(), unit.of(off.aheadNanos())))
+                .map(off -> OverTime.at(off.atNanos(), SimTime.toMillis(off.aheadNanos())))
                 .toList();
     }
 

@@ -2,7 +2,6 @@ package dev.anachron.picture.view.chart.latency;
 
 import dev.anachron.check.requests.OperationKind;
 import dev.anachron.picture.model.Role;
-import dev.anachron.picture.model.Shape;
 
 /** The colour of each kind of operation. */
 final class KindStyles {
@@ -16,5 +15,4 @@ final class KindStyles {
             case LOCK -> Role.THIRD;
         };
     }
-
 }

@@ -1,23 +1,17 @@
 package dev.anachron.picture.view.chart.latency;
 
 import dev.anachron.check.measure.OperationLatency;
-import java.util.Comparator;
-import dev.anachron.report.Texts;
 import dev.anachron.check.requests.OperationKind;
-import dev.anachron.check.measure.Waits;
 import dev.anachron.check.requests.RequestAccount;
 import dev.anachron.picture.figure.Figure;
-import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.ClientGroups;
 import dev.anachron.picture.view.chart.OverTime;
-import dev.anachron.picture.view.chart.PercentileLines;
-import dev.anachron.picture.view.chart.TitleWords;
-import dev.anachron.picture.view.chart.Unit;
 import dev.anachron.report.Judged;
+import dev.anachron.report.Texts;
 
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /** The overview's bands of latency, enlarged. Each kind of request has a picture of its own. */

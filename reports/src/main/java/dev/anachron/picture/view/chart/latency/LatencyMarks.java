@@ -1,17 +1,17 @@
 package dev.anachron.picture.view.chart.latency;
 
-import dev.anachron.picture.figure.Figure;
-import dev.anachron.check.requests.OperationKind;
 import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.lock.FencedWrites.LostUpdate;
 import dev.anachron.check.lost.Losses;
 import dev.anachron.check.measure.LostUpdates;
+import dev.anachron.check.requests.OperationKind;
 import dev.anachron.check.requests.Quantiles;
 import dev.anachron.check.requests.RequestAccount;
 import dev.anachron.history.Operation;
 import dev.anachron.picture.figure.Axis;
+import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.figure.Series.Vertex;
 import dev.anachron.picture.model.Role;
@@ -25,15 +25,25 @@ import dev.anachron.report.Judged;
 import dev.anachron.report.Texts;
 
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The band of one kind of request: the latencies of a variant over time, on axes that fit all variants. */
 public record LatencyMarks(
         OperationKind kind, Judged judged, List<Judged> variants, ClientGroups groups) {
+    /** A wait is drawn if it is longer than this share of the axis. */
+    private static final double VISIBLE_WAIT = 0.04;
+
+    private static final int WAITS_AT_MOST = 80;
+
+    /** With so few requests, their values say more than their latencies. */
+    private static final int TOLD_AT_MOST = 8;
+
+    private static final int TOLD_LETTERS = 30;
 
     /** The kinds of requests that any variant has sent, reads first. */
     public static List<OperationKind> kinds(List<Judged> variants) {
@@ -44,14 +54,18 @@ public record LatencyMarks(
         return variants.stream().flatMap(judged -> RequestAccount.of(judged.dossier()).stream());
     }
 
-
-    private static Axis.Numbers axis(String label, Stream<Quantiles> latencies) {
-        List<Quantiles> all = latencies.filter(some -> some.count() > 0).toList();
-        return Durations.axis(
-                label,
+    /** Without an answer, the axis has no numbers that suggest a latency. */
+    private Axis axis() {
+        List<Quantiles> all = ofAllVariants()
+                .map(account -> account.sent().answered())
+                .filter(some -> some.count() > 0)
+                .toList();
+        Axis.Numbers scale = Durations.axis(
+                kind.noun() + " latency",
                 all.stream().mapToLong(some -> some.ranked(0).nanos()).min().orElse(0),
                 all.stream().mapToLong(some -> some.at(10).nanos()).min().orElse(0),
                 all.stream().mapToLong(some -> some.max().nanos()).max().orElse(0));
+        return all.isEmpty() ? new Axis.Ticked(scale, List.of()) : scale;
     }
 
     private Stream<RequestAccount> ofAllVariants() {
@@ -70,47 +84,80 @@ public record LatencyMarks(
      */
     public Figure band(List<String> names, int letters) {
         Axis.Numbers x = OverTime.measured(variants);
-        Axis.Numbers y = axis(
-                kind.noun() + " latency",
-                ofAllVariants().map(account -> account.sent().answered()));
+        Axis y = axis();
         String caption = groups.caption(
                 names,
                 name -> ofGroups(List.of(name)).anyMatch(own -> !missing(own).isEmpty()),
-                this::counts,
+                own -> counts(own) + pending(own),
                 letters);
-        return OverTime.band(caption, judged, x, y, series(names, x, y));
+        boolean told = letters >= 2 * TOLD_LETTERS
+                && variants.stream().allMatch(any -> any.operations().size() <= TOLD_AT_MOST);
+        return OverTime.band(caption, judged, x, y, series(names, x, y, told));
     }
 
-    private List<Series> series(List<String> names, Axis.Numbers x, Axis y) {
+    private List<Series> series(List<String> names, Axis.Numbers x, Axis y, boolean told) {
+        Function<Stream<Operation>, List<Series.Point>> marks = requests -> Thinning.visible(
+                requests.map(request -> point(request, x, true, told)).toList(), x, y);
         Set<Integer> lost = Stream.concat(lostWrites(names).stream(), lostUpdates(names).stream())
                 .map(Operation::id)
                 .collect(Collectors.toSet());
+        Set<Integer> proofs = new HashSet<>(OverTime.violating(judged));
+        proofs.removeAll(lost);
         boolean large = Thinning.areFew(variants);
-        List<Series.Points> answers = new ArrayList<>();
-        List<Series> onTop = new ArrayList<>();
+        List<Series.Points> dots = new ArrayList<>();
+        // The empty lane gives all variants the same axis.
+        List<Series> lane = new ArrayList<>(anyMissing() ? List.of(Series.Rug.EMPTY) : List.of());
         for (String group : names) {
             String name = groups.names().size() > 1 ? group : "request";
             Role role = groups.colour(group, Role.READ);
-            for (RequestAccount own : ofGroups(List.of(group)).toList()) {
-                answers.add(new Series.Points(
-                        name, role, Shape.CIRCLE, points(own.answered().stream(), large, x, y)));
-                onTop.add(new Series.Rug(name, role, Series.Edge.TOP, sentAt(missing(own), x)));
-            }
+            List<Series.Point> points = answered(List.of(group))
+                    .filter(answer -> !proofs.contains(answer.id()) && !lost.contains(answer.id()))
+                    .map(request -> point(request, x, large, told))
+                    .toList();
+            dots.add(new Series.Points(name, role, Shape.CIRCLE, Thinning.visible(points, x, y)));
+            List<Double> sent = ofGroups(List.of(group))
+                    .flatMap(own -> missing(own).stream())
+                    .map(request -> OverTime.inside(x, request.invokedNanos()))
+                    .toList();
+            lane.addAll(Series.withMarks(new Series.Rug(name, role, Series.Edge.TOP, sent)));
         }
-        Stream<Operation> acknowledged = ofGroups(names)
-                .flatMap(own -> own.answered().stream())
-                .filter(answer -> lost.contains(answer.id()));
-        onTop.add(new Series.Points(
-                "acknowledged, then lost",
-                Role.VIOLATION,
-                Shape.CROSS,
-                points(acknowledged, true, x, y)));
-        return Stream.concat(
-                        Stream.concat(Thinning.interleaved(answers, x), onTop.stream())
-                                .flatMap(series -> Series.withMarks(series).stream()),
-                        // The empty lane gives all variants the same axis.
-                        Stream.of(Series.Rug.EMPTY).filter(_ -> anyMissing()))
+        Series[] harm = {
+            new Series.Points(
+                    OverTime.VIOLATING,
+                    Role.VIOLATION,
+                    Shape.DIAMOND,
+                    marks.apply(answered(names).filter(answer -> proofs.contains(answer.id())))),
+            new Series.Points(
+                    "acknowledged, then lost",
+                    Role.VIOLATION,
+                    Shape.CROSS,
+                    marks.apply(answered(names).filter(answer -> lost.contains(answer.id()))))
+        };
+        return Stream.of(
+                        Series.withMarks(waits(names, x)),
+                        Thinning.interleaved(dots, x),
+                        Series.withMarks(harm),
+                        lane)
+                .flatMap(List::stream)
                 .toList();
+    }
+
+    /** Without these lines, a request that waited for the end of a fault would seem to be answered during it. */
+    private Series waits(List<String> names, Axis.Numbers x) {
+        List<Operation> slow = answered(names)
+                .filter(request -> OverTime.seconds(request.latencyNanos())
+                        > VISIBLE_WAIT * (x.to() - x.from()))
+                .toList();
+        List<Series.Link> lines = new ArrayList<>();
+        for (int i = 0; i < slow.size(); i += Math.ceilDiv(slow.size(), WAITS_AT_MOST)) {
+            Vertex sent = point(slow.get(i), x, false, false).at();
+            lines.add(new Series.Link(sent, OverTime.at(slow.get(i).returnedNanos(), sent.y())));
+        }
+        return new Series.Ways("wait until the answer", Role.FAINT, Series.Pen.THIN, lines);
+    }
+
+    private Stream<Operation> answered(List<String> names) {
+        return ofGroups(names).flatMap(own -> own.answered().stream());
     }
 
     /** The time until a refusal or a timeout is no latency. */
@@ -118,22 +165,14 @@ public record LatencyMarks(
         return account.requests().filter(request -> !request.ok()).toList();
     }
 
-    private static List<Double> sentAt(List<Operation> requests, Axis.Numbers x) {
-        return requests.stream()
-                .map(request -> OverTime.inside(x, request.invokedNanos()))
-                .toList();
-    }
-
-    private static List<Series.Point> points(
-            Stream<Operation> answered, boolean large, Axis.Numbers x, Axis y) {
-        List<Series.Point> points = answered.map(request -> new Series.Point(
-                        new Vertex(
-                                OverTime.inside(x, request.invokedNanos()),
-                                SimTime.toMillis(request.latencyNanos())),
-                        large,
-                        ""))
-                .toList();
-        return Thinning.visible(points, x, y);
+    /** @param told whether a short text beside the dot says what the request returned */
+    private static Series.Point point(
+            Operation request, Axis.Numbers x, boolean large, boolean told) {
+        Vertex at = new Vertex(
+                OverTime.inside(x, request.invokedNanos()),
+                SimTime.toMillis(request.latencyNanos()));
+        return new Series.Point(
+                at, large, told && request.text().length() <= TOLD_LETTERS ? request.text() : "");
     }
 
     /** {@code 516 of 4,416 unanswered, 3 refused}. */
@@ -144,12 +183,21 @@ public record LatencyMarks(
         long refused = ofGroups(names).mapToLong(own -> own.refused().size()).sum();
         String verb = kind == OperationKind.TRANSACTION ? " aborted" : " refused";
         if (unanswered + refused == 0) {
-            return sent == 0 ? "no " + kind.plural() : (sent > 1 ? "all " : "") + Digits.grouped(sent) + " answered";
+            return sent == 0
+                    ? "no " + kind.plural()
+                    : (sent > 1 ? "all " : "") + Digits.grouped(sent) + " answered";
         } else if (unanswered == 0) {
             return Digits.grouped(refused) + " of " + Digits.grouped(sent) + verb;
         }
         return Digits.grouped(unanswered) + " of " + Digits.grouped(sent) + " unanswered"
                 + (refused == 0 ? "" : ", " + Digits.grouped(refused) + verb);
+    }
+
+    /** Many requests that the end of the run cut off leave a gap in the plot. */
+    private String pending(List<String> names) {
+        long sent = ofGroups(names).mapToLong(own -> own.sent().count()).sum();
+        long pending = ofGroups(names).mapToLong(RequestAccount::pending).sum();
+        return 10 * pending > sent ? ", and " + Digits.grouped(pending) + " still waiting" : "";
     }
 
     /** {@code 25 lost writes}, or updates, counted over the whole run as in the table; empty for none. */

@@ -1,5 +1,6 @@
 package dev.anachron.picture.view.chart.staleness;
 
+import dev.anachron.check.requests.OperationKind;
 import dev.anachron.check.requests.Quantiles.Sample;
 import dev.anachron.check.staleness.Staleness;
 import dev.anachron.picture.figure.Figure;
@@ -9,13 +10,10 @@ import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.ClientGroups;
 import dev.anachron.picture.view.chart.OverTime;
-import dev.anachron.picture.view.chart.PercentileLines;
-import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.report.Judged;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /** A mark for each read, at the height of the time since its value had been overwritten. */
 public final class StalenessChart extends AbstractChart implements Chart {
@@ -41,8 +39,10 @@ public final class StalenessChart extends AbstractChart implements Chart {
         marks.shares().forEach((group, own) -> {
             if (own.stale().count() > 1) {
                 Sample median = own.stale().median();
-                Series.Label label =
-                        new Series.Label(median.millis(), "stale reads: median " + median.text());
+                Series.Label label = new Series.Label(
+                        median.millis(),
+                        groups.prefix(judged, group, OperationKind.READ) + "median of stale reads "
+                                + median.text());
                 series.add(new Series.Labels("", marks.colour(group), List.of(label)));
             }
         });

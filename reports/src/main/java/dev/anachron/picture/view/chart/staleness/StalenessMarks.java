@@ -1,27 +1,23 @@
 package dev.anachron.picture.view.chart.staleness;
 
 import dev.anachron.base.Digits;
-import dev.anachron.observation.FaultReport;
-import java.util.function.ToLongFunction;
-import dev.anachron.picture.view.chart.Durations;
-import dev.anachron.picture.figure.Figure;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.measure.LostItems;
 import dev.anachron.check.measure.ReturnedItems;
-import dev.anachron.check.measure.StaleReads;
-import dev.anachron.check.requests.OperationKind;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
+import dev.anachron.observation.FaultReport;
 import dev.anachron.picture.figure.Axis;
+import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Scale;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
 import dev.anachron.picture.view.chart.ClientGroups;
+import dev.anachron.picture.view.chart.Durations;
 import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.picture.view.chart.SharedData;
 import dev.anachron.picture.view.chart.Thinning;
-import dev.anachron.picture.view.chart.Unit;
 import dev.anachron.report.Judged;
 import dev.anachron.report.SimilarViolations;
 
@@ -31,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 
 /** The band of staleness: the reads of a variant over time, on axes that fit all variants. */
 public record StalenessMarks(Judged judged, List<Judged> variants, ClientGroups groups) {
@@ -48,7 +45,10 @@ public record StalenessMarks(Judged judged, List<Judged> variants, ClientGroups 
         List<ReadStaleness> all = reads(names);
         boolean byClient = hasSeveralReaders();
         List<Series> series = new ArrayList<>();
-        series.add(points("fresh read", Role.FAINT, Shape.CIRCLE, all, read -> !read.stale(), y));
+        Set<Integer> proofs = OverTime.violating(judged);
+        Predicate<ReadStaleness> violating = read -> proofs.contains(read.read().id());
+        Predicate<ReadStaleness> fresh = violating.or(ReadStaleness::stale).negate();
+        series.add(points("fresh read", Role.FAINT, Shape.CIRCLE, all, fresh, y));
         List<Series.Points> ofGroups = names.stream()
                 .map(group -> points(
                         byClient ? group : "stale read",
@@ -58,7 +58,8 @@ public record StalenessMarks(Judged judged, List<Judged> variants, ClientGroups 
                         ReadStaleness::stale,
                         y))
                 .toList();
-        Thinning.interleaved(ofGroups, x).forEach(series::add);
+        series.addAll(Thinning.interleaved(ofGroups, x));
+        series.add(points(OverTime.VIOLATING, Role.VIOLATION, Shape.DIAMOND, all, violating, y));
         series.add(points(
                 "read went back",
                 byClient ? Role.VIOLATION : Role.MARK,
@@ -175,7 +176,7 @@ public record StalenessMarks(Judged judged, List<Judged> variants, ClientGroups 
             Predicate<ReadStaleness> which,
             Axis y) {
         Axis.Numbers x = OverTime.measured(variants);
-        boolean large = shape.open() || Thinning.areFew(variants);
+        boolean large = shape != Shape.CIRCLE || Thinning.areFew(variants);
         List<Series.Point> points = reads.stream()
                 .filter(which)
                 .map(judgedRead -> new Series.Point(
