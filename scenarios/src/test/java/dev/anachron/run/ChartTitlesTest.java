@@ -65,7 +65,7 @@ class ChartTitlesTest {
         Figure figure = latency(report("two-of-five.yaml"));
 
         assertThat(figure.title()).isEqualTo("Read latency over time");
-        assertThat(figure.subtitle()).containsPattern("^Raft · 5 nodes.*\n28 of 99 unanswered$");
+        assertThat(figure.subtitle()).containsPattern("^Raft · 5 nodes.*\n26 of 154 unanswered$");
         assertThat(figure.caption("Marks.")).endsWith("Marks.").doesNotContain("never sent");
     }
 

@@ -210,13 +210,13 @@ class ChartsTest {
                         alt: How far each wrong clock was ahead of true time: n1 up to 1s \
                         ahead; n2 up to 500ms behind.
                         x: time [s] linear 0 .. 10
-                        y: ahead of true time [s] linear -0.68 .. 1.18
+                        y: ahead of true time [ms] linear -680 .. 1180
                         band: 2 .. 4 clock of n1 jumps by 1s
                         line "n1" first
                           0 0
                           2 0
-                          2 1
-                          4 1
+                          2 1000
+                          4 1000
                           4 0
                           10 0
                         line "n1, timers" first dashed
@@ -227,7 +227,7 @@ class ChartsTest {
                         line "n2" second
                           0 0
                           5 0
-                          10 -0.5
+                          10 -500
                         """);
     }
 

@@ -213,7 +213,7 @@ class DotPlotTest {
                         taking(18, 30),
                         taking(20 + row.setting().index(), 30),
                         new Stale(0, Double.NaN, 0)));
-        assertThat(headings(asking(calm))).containsExactly("readmedian", "stalereads");
+        assertThat(headings(asking(calm))).containsExactly("readmedian");
         assertThat(headings(asking(calm, "latency.write.p99")))
                 .containsExactly("readmedian", "stalereads", "writep99");
         assertThat(headings(asking(table("transactions"))))
