@@ -193,9 +193,9 @@ class OverviewTest {
     /** The table does not count a refusal as an answer. */
     @Test
     void refusedRequestsAreNotCalledAnswered() throws Exception {
-        assertThat(words(OverviewChart.of(report("merged-cart")).drawing("")))
-                .contains("26 of 136 refused")
-                .noneMatch(words -> words.contains("unanswered"));
+        assertThat(OverviewChart.of(report("merged-cart")).drawing("").description())
+                .contains("alice: 14 of 63 refused; bob: 12 of 73 refused")
+                .doesNotContain("unanswered");
     }
 
     @Test

@@ -215,7 +215,7 @@ class DotPlotTest {
                         new Stale(0, Double.NaN, 0)));
         assertThat(headings(asking(calm))).containsExactly("readmedian");
         assertThat(headings(asking(calm, "latency.write.p99")))
-                .containsExactly("readmedian", "stalereads", "writep99");
+                .containsExactly("readmedian", "writep99");
         assertThat(headings(asking(table("transactions"))))
                 .containsExactly("transactionsanswered", "transactionmedian", "transactionp99");
     }
