@@ -171,7 +171,7 @@ class TruePicturesTest {
         Report report = Shown.ofClosedDethronedLeader().report();
         Figure distribution = new StalenessDistributionChart().draw(report.main());
 
-        assertThat(OverviewChart.of(report).columns().get(0).figures().get(1).title())
+        assertThat(OverviewChart.of(report).columns().getFirst().figures().getLast().title())
                 .startsWith("c1: 268 of 655 stale");
         assertThat(texts(new StalenessChart().draw(report.main())))
                 .contains("c1: median of stale reads 2 s")
