@@ -32,13 +32,13 @@ public record Slides(List<Named> all) {
         OUTDATED
     }
 
-    /** The whole slides that still hold. An aimed pair that is also the side-by-side picture comes once. */
+    /** The whole slides. An aimed pair that is also the side-by-side picture comes once. */
     public List<Named> onPage() {
-        List<Named> held = aimed().stream().filter(one -> one.aim == Aim.HOLDS).toList();
+        List<Named> aimed = aimed();
         Stream<Named> pair = of("").stream()
                 .filter(one -> one.name.equals(MessageSlides.SIDE_BY_SIDE))
-                .filter(one -> held.stream().noneMatch(own -> own.slide.equals(one.slide)));
-        return Stream.concat(pair, held.stream()).toList();
+                .filter(one -> aimed.stream().noneMatch(own -> own.slide.equals(one.slide)));
+        return Stream.concat(pair, aimed.stream()).toList();
     }
 
     /** Those that the scenario asks for. */

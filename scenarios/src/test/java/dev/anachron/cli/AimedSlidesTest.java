@@ -278,16 +278,19 @@ class AimedSlidesTest {
     }
 
     @Test
-    void thePageFoldsItsSlidesAndOmitsThoseOfAnotherRun() throws IOException {
+    void thePageFoldsItsSlidesAndSaysIfTheyWereMeantForAnotherRun() throws IOException {
         String file = file("slides: [{ title: All agree, arrows: ann 1s }]");
         Path page = Path.of(out(), "report.html");
         run(file);
         assertThat(Files.readString(page))
                 .containsSubsequence(
-                        "id=\"variant-1\"", "<details class=\"fold\"><summary><h2>Slides");
+                        "id=\"variant-1\"", "<details class=\"fold\"><summary><h2>Slides")
+                .doesNotContain("may miss their point");
         run(file, "--seed", "2");
         String html = Files.readString(page);
-        assertThat(html).doesNotContain("id=\"slides\"");
+        assertThat(html)
+                .containsSubsequence(
+                        "id=\"slides\"", "Messages for ann 1s", "may miss their point");
         assertThat(chart("slide-1.png")).exists();
         Ran.of("report", out());
         assertThat(page).hasContent(html);

@@ -116,6 +116,14 @@ class LegendTest {
     }
 
     @Test
+    void aChangeDoesNotArriveInASectionThatTheVariantReplaces() throws Exception {
+        Variant other = variants(RAFT + "variants: { other: { faults: [{ at: 1ms, crash: n1 }] } }")
+                .getLast();
+        assertThat(ReadersChange.in(other, List.of("faults.1.for=2s", "network.latency=3ms")))
+                .containsExactly("network.latency: 3ms");
+    }
+
+    @Test
     @Tag("slow")
     void aSweepAndItsMergedPartsSayWhatIsTrueOfAllRuns(@TempDir Path folder) throws Exception {
         Path file = Files.writeString(

@@ -31,11 +31,13 @@ public final class ReadersChange {
                 .toList();
     }
 
-    /** A variant's own value for a path replaces the reader's. */
+    /** A variant's own value for a path, or for a section around it, replaces the reader's. */
     private static boolean reaches(String set, Variant variant) {
         String path = set.substring(0, Math.max(0, set.indexOf('='))).strip();
         return !set.startsWith(VARIANTS)
-                && variant.changes().stream().noneMatch(one -> one.startsWith(path + ": "));
+                && variant.changes().stream()
+                        .map(change -> change.substring(0, change.indexOf(": ")))
+                        .noneMatch(own -> (path + ".").startsWith(own + "."));
     }
 
     private static String words(String set) {

@@ -127,6 +127,8 @@ class Experiment {
   reseed(seed) {
     this.refused = [];
     this.seed = seed;
+    // The moment that is shown means nothing with another seed.
+    session.stage.openAtStory(session.stage.film);
     this.changedByReader();
   }
 

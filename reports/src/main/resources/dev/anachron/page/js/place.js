@@ -27,7 +27,10 @@ function moment(stage, always) {
 /** @param {boolean=} withMoment */
 function view(withMoment = false) {
   const stage = session.stage;
-  return stage ? stage.film.anchor + moment(stage, withMoment) + (session.experiment?.fragment ?? '') : '';
+  const experiment = session.experiment;
+  // While a change runs, the player's moment is still one of the old run.
+  const isOld = experiment && experiment.shown !== experiment.wanted;
+  return stage ? stage.film.anchor + (isOld ? '' : moment(stage, withMoment)) + (experiment?.fragment ?? '') : '';
 }
 
 function fragment() {

@@ -1,9 +1,21 @@
 // Puts a page that was just computed in the place of this one, around the reader, who stays where he is.
+import { make } from './elements.js';
 import { readFilms } from './film.js';
 import { session } from './session.js';
 import { startPage, stopPage } from './start.js';
 
 const PARTS = ['header.answer', 'main', '#legend'];
+
+const SLIDE_NEEDS = 'A slide needs the requests or elections that the scenario names for it, or two variants whose results differ.';
+/** The parts that a change can take from a page, each with the sentence that then stands in its place. */
+const ABSENT = new Map([
+  ['#overview', 'There is no overview, since no client’s workload sent a request in this run.'],
+  ['#compared', 'The variants are not compared in a chart. That needs two variants, a fault, and requests from a workload.'],
+  ['#slides', 'No slide applies any more. ' + SLIDE_NEEDS]
+]);
+
+/** @type {?Node} the content of the page before the first change */
+let original = null;
 
 function parsed(html) {
   const template = document.createElement('template');
@@ -69,6 +81,27 @@ function keepShapes(fresh) {
   });
 }
 
+/** Says why a part of the original page is missing, after the part that came before it. */
+function explainAbsent(main) {
+  original = original ?? document.querySelector('main').cloneNode(true);
+  let before = main.firstElementChild;
+  original.querySelectorAll(':scope > section[id], #compared').forEach(part => {
+    const name = '#' + CSS.escape(part.id);
+    if (ABSENT.has(name) && !main.querySelector(name)) {
+      const absent = make(main, 'section', 'absent');
+      absent.id = part.id;
+      make(absent, 'p', 'note', ABSENT.get(name));
+      before.after(absent);
+    }
+    before = main.querySelector(':scope > ' + name) ?? before;
+  });
+  const slides = main.querySelector('#slides details');
+  const aimed = '#slides [data-picture^=slide-]';
+  if (slides && main.querySelectorAll(aimed).length < original.querySelectorAll(aimed).length) {
+    make(slides, 'p', 'note absent', 'Not every slide applies any more. ' + SLIDE_NEEDS);
+  }
+}
+
 /** The only variant of a page becomes that variant of this one. */
 function renumbered(section, film, number) {
   const anchor = 'variant-' + (number + 1);
@@ -92,7 +125,7 @@ function restart(films, old) {
     const film = films.find(one => one.variant === old.film.variant) || films[0];
     stage.speed = old.speed;
     stage.film = film;
-    if (old.at === old.home && film.story.length > 0) {
+    if (old.at === old.home) {
       stage.openAtStory(film);
     } else {
       stage.show(old.span[0], old.span[1]);
@@ -107,6 +140,7 @@ export function redraw(page) {
     const fresh = parsed(page.html);
     const spot = place();
     const old = session.stage;
+    explainAbsent(fresh.querySelector('main'));
     keepShapes(fresh);
     const home = document.querySelector('.answer .kicker');
     const kicker = fresh.querySelector('.answer .kicker');

@@ -122,8 +122,8 @@ export function addStory(section, film, stage, signal) {
   let restsUntil = 0;
   const row = document.createElement('p');
   row.className = 'turns';
-  const back = press(row, '‹ Back', () => { tell(current - 1, true); });
-  const next = press(row, 'Next ›', () => { tell(current + 1, true); });
+  const back = press(row, '‹ Back', () => { turnBy(-1); });
+  const next = press(row, 'Next ›', () => { turnBy(1); });
   next.className = 'next';
   const count = document.createElement('span');
   row.appendChild(count);
@@ -155,6 +155,15 @@ export function addStory(section, film, stage, signal) {
       items[Math.max(0, current)].focus({ preventScroll: true });
     }
     count.textContent = (current + 1) + ' of ' + items.length;
+    // Only the list scrolls here, since a page that moved by itself would slip from under the pointer.
+    const { top, bottom } = items[Math.max(0, current)].getBoundingClientRect();
+    const box = row.parentElement;
+    box.scrollTop += Math.min(top - row.getBoundingClientRect().bottom, Math.max(0, bottom - box.getBoundingClientRect().bottom));
+  }
+
+  function turnBy(steps) {
+    tell(Math.max(0, Math.min(items.length - 1, current + steps)), true);
+    items[current].scrollIntoView({ block: 'nearest', behavior: 'instant' });
   }
 
   function followPlayhead() {
@@ -239,7 +248,5 @@ export function addStory(section, film, stage, signal) {
   stage.on(followPlayhead);
   film.tell = tell;
   film.pace = pace;
-  film.turn = by => {
-    tell(Math.max(0, Math.min(items.length - 1, current + by)), true);
-  };
+  film.turn = turnBy;
 }
