@@ -148,7 +148,7 @@ var Knob;
  * What a page holds so that it can run its scenario.
  *
  * @typedef {{name: string, file: string, version: string, seed: string, sets: !Array<string>,
- *   variants: !Array<string>, yaml: string, knobs: !Array<!Knob>, editing: boolean,
+ *   variants: !Array<string>, yaml: string, written: (string|undefined), knobs: !Array<!Knob>, editing: boolean,
  *   exercises: (!Array<!Exercise>|undefined), questions: (!Array<!ExamQuestion>|undefined),
  *   challenge: (!Challenge|undefined), idle: (!IdleClusters|undefined)}}
  */
@@ -480,8 +480,8 @@ var ChallengeResult;
 
 /**
  * @typedef {{atNanos: number, actionNanos: number, actionAt: string, failed: (boolean|undefined),
- *   promises: !Array<{name: string, noun: string, status: string, meaning: string, reason: string}>,
- *   story: !Array<{atNanos: number, text: string}>, offers: !Array<!Offer>,
+ *   promises: !Array<{name: string, noun: string, status: string, meaning: string, reason: string,
+ *     story: !Array<{atNanos: number, text: string}>}>, offers: !Array<!Offer>,
  *   links: !Array<{from: string, to: !Array<string>}>, result: (!ChallengeResult|undefined)}}
  */
 var TakenMoment;

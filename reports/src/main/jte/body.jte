@@ -2,7 +2,7 @@
 @import dev.anachron.page.PageView
 @param PageView page
 @param String index = ""
-<header class="answer" data-opening="${page.setUp()}" data-subject="${page.subjectOfKnobs()}">
+<header class="answer" data-opening="${page.setUp()}" data-subject="${page.subjectOfKnobs()}" data-about="${page.subject().name()}">
 <div class="masthead">
 <p class="kicker">@if(!index.isEmpty())<a href="${index}">All scenarios</a> · @endif${page.imprint().scenario()}</p>
 @if(!page.imprint().recorded())<button type="button" class="watch take">Take over</button><a class="watch" href="#${page.shown().row().anchor()}">▶ Watch</a>@endif

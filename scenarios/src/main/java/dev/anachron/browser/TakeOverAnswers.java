@@ -148,19 +148,21 @@ final class TakeOverAnswers {
                 PromisesSoFar.of(judged, atNanos >= scenario.setup().durationNanos());
         JsonObject answer = new JsonObject().put("atNanos", atNanos);
         JsonArray promises = answer.putArray("promises");
-        findings.forEach(one -> promises.addObject()
-                .put("name", one.checker())
-                .put("noun", PromiseNouns.of(one.checker()))
-                .put("status", one.status().text())
-                .put("meaning", one.promise())
-                .put("reason", one.verdict().reason()));
-        JsonArray story = answer.putArray("story");
-        findings.stream()
-                .filter(one -> withStory && one.status() == Status.INVALID)
-                .limit(1)
-                .flatMap(one -> PromisesSoFar.story(judged, one).stream())
-                .forEach(step ->
-                        story.addObject().put("atNanos", step.atNanos()).put("text", step.text()));
+        for (Finding finding : findings) {
+            JsonArray story = promises.addObject()
+                    .put("name", finding.checker())
+                    .put("noun", PromiseNouns.of(finding.checker()))
+                    .put("status", finding.status().text())
+                    .put("meaning", finding.promise())
+                    .put("reason", finding.verdict().reason())
+                    .putArray("story");
+            if (withStory && finding.status() == Status.INVALID) {
+                PromisesSoFar.story(judged, finding)
+                        .forEach(step -> story.addObject()
+                                .put("atNanos", step.atNanos())
+                                .put("text", step.text()));
+            }
+        }
         if (exercise != null && settings.isEmpty() && !withStory) {
             answer.set(
                     "result",

@@ -58,11 +58,11 @@ public final class Workbench {
     /**
      * A page without its head.
      *
-     * @param knobs the settings that can be changed, as JSON; an empty list for a single variant,
-     *     whose page already has them
+     * @param scenario as JSON: its {@code seed}, its text as {@code written} with all changes, and its
+     *     {@code knobs}, which a single variant lacks, since its page already has them
      * @param films the films of its variants, as JSON
      */
-    public record Page(String html, String knobs, List<String> films) {}
+    public record Page(String html, String scenario, List<String> films) {}
 
     /** The text of {@code result.json}. */
     public String result(Request request) throws InvalidScenarioException {
@@ -81,11 +81,15 @@ public final class Workbench {
 
     /** The body of the report, and its films. */
     public Page page(Request request) throws InvalidScenarioException {
-        PageView page = PageView.of(
-                Runs.shown(report(request, true)).withSets(request.sets()), FilmJson::of);
+        Report report = report(request, true);
+        PageView page = PageView.of(Runs.shown(report).withSets(request.sets()), FilmJson::of);
+        JsonObject scenario = new JsonObject()
+                .put("seed", Long.toString(report.seed()))
+                .put("written", ScenarioLoader.withChanges(request.source(), request.overrides()))
+                .set("knobs", Embedded.knobs(knobs(request)));
         return new Page(
                 ReportPage.body(page),
-                Embedded.knobs(knobs(request)).pretty(),
+                scenario.line(),
                 page.variants().stream().map(VariantView::film).toList());
     }
 

@@ -214,6 +214,41 @@ public final class ScenarioLoader {
         return withLine(alone, known.line(), known.in(root));
     }
 
+    /**
+     * The text with the seed and the changes written into it. Sections that stay the same keep their comments.
+     *
+     * @throws InvalidScenarioException if the text cannot be read
+     */
+    public static String withChanges(Source source, Overrides overrides)
+            throws InvalidScenarioException {
+        Mapping before = changed(source, Overrides.NONE);
+        Mapping after = changed(source, overrides);
+        String text = source.text();
+        for (Entry section : after.entries()) {
+            Entry old = before.find(section.key());
+            if (old == null
+                    || !TreeWriter.flow(old.value()).equals(TreeWriter.flow(section.value()))) {
+                text = TreeWriter.withSection(text, section);
+            }
+        }
+        Source updated = new Source(source.name(), text);
+        Problems problems = new Problems();
+        TreeParser.parse(updated, problems);
+        String whole = ResolvedYaml.write(after);
+        // Sections may share a line, or have been removed.
+        return problems.isEmpty()
+                        && ResolvedYaml.write(changed(updated, Overrides.NONE)).equals(whole)
+                ? text
+                : whole;
+    }
+
+    private static Mapping changed(Source source, Overrides overrides)
+            throws InvalidScenarioException {
+        Problems ignored = new Problems();
+        return new ScenarioLoader(source, overrides, Catalogues.standard())
+                .changed(parsed(source, ignored), ignored);
+    }
+
     /** The text with one more line, which keeps its comments; that of the tree if no line can follow. */
     private static String withLine(Source source, String line, Mapping tree) {
         String longer = source.text() + (source.text().endsWith("\n") ? "" : "\n") + line + "\n";

@@ -69,11 +69,14 @@ public final class Embedded {
         request.put("seed", Long.toString(seed));
         overrides.sets().forEach(request.putArray("sets")::add);
         overrides.variants().forEach(request.putArray("variants")::add);
-        request.put(
-                "yaml",
-                editing && lesson == null
-                        ? ScenarioLoader.alone(source)
-                        : ScenarioLoader.forReaders(source));
+        String yaml = editing && lesson == null
+                ? ScenarioLoader.alone(source)
+                : ScenarioLoader.forReaders(source);
+        request.put("yaml", yaml);
+        String written = ScenarioLoader.withChanges(new Source(source.name(), yaml), overrides);
+        if (!written.equals(yaml)) {
+            request.put("written", written);
+        }
         request.set("knobs", knobs(ScenarioLoader.knobs(source, overrides)));
         request.put("editing", editing);
         if (lesson != null) {
@@ -106,7 +109,7 @@ public final class Embedded {
         if (ofPage.notices().isEmpty()
                 && settings.isPresent()
                 && settings.equals(settings(ofPage, changes))) {
-            return stored.put("yaml", ofPage.text()).toString();
+            return stored.put("yaml", ofPage.text()).without("written").toString();
         }
         try {
             return settings.isEmpty()

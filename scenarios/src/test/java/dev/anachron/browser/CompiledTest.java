@@ -58,7 +58,7 @@ class CompiledTest {
 
         assertThat(answers("run", "0", yaml)).containsExactly(workbench.result(request(yaml)));
         assertThat(answers("page", "0", yaml))
-                .startsWith(expected.html(), expected.knobs())
+                .startsWith(expected.html(), expected.scenario())
                 .containsAll(expected.films());
     }
 

@@ -279,7 +279,10 @@ class TakeOverTest {
     }
 
     private Path written(ChallengePage page) throws Exception {
-        Site.Part part = page.part("test");
+        return written(page.part("test"), folder.resolve(page.file()));
+    }
+
+    static Path written(Site.Part part, Path file) throws Exception {
         Report report = Runs.shown(Runs.report(
                 part.loaded().scenario(),
                 Simulation::run,
@@ -287,7 +290,7 @@ class TakeOverTest {
                 UnaryOperator.identity(),
                 new Runs.Maker("test", part.command())));
         return Files.writeString(
-                folder.resolve(page.file()),
+                file,
                 ReportPage.html(
                         PageView.of(report, FilmText::of), part.request(), Place.NONE, false));
     }

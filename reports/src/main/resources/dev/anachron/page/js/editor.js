@@ -133,7 +133,7 @@ export function addEditor(box, experiment) {
   function compare() {
     number();
     changes.replaceChildren();
-    const lines = difference(experiment.original.yaml, area.value);
+    const lines = difference(experiment.original.written, area.value);
     changes.hidden = lines.length === 0;
     lines.forEach(line => {
       make(changes, 'span', line.sign === '+' ? 'added' : line.sign === '−' ? 'removed' : '',
@@ -145,7 +145,7 @@ export function addEditor(box, experiment) {
     const mine = ++asked;
     clearTimeout(timer);
     compare();
-    const request = Object.assign({}, experiment.original, { name: experiment.original.file, yaml: area.value, variants: [] });
+    const request = Object.assign({}, experiment.original, { name: experiment.original.file, yaml: area.value, sets: [], seed: null, variants: [] });
     simulator.problems(request).then(found => {
       if (mine === asked) {
         show(found);
@@ -157,7 +157,7 @@ export function addEditor(box, experiment) {
   function tell() {
     const done = started && !experiment.running;
     const ran = done && experiment.problem === '';
-    sign.textContent = experiment.text() !== experiment.yaml ? 'This text has not run yet. Ctrl Enter runs it.'
+    sign.textContent = experiment.text() !== experiment.written ? 'This text has not run yet. Ctrl Enter runs it, and knobs and seed then follow it.'
       : !started ? 'Ctrl Enter runs it. Nothing leaves this page.'
         : !done ? 'Running …' : ran ? '✓ Done. The page shows this run.' : '✕ It did not run.';
     answer.hidden = !done || Boolean(experiment.original.exercises) && ran;
@@ -195,7 +195,7 @@ export function addEditor(box, experiment) {
     // A text area has its own line ends, so its value may differ from the text that it was given.
     if (text !== last && text !== area.value) {
       area.value = text;
-      details.open = details.open || text !== experiment.yaml;
+      details.open = details.open || text !== experiment.written;
       started = false;
       check();
     }

@@ -585,12 +585,12 @@ window.anachron = {
    *
    * @param {string} yaml the scenario
    * @param {!Changes=} changes
-   * @returns {!Promise<{html: string, knobs: string, films: !Array<string>}>} the body of the report, what can be turned in
+   * @returns {!Promise<{html: string, scenario: string, films: !Array<string>}>} the body of the report, the seed, text and knobs of
    *   the scenario, and each film; the latter as JSON
    */
   page (yaml, changes) {
     return latest('page', yaml, changes || {})
-      .then(parts => ({ html: parts[0], knobs: parts[1], films: parts.slice(2) }));
+      .then(parts => ({ html: parts[0], scenario: parts[1], films: parts.slice(2) }));
   },
 
   /**

@@ -1,7 +1,7 @@
 // What this page shows, and what becomes of it when something is changed.
 import { address } from './address.js';
 import { Draft } from './draft.js';
-import { experimentFragment, offeredKnobs, readLink, seedIn } from './link.js';
+import { experimentFragment, offeredKnobs, readLink } from './link.js';
 import { place } from './place.js';
 import { redraw, redrawVariant } from './redraw.js';
 import { session } from './session.js';
@@ -32,9 +32,14 @@ class Experiment {
     /** @type {?} */
     this.call = null;
     request.knobs = allowed(request, request.knobs);
+    request.written = request.written ?? request.yaml;
     this.original = request;
     this.yaml = request.yaml;
+    /** The text with all changes and the seed in it, as the editor shows it. */
+    this.written = request.written;
+    /** @type {?string} null for the seed of the text, which only the simulator reads */
     this.seed = request.seed;
+    this.shownSeed = request.seed;
     this.knobs = request.knobs;
     /** Whether the text already has the changes of the page's command. */
     this.complete = false;
@@ -70,8 +75,13 @@ class Experiment {
     this.listeners.forEach(listener => { listener(this); });
   }
 
+  /** The seed that is wanted, as far as it is known. */
+  currentSeed() {
+    return this.seed ?? this.shownSeed;
+  }
+
   isEdited() {
-    return this.yaml !== this.original.yaml;
+    return this.complete || this.yaml !== this.original.yaml;
   }
 
   isOriginal() {
@@ -80,7 +90,7 @@ class Experiment {
 
   /** The text of the editor, which may not have run. */
   text() {
-    return this.draft.text ?? this.yaml;
+    return this.draft.text ?? this.written;
   }
 
   type(text) {
@@ -132,16 +142,36 @@ class Experiment {
     this.changedByReader();
   }
 
-  /** Another scenario, with its own knobs, and its own seed if it names another one. */
-  edit(yaml) {
-    this.borrowed = this.borrowed && yaml === this.yaml;
-    this.refused = [];
-    this.seed = seedIn(yaml) === seedIn(this.yaml) ? this.seed : seedIn(yaml);
-    this.yaml = yaml;
+  /**
+   * Takes a text, with no knob turned and no other seed.
+   *
+   * @param {string} yaml
+   * @param {boolean} complete whether it has the changes of the page's command
+   */
+  begin(yaml, complete) {
+    const original = this.original;
+    const same = yaml === (complete ? original.written : original.yaml);
+    this.complete = complete && !same;
+    this.yaml = same ? original.yaml : yaml;
+    this.written = same ? original.written : yaml;
+    this.seed = same ? original.seed : null;
     this.turned = new Map();
     this.linked = null;
+    if (same) {
+      this.knobs = original.knobs;
+      this.known = original.yaml;
+    }
+  }
+
+  /** Runs a text as it is: knobs and seed follow it. */
+  edit(yaml) {
+    this.borrowed = this.borrowed && yaml === this.written;
+    this.refused = [];
+    if (yaml !== this.written) {
+      this.begin(yaml, true);
+    }
     this.draft.text = this.draft.text === null ? null : yaml;
-    this.draft.keep(yaml);
+    this.draft.keep(this.yaml);
     this.changedByReader();
   }
 
@@ -175,8 +205,7 @@ class Experiment {
    */
   replace(yaml, before) {
     this.startAfresh(before);
-    this.complete = true;
-    this.seed = seedIn(yaml);
+    this.begin(yaml, true);
     this.edit(yaml);
   }
 
@@ -205,24 +234,26 @@ class Experiment {
   }
 
   take(link) {
-    const yaml = link.yaml === null ? this.original.yaml : link.yaml;
     const before = JSON.stringify(this.request());
-    const same = yaml === this.original.yaml;
-    if (same || yaml !== this.known) {
-      this.knobs = same ? this.original.knobs : [];
-      this.known = same ? yaml : '';
+    const written = this.written;
+    this.begin(link.yaml ?? this.original.yaml, link.complete && link.yaml !== null);
+    const yaml = this.yaml;
+    if (yaml !== this.known) {
+      this.knobs = [];
+      this.known = '';
     }
     this.refused = link.refused;
-    this.complete = link.complete && !same;
     this.linked = yaml === this.known ? null : link.sets;
     this.turned = yaml === this.known ? offeredKnobs(link.sets, this.knobs, link.refused) : new Map();
-    this.yaml = yaml;
-    this.seed = link.seed || (same ? this.original.seed : seedIn(yaml));
+    this.seed = link.seed ?? this.seed;
     this.draft = Draft.open(yaml);
     if (JSON.stringify(this.request()) !== before) {
       this.borrowed = true;
       this.changed();
-    } else if (!this.running) {
+      return;
+    }
+    this.written = written;
+    if (!this.running) {
       this.rested();
     }
   }
@@ -230,12 +261,7 @@ class Experiment {
   reset() {
     place.write();
     this.startAfresh(place.fragment());
-    this.complete = false;
-    this.yaml = this.original.yaml;
-    this.knobs = this.original.knobs;
-    this.known = this.yaml;
-    this.seed = this.original.seed;
-    this.turned = new Map();
+    this.begin(this.original.yaml, false);
     this.refused = [];
     this.draft.keep(this.yaml);
     this.changedByReader();
@@ -273,12 +299,22 @@ class Experiment {
     this.packing.then(() => true).then(arrived);
   }
 
-  /** The knobs of an edited scenario, turned as a link says. */
-  learn(text) {
+  /**
+   * Takes the seed and the text of the run that is shown, and the knobs of an edited scenario, turned as a link says.
+   *
+   * @param {?} scenario as in dev.anachron.browser.Workbench.Page
+   */
+  learn(scenario) {
+    if (this.draft.text === this.written) {
+      this.draft.text = scenario['written'];
+      this.draft.keep(this.yaml);
+    }
+    this.written = scenario['written'];
+    this.shownSeed = scenario['seed'];
     if (this.yaml === this.known) {
       return;
     }
-    const knobs = allowed(this.original, /** @type {!Array<!Knob>} */ (JSON.parse(text || '[]')));
+    const knobs = allowed(this.original, scenario['knobs']);
     this.known = this.yaml;
     this.knobs = knobs;
     if (this.linked !== null) {
@@ -321,7 +357,9 @@ class Experiment {
         if (page && number === this.wanted) {
           return redraw(page).then(() => {
             this.shown = number;
-            this.learn(page.knobs);
+            if (number === this.wanted) {
+              this.learn(JSON.parse(page.scenario));
+            }
           });
         }
         return null;

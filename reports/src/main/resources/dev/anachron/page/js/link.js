@@ -52,19 +52,19 @@ export function todaysText(yaml, format) {
   return format >= FORMAT ? Promise.resolve(yaml) : window.anachron.migrated(header + yaml);
 }
 
-/** The seed that a scenario's text names; 1 without one. */
-export function seedIn(yaml) {
-  return (/^seed: *(\d{1,18})\s*(?:#.*)?$/m.exec(yaml) || ['', '1'])[1];
+/** Whether a text is a whole number of 64 bits. */
+export function isSeed(text) {
+  return /^-?\d{1,19}$/.test(text) && BigInt.asIntN(64, BigInt(text)) === BigInt(text);
 }
 
 /** What is behind the moment in the address: {@code &seed=9&set=faults.1.for%3D2s}; a promise. */
 export function experimentFragment(experiment) {
   const parts = [];
   // A link without a seed has that of its text.
-  if (experiment.seed !== (experiment.isEdited() ? seedIn(experiment.yaml) : experiment.original.seed)) {
+  if (experiment.seed !== (experiment.isEdited() ? null : experiment.original.seed)) {
     parts.push('seed=' + experiment.seed);
   }
-  if (experiment.complete && experiment.original.sets.length > 0) {
+  if (experiment.complete && (experiment.original.sets.length > 0 || experiment.original.written !== experiment.original.yaml)) {
     parts.push('complete=yes');
   }
   experiment.turned.forEach((value, path) => {
@@ -120,7 +120,7 @@ export function readLink(fragment) {
     const sign = part.indexOf('=');
     const key = part.slice(0, sign);
     const value = part.slice(sign + 1);
-    if (key === 'seed' && /^\d{1,18}$/.test(value)) {
+    if (key === 'seed' && isSeed(value)) {
       found.seed = value;
     } else if (key === 'seed') {
       found.refused.push('the seed ' + quoted(decoded(value)) + ' is no whole number');

@@ -130,7 +130,7 @@ export class HowOften {
     };
     return sketch('div', { key: name }, [sketch('p', {}, count.sentence(name)), seeds.length === 0 ? null : sketch('p', { class: 'tools' }, [
       sketch('span', {}, 'Open a seed:'),
-      ...listed.map(seed => button(String(seed), () => this.open(seed), { 'aria-pressed': String(seed) === this.experiment.seed })),
+      ...listed.map(seed => button(String(seed), () => this.open(seed), { 'aria-pressed': String(seed) === this.experiment.currentSeed() })),
       listed === seeds || seeds.length <= LISTED ? null : button(`${seeds.length - LISTED} more`, listAll, { key: 'more' })])]);
   }
 

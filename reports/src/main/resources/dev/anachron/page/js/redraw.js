@@ -122,7 +122,10 @@ function renumbered(section, film, number) {
 /** Starts the page again at the moment that was being looked at. */
 function restart(films, old) {
   startPage(films, stage => {
-    const film = films.find(one => one.variant === old.film.variant) || films[0];
+    const answered = films.find(one => one.anchor === document.querySelector('.variant.shown')?.id) ?? films[0];
+    // The reader's variant stays, unless it is gone or the answer is about a new one.
+    const isNew = !old.films.some(one => one.variant === answered.variant);
+    const film = films.find(one => !isNew && one.variant === old.film.variant) ?? answered;
     stage.speed = old.speed;
     stage.film = film;
     if (old.at === old.home) {

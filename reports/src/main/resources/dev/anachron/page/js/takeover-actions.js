@@ -135,6 +135,7 @@ export class ActionPanel {
     return sketch('div', { class: 'done' }, [
       sketch('div', { class: 'heading' }, [
         sketch('h3', {}, 'Your actions' + (run.challenge ? `: ${actions.length} of at most ${run.challenge.atMost}` : '')),
+        run.challenge || actions.length + run.plan().settings.length === 0 ? null : button('Start anew', () => run.startAnew(), { key: 'anew' }),
         button(run.plans[run.plans.length - 2]?.actions === actions ? 'Undo setting' : 'Undo', () => run.undo(), { key: 'undo', title: 'Undo (u)', 'aria-disabled': run.plans.length === 1 })]),
       sketch('ol', {}, actions.map(item)),
       run.past().length < actions.length ? sketch('p', { class: 'note' }, 'A new action replaces the later ones.') : null]);

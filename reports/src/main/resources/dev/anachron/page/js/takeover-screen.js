@@ -155,6 +155,8 @@ export class TakeOverScreen {
         this.run.plain ? null : button('Save', () => saveScenario(yaml, file), { disabled: old, title: 'Save the scenario with your actions' }),
         button('Copy link', event => this.write().then(() => shareLink(event.target))),
         this.challenge ? button('Copy my results', copyResults) : button('Whole report', report, { disabled: old, title: 'Leave, and see this run to its end' })]),
+      this.challenge || this.experiment.draft.text === null ? null
+        : sketch('p', { class: 'note' }, '‘Whole report’ replaces the text that you typed. ‘Undo’ in the report brings it back.'),
       this.run.plain ? null : sketch('details', {}, [sketch('summary', {}, 'The scenario'), sketch('pre', { class: 'scroll', tabindex: 0 }, yaml),
         sketch('p', { class: 'note' }, `anachron run ${file} gives the same run, with this hash:`), sketch('code', { class: 'hash' }, hash)])]);
   }

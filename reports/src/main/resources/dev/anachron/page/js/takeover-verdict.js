@@ -47,6 +47,8 @@ export class VerdictPanel {
     this.first = new Map(run.shown.run.settings.filter(one => !changed.includes(one.path)).map(one => [one.path, one.value]));
     /** A setting stays in its place when the reader changes it. */
     this.main = new Set(run.shown.run.settings.filter(one => one.main).map(one => one.path));
+    /** The promise whose story is told if it is broken: the page's subject, until the reader chooses another. */
+    this.asked = run.challenge ? '' : document.querySelector('header.answer').getAttribute('data-about');
   }
 
   /** @return {!Sketch} */
@@ -54,10 +56,10 @@ export class VerdictPanel {
     const run = this.run;
     const moment = run.moment();
     const old = moment === null || run.judged.plan !== run.plan() || !(run.isJudged() || run.stage.playing);
-    const broken = moment?.promises.find(one => one.status === 'invalid');
+    const broken = moment?.promises.some(one => one.status === 'invalid');
     const title = moment === null ? 'Checking …' : `Promises up to ${secondsText(moment.atNanos)}` + (old ? ' (old; checking …)' : '');
     return sketch('div', { key: 'so-far', class: 'so-far' + (old ? ' old' : '') }, [
-      sketch('div', { class: 'heading' }, [sketch('h3', {}, title), broken ? button('Why?', () => run.explain(), { title: broken.reason }) : null]),
+      sketch('div', { class: 'heading' }, [sketch('h3', {}, title), broken ? button('Why?', () => run.explain()) : null]),
       sketch('div', { role: 'status' }, moment === null ? [] : [
         ...HEADINGS.map(([status, heading]) => promises(status, heading, /** @type {!TakenMoment} */ (moment))),
         moment.promises.length === 0 ? sketch('p', {}, moment.failed ? 'No verdict.' : 'Nothing has tested a promise yet.') : null])]);
@@ -69,15 +71,22 @@ export class VerdictPanel {
     if (run.explained === null || run.explained.plan !== run.plan()) {
       return null;
     }
-    const { story, promises: all, atNanos } = run.explained.moment;
-    const broken = all.find(one => one.status === 'invalid');
+    const { promises: all, atNanos } = run.explained.moment;
+    const violated = all.filter(one => one.status === 'invalid');
+    const broken = violated.find(one => one.name === this.asked) ?? violated[0];
+    const ask = (/** string */ name) => {
+      this.asked = name;
+      run.changed();
+    };
     const close = () => {
       run.explained = null;
       run.go(atNanos);
     };
     return !broken ? null : sketch('div', { class: 'explained' }, [
       sketch('div', { class: 'heading' }, [sketch('h3', {}, `Why ${broken.noun} was violated`), button('Close', close)]),
-      sketch('ol', {}, story.map((step, key) => sketch('li', { key }, [
+      violated.length === 1 ? null : sketch('p', { class: 'row' },
+        violated.map(one => button(one.noun, () => ask(one.name), { key: one.name, 'aria-pressed': one === broken }))),
+      sketch('ol', {}, broken.story.map((step, key) => sketch('li', { key }, [
         button(secondsText(step.atNanos), () => run.go(step.atNanos), { class: 'when', title: 'Go to this moment' }),
         sketch('span', {}, step.text)]))),
       sketch('p', { class: 'note' }, broken.reason)]);

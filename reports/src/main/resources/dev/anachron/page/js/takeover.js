@@ -141,11 +141,18 @@ export class TakeOver {
     this.simulate();
   }
 
+  /** Takes all changes back, in one step that can be undone. */
+  startAnew() {
+    this.go(this.plan().actions[0]?.atNanos ?? this.stage.at);
+    this.plans.push({ settings: [], actions: [] });
+    this.simulate();
+  }
+
   /** Takes the last change back, and returns to its moment if it was an action. */
   undo() {
     if (this.plans.length > 1) {
       const undone = this.plans.pop();
-      if (undone.actions !== this.plan().actions) {
+      if (undone.actions !== this.plan().actions && undone.actions.length > 0) {
         this.go(undone.actions[undone.actions.length - 1].atNanos);
       }
       this.simulate();
@@ -216,7 +223,7 @@ export class TakeOver {
       this.judging = true;
       this.ask('moment', plan, atNanos).catch(failure => {
         this.fail(failure);
-        return { atNanos, failed: true, promises: [], story: [], offers: [], links: [] };
+        return { atNanos, failed: true, promises: [], offers: [], links: [] };
       }).then(moment => {
         this.judging = false;
         this.judged = { plan, moment };
@@ -229,7 +236,7 @@ export class TakeOver {
     this.changed();
   }
 
-  /** Asks for the story of the first broken promise. */
+  /** Asks for the stories of the broken promises. */
   explain() {
     const plan = this.plan();
     this.pause();

@@ -2,6 +2,7 @@
 import { addEditor } from './editor.js';
 import { make, press } from './elements.js';
 import { spanText } from './film.js';
+import { isSeed } from './link.js';
 import { HowOften } from './often.js';
 import { survey, whenIdle } from './outcomes.js';
 import { shareLink } from './page.js';
@@ -191,16 +192,16 @@ class Workshop {
     seed.inputMode = 'numeric';
     seed.addEventListener('change', () => {
       const text = seed.value.trim();
-      if (/^\d{1,18}$/.test(text)) {
+      if (isSeed(text)) {
         experiment.reseed(String(BigInt(text)));
       } else {
-        this.status.textContent = `‘${text.slice(0, 60)}’ is not a seed; expected a whole number of up to 18 digits. The seed is still ${experiment.seed}.`;
+        this.status.textContent = `‘${text.slice(0, 60)}’ is not a seed; expected a whole number of up to 18 digits. The seed is still ${experiment.currentSeed()}.`;
         this.status.classList.add('problem');
       }
-      seed.value = experiment.seed;
+      seed.value = experiment.currentSeed();
     });
     press(this.tools, 'Another seed', () => {
-      experiment.reseed(String(BigInt(experiment.seed) + BigInt(1)));
+      experiment.reseed(String(BigInt(experiment.currentSeed()) + BigInt(1)));
     });
     return seed;
   }
@@ -229,12 +230,12 @@ class Workshop {
     this.controls.forEach(control => {
       control.show(experiment.valueOfKnob(control.knob));
     });
-    if (this.shownSeed !== experiment.seed) {
-      this.shownSeed = experiment.seed;
-      this.seed.value = experiment.seed;
+    if (this.shownSeed !== experiment.currentSeed()) {
+      this.shownSeed = experiment.currentSeed();
+      this.seed.value = experiment.currentSeed();
     }
     const focused = document.activeElement;
-    this.reset.hidden = experiment.isOriginal() && experiment.text() === experiment.yaml;
+    this.reset.hidden = experiment.isOriginal() && experiment.text() === experiment.written;
     this.undo.hidden = !experiment.canUndo();
     if ((focused === this.reset || focused === this.undo) && focused.hidden) {
       (focused === this.reset ? this.undo : this.reset).focus({ preventScroll: true });

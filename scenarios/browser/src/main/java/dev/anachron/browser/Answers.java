@@ -53,7 +53,7 @@ public final class Answers {
                 case "page" -> {
                     Workbench.Page page = workbench.page(request);
                     TEXTS.add(page.html());
-                    TEXTS.add(page.knobs());
+                    TEXTS.add(page.scenario());
                     TEXTS.addAll(page.films());
                 }
                 case "attempt" ->

@@ -1,5 +1,6 @@
 package dev.anachron.load.yaml;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -23,6 +24,24 @@ public final class TreeWriter {
         TreeWriter writer = new TreeWriter();
         writer.mapping(tree, 0);
         return writer.out.toString();
+    }
+
+    /** The text with this top-level entry in the place of the lines of its key, or else at its end. */
+    public static String withSection(String text, Tree.Entry section) {
+        List<String> lines = new ArrayList<>(text.lines().toList());
+        int start = 0;
+        while (start < lines.size() && !lines.get(start).startsWith(section.key() + ":")) {
+            start++;
+        }
+        int end = Math.min(start + 1, lines.size());
+        for (int i = end; i < lines.size() && !lines.get(i).matches("\\w.*"); i++) {
+            end = lines.get(i).isBlank() || lines.get(i).startsWith("#") ? end : i + 1;
+        }
+        lines.subList(start, end).clear();
+        lines.add(
+                start,
+                write(new Tree.Mapping(section.place(), List.of(section))).stripTrailing());
+        return String.join("\n", lines) + "\n";
     }
 
     /** The tree on one line, for lists of changes: {@code { drift: -20% }}. */

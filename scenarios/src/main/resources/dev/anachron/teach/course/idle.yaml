@@ -18,5 +18,5 @@ variants:
   lock: { cluster: { protocol: lock, nodes: [lock, storage], settings: { fencing: token } } }
   transactions: { cluster: { protocol: transactions, nodes: 3, settings: { isolation: serializable } } }
   generals: { cluster: { protocol: generals, nodes: 4 } }
-  lab-store: { cluster: { protocol: lab-store, nodes: 3, settings: { read-quorum: 1, write-quorum: 2 } } }
+  lab-store: { cluster: { protocol: lab-store, nodes: 3, settings: { read-quorum: 1, write-quorum: 2, heartbeat: 200ms, election-timeout: 600ms } } }
   clocks: { cluster: { protocol: clocks, nodes: 3, settings: { clock: lamport } }, clients: [] }
