@@ -29,12 +29,13 @@ class AfterAChangeTest {
     private static final String SECTIONS =
             "Array.from(document.querySelectorAll('main > section[id], #compared'), part => part.id)";
 
-    /** The sections among these that are gone, or that have neither content nor a sentence. */
+    /** The sections among these that are gone without a sentence. */
     private static final String VANISHED = """
-            ids => ids.filter(id => {
-              const part = document.getElementById(id);
-              return !part || !(part.querySelector('svg, table, .view, .remarks') || /\\w\\.$/.test(part.textContent));
-            })""";
+            ids => {
+              const words = { overview: 'no overview', compared: 'not compared', slides: 'slide no longer applies' };
+              const notes = Array.from(document.querySelectorAll('main > .absent'), note => note.textContent);
+              return ids.filter(id => !document.getElementById(id) && !notes.some(note => note.includes(words[id])));
+            }""";
 
     private static final String DISAGREEMENTS = """
             () => {
@@ -136,10 +137,15 @@ class AfterAChangeTest {
                     () => Anachron.experiment.edit(
                       Anachron.experiment.yaml.replace(/arrows: .*/, 'arrows: [bob 6900ms]'))""");
             opened.rested();
-            assertThat(slides.textContent()).contains("applies any more");
+            Locator absent = opened.page().locator(".absent");
+            assertThat(absent.allTextContents())
+                    .singleElement()
+                    .asString()
+                    .startsWith("A slide no longer applies");
 
             opened.click("As it was").rested();
-            assertThat(slides.textContent()).doesNotContain("any more", "may miss their point");
+            assertThat(slides.textContent()).doesNotContain("may miss their point");
+            assertThat(absent.count()).isZero();
         }
     }
 

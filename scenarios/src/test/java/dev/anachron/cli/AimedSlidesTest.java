@@ -282,18 +282,23 @@ class AimedSlidesTest {
         String file = file("slides: [{ title: All agree, arrows: ann 1s }]");
         Path page = Path.of(out(), "report.html");
         run(file);
-        assertThat(Files.readString(page))
+        assertThat(mainOf(Files.readString(page)))
                 .containsSubsequence(
                         "id=\"variant-1\"", "<details class=\"fold\"><summary><h2>Slides")
                 .doesNotContain("may miss their point");
         run(file, "--seed", "2");
         String html = Files.readString(page);
-        assertThat(html)
+        assertThat(mainOf(html))
                 .containsSubsequence(
                         "id=\"slides\"", "Messages for ann 1s", "may miss their point");
         assertThat(chart("slide-1.png")).exists();
         Ran.of("report", out());
         assertThat(page).hasContent(html);
+    }
+
+    /** AssertJ takes minutes to find a subsequence in a page with its simulator. */
+    private static String mainOf(String html) {
+        return html.substring(html.indexOf("<main>"), html.indexOf("</main>"));
     }
 
     @Test

@@ -6,13 +6,13 @@ import { startPage, stopPage } from './start.js';
 
 const PARTS = ['header.answer', 'main', '#legend'];
 
-const SLIDE_NEEDS = 'A slide needs the requests or elections that the scenario names for it, or two variants whose results differ.';
-/** The parts that a change can take from a page, each with the sentence that then stands in its place. */
-const ABSENT = new Map([
-  ['#overview', 'There is no overview, since no client’s workload sent a request in this run.'],
-  ['#compared', 'The variants are not compared in a chart. That needs two variants, a fault, and requests from a workload.'],
-  ['#slides', 'No slide applies any more. ' + SLIDE_NEEDS]
-]);
+/** The parts that a change can take from a page, what follows them, and the sentence that then stands in their place. */
+const ABSENT = [
+  { parts: '#overview', next: '#numbers, .variant', why: 'There is no overview, since no client’s workload sent a request in this run.' },
+  { parts: '#compared', next: '.variant', why: 'The variants are not compared in a chart. That needs two variants, a fault, and requests from a workload.' },
+  { parts: '#slides, [data-picture^=slide-]', next: '#comparison',
+    why: 'A slide no longer applies: it needs the requests or elections that the scenario names for it, or two variants whose results differ.' }
+];
 
 /** @type {?Node} the content of the page before the first change */
 let original = null;
@@ -81,25 +81,14 @@ function keepShapes(fresh) {
   });
 }
 
-/** Says why a part of the original page is missing, after the part that came before it. */
+/** Says why a part of the original page is missing. */
 function explainAbsent(main) {
   original = original ?? document.querySelector('main').cloneNode(true);
-  let before = main.firstElementChild;
-  original.querySelectorAll(':scope > section[id], #compared').forEach(part => {
-    const name = '#' + CSS.escape(part.id);
-    if (ABSENT.has(name) && !main.querySelector(name)) {
-      const absent = make(main, 'section', 'absent');
-      absent.id = part.id;
-      make(absent, 'p', 'note', ABSENT.get(name));
-      before.after(absent);
+  ABSENT.forEach(({ parts, next, why }) => {
+    if (main.querySelectorAll(parts).length < original.querySelectorAll(parts).length) {
+      main.querySelector(next).before(make(main, 'p', 'note absent', why));
     }
-    before = main.querySelector(':scope > ' + name) ?? before;
   });
-  const slides = main.querySelector('#slides details');
-  const aimed = '#slides [data-picture^=slide-]';
-  if (slides && main.querySelectorAll(aimed).length < original.querySelectorAll(aimed).length) {
-    make(slides, 'p', 'note absent', 'Not every slide applies any more. ' + SLIDE_NEEDS);
-  }
 }
 
 /** The only variant of a page becomes that variant of this one. */
