@@ -115,6 +115,10 @@ public final class HighlightSelector {
         CloseUp.highlights(judged.dossier(), focus)
                 .marked()
                 .forEach(id -> marks.put(id, Highlights.OLD));
+        Operation wrong = focus == null || focus.isError(judged) ? null : focus.wrong();
+        if (wrong != null && wrong.ok() && !stale(judged).contains(wrong.id())) {
+            marks.put(wrong.id(), Highlights.PROOF); // an answer that was only slow is not wrong
+        }
         Operation missed = focus == null ? null : focus.missed();
         if (missed != null) {
             marks.put(missed.id(), Highlights.MISSED);

@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 
 /** The item of a set, list or text that a story is about. A card has no room for all items, so it says whether this one is there. */
 public record StoryItem(String key, Value item) {
-    /** A longer value does not fit on a card. */
-    private static final int LONGEST_VALUE = 14;
+    /** A longer value does not fit on a card, even in small letters. */
+    private static final int LONGEST_VALUE = 22;
 
     /** The item that a command adds or removes. */
     public static Optional<StoryItem> of(Command command) {
@@ -68,12 +68,12 @@ public record StoryItem(String key, Value item) {
                 .toList();
     }
 
-    /** {@code has "rice"}, {@code no "rice"}, or among siblings {@code "rice" in 1 of 2}. */
+    /** {@code … "rice" …}, {@code no "rice"}, or among siblings {@code "rice" in 1 of 2}. */
     private String brief(HeldValues held) {
         List<Value> all = held.values().stream().distinct().toList();
         long having = all.stream().filter(one -> HeldValues.has(one, item)).count();
         if (having == 0 || having == all.size()) {
-            return (having == 0 ? "no " : "has ") + item.text();
+            return having == 0 ? "no " + item.text() : "… " + item.text() + " …";
         }
         return item.text() + " in " + having + " of " + all.size();
     }

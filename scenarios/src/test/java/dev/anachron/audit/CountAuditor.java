@@ -77,10 +77,12 @@ record CountAuditor(Auditor auditor) {
         return Objects.equals(shared.successor(), successor == null ? null : successor.client())
                 && shared.both()
                         == (successor != null
-                                && operations()
-                                        .anyMatch(one -> one.client().equals(successor.client())
-                                                && one.command() instanceof Command.Write other
-                                                && other.token() == successor.token()))
+                                && auditor.trace
+                                        .of(Noted.class)
+                                        .anyMatch(one -> one.atNanos() <= shared.atNanos()
+                                                && FencedWrites.isTaken(one)
+                                                && FencedWrites.command(one).token()
+                                                        == successor.token()))
                 && (update == null || wasUnseen(update.lost(), update.by()));
     }
 
@@ -119,9 +121,6 @@ record CountAuditor(Auditor auditor) {
                                         && one.returnedNanos() < read.invokedNanos()))
                 .toList();
         return all.contains(first)
-                && all.size() == empty.count()
-                && all.stream().mapToLong(Operation::returnedNanos).max().orElseThrow()
-                        == empty.untilNanos()
                 && auditor.isInHistory(empty.deletion())
                 && empty.deletion()
                         .command()

@@ -165,6 +165,24 @@ class StoriesAreTrueTest {
                         + " which it had read 38 ms earlier.");
     }
 
+    /** Few generated runs share a lock, so these do, with the late write before or after that of the next holder. */
+    @Test
+    void ofSharedLocks() throws InvalidScenarioException {
+        for (int pause = 700; pause <= 1300; pause += 50) {
+            Source source = new Source("lock.yaml", """
+                    seed: %d
+                    duration: 4s
+                    cluster: { protocol: lock, nodes: [lock, storage], settings: { lease: 1s, fencing: none } }
+                    network: { latency: 1ms..9ms }
+                    clients: [{ name: c, count: 2, workload: { lock: { work: 150ms, send: 50ms } }, retry: 50ms, timeout: 2s }]
+                    faults: [{ at: 190ms, for: %dms, pause: [c1] }, { at: 2s, for: %dms, pause: [c2] }]
+                    """.formatted(pause, pause, pause));
+            audit("lock " + pause, ScenarioLoader.load(source, Overrides.NONE).scenario(), false);
+        }
+        assertThat(wrong).isEmpty();
+        assertThat(kinds).containsKey("SharedLock");
+    }
+
     /** Few generated runs bring an item back, so these do. */
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
@@ -552,6 +570,7 @@ class StoriesAreTrueTest {
                 .isEqualTo(judged.stories().claims(finding).stream()
                         .map(Claim::atNanos)
                         .toList());
+        wrong.addAll(ConclusionOrderAuditor.faults(name, judged.stories().claims(finding)));
         for (Claim claim : judged.stories().claims(finding)) {
             kinds.merge(claim.getClass().getSimpleName(), 1, Integer::sum);
             String sentence = narrator.sentence(claim).text();

@@ -135,6 +135,20 @@ class ClusterViewTest {
         }
     }
 
+    /** Another client's request arrives at the database just before the conclusion. */
+    @Test
+    void aConclusionStressesOnlyTheMessagesOfItsClients(Screen screen) throws Exception {
+        try (Opened opened = open(screen, "lost-update", "read-committed")) {
+            opened.in(1, ".tale .why > li:has-text('fit no serial order')").click();
+            opened.view(1, "cluster");
+
+            assertThat(opened.in(1, ".cluster .message.of-step").all())
+                    .extracting(message -> message.getAttribute("aria-label"))
+                    .isNotEmpty()
+                    .allMatch(label -> label.contains("alice"));
+        }
+    }
+
     /** Some have shards, regions or both. Each cut ends before the next begins. */
     private static String generated(int count) {
         List<String> nodes =
@@ -186,10 +200,14 @@ class ClusterViewTest {
     }
 
     private static Opened open(Screen screen) {
+        return open(screen, "dethroned-leader", "local");
+    }
+
+    private static Opened open(Screen screen, String scenario, String variant) {
         NewContextOptions how = new NewContextOptions()
                 .setViewportSize(1366, 768)
                 .setReducedMotion(ReducedMotion.REDUCE);
-        return screen.open(screen.pages().made("dethroned-leader", "--variant", "local"), "", how)
+        return screen.open(screen.pages().made(scenario, "--variant", variant), "", how)
                 .ready();
     }
 

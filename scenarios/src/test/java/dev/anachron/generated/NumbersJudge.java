@@ -4,7 +4,9 @@ import dev.anachron.base.Command;
 import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
+import dev.anachron.check.Operations;
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.check.lost.Losses;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
 import dev.anachron.history.Operation;
@@ -15,11 +17,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** The numbers of a run agree with a count from its history. */
@@ -65,7 +65,12 @@ final class NumbersJudge implements Judge {
     private static void implied(Result result, Findings findings) {
         for (String measure :
                 List.of("lost-additions", "surplus-additions", "lost-items", "returned-items")) {
-            if (result.is("linearizable", Status.VALID) && result.judged().measure(measure) > 0) {
+            // An item can be lost after the last read.
+            boolean unseen =
+                    measure.equals("lost-items") && result.is("durability", Status.INVALID);
+            if (!unseen
+                    && result.is("linearizable", Status.VALID)
+                    && result.judged().measure(measure) > 0) {
                 findings.defect(
                         measure + " in a linearizable run",
                         Double.toString(result.judged().measure(measure)));
@@ -113,7 +118,7 @@ final class NumbersJudge implements Judge {
         Map<String, Operation> last = new HashMap<>();
         reads.forEach(read -> last.put(read.command().key(), read));
         List<Operation> items = new ArrayList<>();
-        Set<Command> returned = new HashSet<>();
+        List<Operation> returned = new ArrayList<>();
         double additions = 0;
         boolean counters = false;
         for (Operation read : last.values()) {
@@ -138,22 +143,46 @@ final class NumbersJudge implements Judge {
                         && !Recount.shows(read.value(), change)) {
                     items.add(change);
                 } else if (isUndone(change, read, changes)) {
-                    returned.add(change.command());
+                    returned.add(change);
                 }
             }
             additions += sum == 0 ? 0 : Math.max(0, sum - Changes.number(read.value()));
         }
-        double said = result.judged().measure("lost-items");
-        long lacked = items.stream().map(Operation::command).distinct().count();
-        boolean someWereLate = said < lacked && said >= lacked - late(items, last, result);
-        counted.put("lost-items", someWereLate ? said : lacked);
-        counted.put("returned-items", (double) returned.size());
+        Losses.writes(result.judged().dossier()).stream()
+                .filter(write -> last.containsKey(write.command().key())
+                        && isOnlyChangeOfItem(write, result))
+                .forEach(items::add);
+        counted.put("lost-items", withoutLate("lost-items", items, last, result));
+        counted.put("returned-items", withoutLate("returned-items", returned, last, result));
         if (counters) {
             counted.put("lost-additions", additions);
         }
     }
 
-    /** How many of these items reached all replicas for good only after the last read began, by the nodes' own values. */
+    private static boolean isOnlyChangeOfItem(Operation write, Result result) {
+        return (write.command() instanceof Command.Insert
+                        || write.command() instanceof Command.Append)
+                && result.operations().stream()
+                        .noneMatch(other -> other.id() != write.id()
+                                && Changes.possible(other)
+                                && other.command().key().equals(write.command().key())
+                                && Objects.equals(
+                                        Operations.item(other.command()),
+                                        Operations.item(write.command())));
+    }
+
+    /** The number of these changes. A measure may leave out those that were only late. */
+    private static double withoutLate(
+            String measure,
+            List<Operation> changes,
+            Map<String, Operation> lastReads,
+            Result result) {
+        double said = result.judged().measure(measure);
+        long lacked = changes.stream().map(Operation::command).distinct().count();
+        return said < lacked && said >= lacked - late(changes, lastReads, result) ? said : lacked;
+    }
+
+    /** How many of these changes reached all replicas for good only after the last read began, by the nodes' own values. */
     private static long late(
             List<Operation> changes, Map<String, Operation> lastReads, Result result) {
         Run run = Simulation.of(result.setup(), result.run().seed())
@@ -168,7 +197,9 @@ final class NumbersJudge implements Judge {
                         if (!held.key().equals(key) || value == null) {
                             continue;
                         }
-                        if (Recount.shows(value, change)) {
+                        if (change.command() instanceof Command.Remove remove
+                                ? ValuesJudge.parts(value).noneMatch(remove.item()::equals)
+                                : Recount.shows(value, change)) {
                             sinceNanos.putIfAbsent(held.node(), held.atNanos());
                         } else {
                             sinceNanos.remove(held.node());

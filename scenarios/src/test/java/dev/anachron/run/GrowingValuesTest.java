@@ -111,7 +111,7 @@ class GrowingValuesTest {
 
         assertThat(film.briefs().stream()
                         .map(one -> film.words().get(one.brief()).split(" ")[0]))
-                .containsOnly("has", "no");
+                .containsOnly("…", "no");
     }
 
     private static Report report(String protocol, String workload, String duration)

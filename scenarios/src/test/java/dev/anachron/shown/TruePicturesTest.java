@@ -133,7 +133,7 @@ class TruePicturesTest {
                 .allSatisfy(one -> assertThat(film.words().get(one.brief()))
                         .isEqualTo(
                                 film.words().get(one.text()).contains("\"plums\"")
-                                        ? "has \"plums\""
+                                        ? "… \"plums\" …"
                                         : "no \"plums\""));
     }
 
@@ -171,7 +171,12 @@ class TruePicturesTest {
         Report report = Shown.ofClosedDethronedLeader().report();
         Figure distribution = new StalenessDistributionChart().draw(report.main());
 
-        assertThat(OverviewChart.of(report).columns().getFirst().figures().getLast().title())
+        assertThat(OverviewChart.of(report)
+                        .columns()
+                        .getFirst()
+                        .figures()
+                        .getLast()
+                        .title())
                 .startsWith("c1: 268 of 655 stale");
         assertThat(texts(new StalenessChart().draw(report.main())))
                 .contains("c1: median of stale reads 2 s")

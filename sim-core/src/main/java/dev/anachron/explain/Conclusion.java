@@ -92,11 +92,11 @@ public sealed interface Conclusion extends Claim {
     record Unexplained(long atNanos, Operation operation) implements Conclusion, OfOperation {}
 
     /**
-     * Reads found nothing where a value had been.
+     * A read found nothing where a value had been.
      *
-     * @param deletion the last change before the first of them
+     * @param deletion the last change before it
      */
-    record Empty(long atNanos, Operation operation, long count, long untilNanos, Operation deletion)
+    record Empty(long atNanos, Operation operation, Operation deletion)
             implements Conclusion, OfOperation {}
 
     /**

@@ -81,12 +81,15 @@ function castOf(film, step) {
   const begins = row >= 0 && film.operations.invoked[row] === at;
   const ends = row >= 0 && film.operations.returned[row] === at;
   const who = begins || ends ? film.operations.client[row] : actor(film, sentence);
+  const told = new Set(film.story.map(one => film.rowOf.get(one.operation)));
+  const isBystander = (/** number */ party) => film.parties[party].client && !sentence.parties.includes(film.name(party));
   const came = new Set();
   const went = new Set();
   film.eachMessage(at - SOON, at + SOON, message => {
     const sent = film.messages.sent[message];
     const ended = film.messages.ended[message];
-    const own = row < 0 || film.operationOf(message) === row;
+    const own = row >= 0 ? film.operationOf(message) === row
+      : told.has(film.operationOf(message)) || ![film.messages.from[message], film.messages.to[message]].some(isBystander);
     if (own && film.messages.from[message] === who && sent >= at && sent <= at + SOON) {
       went.add(message);
     } else if (own && film.messages.to[message] === who && ended <= at && ended >= at - SOON) {

@@ -6,6 +6,7 @@ import dev.anachron.check.Violation.LostWrite;
 import dev.anachron.check.WrongAnswers;
 import dev.anachron.history.Operation;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
 public final class LossExample {
     private LossExample() {}
 
-    /** The first object's loss for good; or else its last read, which was then only stale. */
+    /** The first of these if it is lost for good, or another such loss of its object; or else its last read, which was then only stale. */
     public static Violation of(Stream<LostWrite> lacked, Dossier run) {
         return lacked.findFirst()
                 .map(one -> Losses.forGood(run)
@@ -24,8 +25,8 @@ public final class LossExample {
                                 .command()
                                 .key()
                                 .equals(one.write().command().key()))
+                        .min(Comparator.comparing(loss -> !loss.write().equals(one.write())))
                         .<Violation>map(loss -> loss)
-                        .findFirst()
                         .orElseGet(
                                 () -> besideOtherReplicas(Objects.requireNonNull(one.read()), run)))
                 .orElse(Violation.Plain.NONE);

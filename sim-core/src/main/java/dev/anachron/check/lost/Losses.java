@@ -2,6 +2,7 @@ package dev.anachron.check.lost;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
+import dev.anachron.base.Value;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Dossier.Retained;
 import dev.anachron.check.Operations;
@@ -10,13 +11,17 @@ import dev.anachron.check.Violation.LostWrite;
 import dev.anachron.check.Violation.LostWrite.Proof;
 import dev.anachron.check.invariant.ProvenLosses;
 import dev.anachron.check.observed.FullReplication;
+import dev.anachron.check.order.WriteOrder;
 import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.history.Operation;
+import dev.anachron.spi.FinalState;
 
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -79,9 +84,34 @@ public final class Losses {
         return run.answer(QUESTION).stream().filter(loss -> loss.proof() == Proof.LAST_READ);
     }
 
+    /** The items that a last read lacks, and those that were lost for good after it. */
     public static Stream<LostWrite> ofItems(Dossier run) {
-        return inLastReads(run)
+        Set<Operation> sole = LastRead.of(run).stream()
+                .filter(_ -> !writes(run).isEmpty())
+                .flatMap(LastRead::soleAdditions)
+                .collect(Collectors.toSet());
+        return Stream.concat(
+                        inLastReads(run), forGood(run).filter(loss -> sole.contains(loss.write())))
                 .filter(loss -> Operations.addedItem(loss.write().command()) != null);
+    }
+
+    /** The removals whose items a last read has, unless it only came before the item was gone everywhere. */
+    public static Stream<Operation> undoneRemovals(LastRead last, Dossier run) {
+        return last.undoneRemovals()
+                .filter(removal -> !wasOnlyLate(removal, last, run)
+                        || isHeldInTheEnd((Command.Remove) removal.command(), run.part(removal)));
+    }
+
+    private static boolean isHeldInTheEnd(Command.Remove remove, Dossier part) {
+        FinalState state = part.trace().aftermath().finalState();
+        Stream<Value> values = state != null
+                ? state.values(remove.key()).stream()
+                : part.timeline().statesAt(SimTime.NEVER).values().stream()
+                        .flatMap(node -> node.versions(remove.key()).stream())
+                        .flatMap(
+                                version -> Stream.ofNullable(WriteOrder.of(part).find(version)))
+                        .map(write -> write.what().value());
+        return values.anyMatch(value -> SetItems.has(value, remove.item()));
     }
 
     public static Stream<LostWrite> ofAdditions(Dossier run) {

@@ -12,7 +12,7 @@ public final class LostItems extends AbstractMeasure {
     public LostItems() {
         super(
                 "lost-items",
-                "How many items are missing from the last read of their set, list or text although their addition had been"
+                "How many items are missing from the last read of their set, list or text, or lost later, although their addition had been"
                         + " acknowledged before, and no client asked to remove them. Siblings count together, and an item"
                         + " counts once, however often it was added.");
     }

@@ -6,6 +6,7 @@ import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Violation;
 import dev.anachron.check.lost.LastRead;
+import dev.anachron.check.lost.Losses;
 import dev.anachron.history.Operation;
 
 import java.util.Comparator;
@@ -37,7 +38,7 @@ public final class ReturnedItems implements CountedErrors {
 
     private static Stream<Violation.ReturnedItem> returned(Dossier run) {
         return LastRead.of(run).stream()
-                .flatMap(last -> last.undoneRemovals()
+                .flatMap(last -> Losses.undoneRemovals(last, run)
                         .map(removal -> new Violation.ReturnedItem(removal, last.read())));
     }
 

@@ -1,12 +1,24 @@
 package dev.anachron.check.measure;
 
+import dev.anachron.base.Command;
+import dev.anachron.base.Version;
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.ClientMeasure;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Violation;
 import dev.anachron.check.Violations;
+import dev.anachron.check.lost.Losses;
+import dev.anachron.check.staleness.CommitTimes;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
+import dev.anachron.check.txn.IsolationChecker;
+import dev.anachron.history.Operation;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * How many reads were stale: a newer write had been committed or acknowledged when they began. While a
@@ -31,6 +43,36 @@ public final class StaleReads extends AbstractMeasure implements ClientMeasure {
         boolean noneSelected =
                 Staleness.measured(run, clients).isEmpty() && !Staleness.of(run).isEmpty();
         return Staleness.isKnown(run) && !noneSelected ? stale : Double.NaN;
+    }
+
+    /** How many of these reads are stale only because they lack writes that were lost for good. */
+    public static long lackingLostWrites(List<ReadStaleness> reads, Dossier run) {
+        List<Operation> lost = run.isExcerpt() || IsolationChecker.judges(run.history())
+                ? List.of()
+                : Losses.writes(run);
+        Map<String, List<Operation>> byKey = lost.stream()
+                .sorted(Comparator.comparingLong(Operation::returnedNanos))
+                .collect(Collectors.groupingBy(write -> write.command().key()));
+        Set<Version> versions = lost.stream().map(Operation::version).collect(Collectors.toSet());
+        return reads.stream()
+                .filter(ReadStaleness::stale)
+                .filter(stale -> {
+                    Operation read = stale.read();
+                    List<Operation> own = byKey.getOrDefault(read.command().key(), List.of());
+                    int missed = stale.missedWrites();
+                    if (own.size() < missed
+                            || !own.get(missed - 1).precedes(read)
+                            || versions.contains(read.version())) {
+                        return false;
+                    }
+                    // A sum shows how many additions it lacks, but not which.
+                    return own.getFirst().command() instanceof Command.Add
+                            || CommitTimes.of(run.part(read)).missed(read).stream()
+                                            .filter(commit -> versions.contains(commit.entry()))
+                                            .count()
+                                    == missed;
+                })
+                .count();
     }
 
     @Override

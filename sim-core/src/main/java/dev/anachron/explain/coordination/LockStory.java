@@ -25,6 +25,7 @@ import dev.anachron.trace.TraceEvent.Sent;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -88,22 +89,38 @@ public final class LockStory {
         new NodeRules(story).tellRuleOf(late);
         story.add(new Step.TakenLate(late.atNanos(), write, late, newer));
         story.goBackFrom(late);
-        boolean both = next != null
-                && since(next, history)
-                        .anyMatch(one -> one.command() instanceof Command.Write other
-                                && other.token() == next.token()
-                                && (update != null
-                                        || one.invokedNanos()
-                                                <= story.latestNanos(late.atNanos())));
+        if (update != null) {
+            taking(update.lost().equals(write) ? update.by() : update.lost(), story)
+                    .ifPresent(story::add);
+        }
+        long endNanos = story.latestNanos(0);
+        Optional<Step.Taken> second = Stream.ofNullable(next)
+                .flatMap(hold -> since(hold, history)
+                        .filter(one -> one.command() instanceof Command.Write other
+                                && other.token() == hold.token()))
+                .findFirst()
+                .flatMap(one -> taking(one, story))
+                .filter(step -> step.atNanos() <= endNanos);
+        second.ifPresent(story::add);
         return story.end(
                 own.given().atNanos(),
-                late.atNanos(),
+                endNanos,
                 new Conclusion.SharedLock(
-                        story.latestNanos(late.atNanos()),
+                        endNanos,
                         write,
                         next == null ? null : next.client(),
-                        both,
+                        second.isPresent(),
                         update));
+    }
+
+    /** The step in which a storage took a write; empty if none did. */
+    private static Optional<Step.Taken> taking(Operation write, StoryBuilder story) {
+        return story.trace()
+                .of(Noted.class)
+                .filter(noted -> FencedWrites.isTaken(noted)
+                        && FencedWrites.command(noted).equals(write.command()))
+                .findFirst()
+                .map(noted -> new Step.Taken(noted.atNanos(), noted, write.client()));
     }
 
     /** The operations of a holder since it was given the lock. */

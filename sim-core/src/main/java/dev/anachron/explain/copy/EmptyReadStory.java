@@ -40,12 +40,9 @@ public final class EmptyReadStory {
                         ? new Step.Belated(last.returnedNanos(), last, writes.get(0))
                         : new Step.Acknowledged(last.returnedNanos(), last));
         story.add(new Step.Acknowledged(deletion.returnedNanos(), deletion));
-        long untilNanos =
-                empty.stream().mapToLong(Operation::returnedNanos).max().orElseThrow();
         return story.end(
                 last.invokedNanos(),
                 read.returnedNanos(),
-                new Conclusion.Empty(
-                        read.returnedNanos(), read, empty.size(), untilNanos, deletion));
+                new Conclusion.Empty(read.returnedNanos(), read, deletion));
     }
 }

@@ -3,7 +3,6 @@ package dev.anachron.explain.text;
 import dev.anachron.base.Command;
 import dev.anachron.base.CommandWords;
 import dev.anachron.base.Counts;
-import dev.anachron.base.Digits;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
@@ -142,11 +141,7 @@ record ConclusionSentences(Notation say) {
                     + ", which does not fit the other answers.";
         } else if (conclusion instanceof Conclusion.Empty empty) {
             return client + " found no " + key + ": "
-                    + say.name(empty.deletion().client()) + " had deleted it."
-                    + (empty.count() == 1
-                            ? ""
-                            : " " + Digits.grouped(empty.count()) + " reads found nothing until "
-                                    + SimTime.moment(empty.untilNanos()) + ".");
+                    + say.name(empty.deletion().client()) + " had deleted it.";
         } else if (conclusion instanceof Conclusion.Returned returned) {
             return returned.item().text() + " came back: "
                     + say.name(returned.removal().client())

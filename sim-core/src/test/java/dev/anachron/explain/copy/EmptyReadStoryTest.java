@@ -26,7 +26,7 @@ class EmptyReadStoryTest {
                 """)).isEqualTo("""
                 c1's write x=2 had been on its way since 1.000 s, and replaced c2's write x=3, which had begun later, at 1.200 s.
                 c2 received the acknowledgement of its delete x.
-                So c3 found no x: c2 had deleted it. 2 reads found nothing until 1.810 s.
+                So c3 found no x: c2 had deleted it.
                 """);
     }
 

@@ -4,6 +4,7 @@ import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.measure.LostItems;
 import dev.anachron.check.measure.ReturnedItems;
+import dev.anachron.check.measure.StaleReads;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
 import dev.anachron.observation.FaultReport;
@@ -70,7 +71,7 @@ public record StalenessMarks(Judged judged, List<Judged> variants, ClientGroups 
         Predicate<String> stale =
                 name -> reads(List.of(name)).stream().anyMatch(ReadStaleness::stale);
         String caption = groups.caption(names, stale, this::counts, letters)
-                + (names.stream().anyMatch(stale) ? lasting() : "");
+                + (names.stream().anyMatch(stale) ? lasting(names) : "");
         return OverTime.band(
                 caption, judged, x, y, Series.withMarks(series.toArray(Series[]::new)));
     }
@@ -146,13 +147,16 @@ public record StalenessMarks(Judged judged, List<Judged> variants, ClientGroups 
                         + (back == 0 ? "" : ", " + Digits.grouped(back) + " went back");
     }
 
-    /** Such items keep reads stale for good, even when all replicas agree. */
-    private String lasting() {
+    /** Such losses keep reads stale for good, even when all replicas agree. */
+    private String lasting(List<String> names) {
+        long lost = StaleReads.lackingLostWrites(reads(names), judged.dossier());
         return new LostItems().measure(judged.dossier()) > 0
                 ? "; lost items keep reads stale"
                 : new ReturnedItems().measure(judged.dossier()) > 0
                         ? "; returned items keep reads stale"
-                        : "";
+                        : lost == 0
+                                ? ""
+                                : "; " + Digits.grouped(lost) + " lacked only a lost write";
     }
 
     private List<ReadStaleness> reads(List<String> names) {
