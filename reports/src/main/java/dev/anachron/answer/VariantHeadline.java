@@ -78,6 +78,11 @@ public record VariantHeadline(String value, String what, String but, String styl
         return style.equals(BAD);
     }
 
+    /** Whether the variant had that error, or did grave harm of another kind. */
+    public boolean failed() {
+        return wrong() || style.equals(WARNING);
+    }
+
     public boolean good() {
         return style.equals(GOOD);
     }

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  *
  * @param lead the bold line: the author's words, else short settings, else the variant's name
  * @param settings those in which its variant differs from the other
- * @param wrong whether it had the error that the question is about
+ * @param wrong whether it had the error that the question is about, or did grave harm
  */
 record HalfHeading(Part lead, String outcome, String settings, boolean wrong) {
     private static final TextStyle BOLD = TextStyle.plain(19, true);
@@ -38,7 +38,7 @@ record HalfHeading(Part lead, String outcome, String settings, boolean wrong) {
                 new Part(plain ? own.text() : one.variant().name(), BOLD),
                 Texts.sentence(outcome.text()),
                 own.text(),
-                outcome.wrong());
+                outcome.failed());
     }
 
     HalfHeading withOutcome(String text) {

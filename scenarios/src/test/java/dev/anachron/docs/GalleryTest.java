@@ -72,8 +72,9 @@ public class GalleryTest {
                 .isEqualTo(-1);
     }
 
+    /** A picture has the name of its lesson, also if a scripted example draws it. */
     @Test
-    void itBeginsWithTheScenariosOfTheCourse() throws IOException {
+    void itBeginsWithTheLessonsOfTheCourse() throws IOException {
         String[] course = Pattern.compile("(?m)^ {2}- scenario: (.+)")
                 .matcher(Files.readString(SYLLABUS))
                 .results()
@@ -81,7 +82,9 @@ public class GalleryTest {
                 .distinct()
                 .toArray(String[]::new);
         assertThat(course).isNotEmpty();
-        assertThat(entries()).extracting(Entry::scenario).startsWith(course);
+        assertThat(entries())
+                .extracting(entry -> entry.picture.getFileName().toString().replace(".svg", ""))
+                .startsWith(course);
     }
 
     @Test

@@ -42,7 +42,12 @@ class AllPicturesTest {
         Stream<String> gallery = GalleryTest.entries().stream()
                 .filter(entry -> entry.command().getFirst().equals("run"))
                 .map(GalleryTest.Entry::scenario);
-        return Sample.namedOr(Stream.concat(gallery, SAMPLE.stream()).distinct().toList());
+        // The gallery draws these two lessons from scripted examples.
+        Stream<String> flagships = Stream.of("dethroned-leader", "monotonic-reads");
+        return Sample.namedOr(Stream.of(gallery, flagships, SAMPLE.stream())
+                .flatMap(names -> names)
+                .distinct()
+                .toList());
     }
 
     @ParameterizedTest

@@ -11,6 +11,9 @@ import dev.anachron.page.AnySlide;
 import dev.anachron.page.MessageSlides;
 import dev.anachron.page.PageView;
 import dev.anachron.page.Slides;
+import dev.anachron.picture.model.Role;
+import dev.anachron.picture.model.Style;
+import dev.anachron.picture.model.Text;
 import dev.anachron.picture.view.PictureKind;
 import dev.anachron.picture.view.Slide;
 import dev.anachron.report.Report;
@@ -111,10 +114,26 @@ class DiagramCasesTest {
                 .containsSubsequence(
                         "reads: local; ",
                         "stale reads",
-                        "reads: read-index; ",
-                        "0 stale reads, but an outage of 4 s (reads of c1)")
+                        "reads: lease; ",
+                        "0 stale reads, but an outage of 3.9 s (reads of c1)")
                 .containsSubsequence("read x → 2, stale", "read x: no answer")
                 .containsSubsequence("write x=3: ok", "partition", "write x=3: ok");
+    }
+
+    @Test
+    void aSecondFailureDoesNotLookLikeACure() throws Exception {
+        Slide slide = sideBySide(
+                        Shown.of(new Library().find("shopping-cart").text()).page())
+                .orElseThrow();
+        assertThat(slide.drawing().texts())
+                .filteredOn(text -> text.lettering().style() instanceof Style.Paint paint
+                        && paint.role() == Role.VIOLATION)
+                .map(Text::words)
+                .contains(
+                        "The later cart wins: the jam is lost.",
+                        "insert cart=\"jam\": ok, but lost",
+                        "Both carts are united: the tea is back.",
+                        "remove cart=\"tea\": ok, but undone");
     }
 
     @ParameterizedTest

@@ -36,8 +36,8 @@ import java.util.regex.Pattern;
 /** Compares the steps of a reveal with the trace, and with the whole picture. */
 final class StepChecks {
     private static final String TITLE = "The answer";
-    private static final Pattern VERDICT =
-            Pattern.compile(", (stale|went back|but lost)|^\\(\\d\\)|Left out|under way|" + TITLE);
+    private static final Pattern VERDICT = Pattern.compile(
+            ", (stale|went back|but lost|but undone)|^\\(\\d\\)|Left out|under way|" + TITLE);
 
     private StepChecks() {}
 
