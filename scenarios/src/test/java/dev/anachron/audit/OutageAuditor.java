@@ -35,6 +35,10 @@ record OutageAuditor(Auditor auditor) {
             return spent.atNanos() == spent.operation().returnedNanos()
                     && spent.parts().stream().mapToLong(Part::nanos).sum()
                             == spent.operation().latencyNanos();
+        } else if (claim instanceof OutageClaim.Outlasted wait) {
+            Operation request = wait.operation();
+            return auditor.run.history().operations().contains(request)
+                    && wait.atNanos() == Math.min(request.returnedNanos(), auditor.run.endNanos());
         } else if (claim instanceof OutageClaim.TimedOut late) {
             return timers(late.node(), late.atNanos())
                     .anyMatch(fired -> auditor.trace

@@ -106,7 +106,12 @@ final class PathAuditor {
                 end instanceof Dropped
                         && was(sent.to(), ProcessChanged.Change.CRASHED, sent.atNanos(), endNanos);
             case RECEIVER_PAUSED ->
-                was(sent.to(), ProcessChanged.Change.PAUSED, sent.atNanos(), endNanos);
+                was(
+                        sent.to(),
+                        ProcessChanged.Change.PAUSED,
+                        sent.atNanos(),
+                        end == null ? endNanos : end.atNanos());
+            case QUEUED, BEHIND_DISK -> end instanceof Delivered got && got.atNanos() > endNanos;
             case HELD, LATE -> !(end instanceof Dropped) && endNanos > sent.atNanos();
             case UNDER_WAY -> !(end instanceof Dropped) && isNews(sent);
             case IGNORED -> end instanceof Delivered;

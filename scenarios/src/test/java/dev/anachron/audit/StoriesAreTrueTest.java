@@ -411,6 +411,22 @@ class StoriesAreTrueTest {
         assertThat(kinds).containsEntry("Outage", 1);
     }
 
+    /** Generated runs rarely have one cause alone for a wait. */
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+        behind-a-slow-disk;    wait, disk
+        behind-other-messages; wait, queue
+        beyond-an-outage;      wait, beyond an outage
+        own-rivals;            wait, competing proposals
+        """)
+    void ofWaits(String name, String kind) throws InvalidScenarioException {
+        audit(name, stored("waits/" + name), false);
+
+        assertThat(wrong).isEmpty();
+        noSentenceIsFalse();
+        assertThat(sentences.met()).containsKey(kind);
+    }
+
     /** In generated runs, a pause of all nodes mostly has other effects, too. */
     @Test
     void ofAPauseThatNoRequestMeets() throws InvalidScenarioException {
@@ -562,6 +578,7 @@ class StoriesAreTrueTest {
     private void audit(String name, Judged judged, Finding finding) {
         Dossier run = judged.dossier();
 
+        new WaitAuditor(run, sentences).audit(judged.stories().claims(finding));
         Narrator narrator = new Narrator(run);
         Judged unasked =
                 new Judged(judged.variant(), judged.run(), List.of(), List.of(), List.of());

@@ -17,9 +17,11 @@ public sealed interface Claim
     /** The moment to which it refers. */
     long atNanos();
 
-    /** Whether it sums up the whole run, and so may refer to a moment long after the story's violation. */
+    /** Whether it looks beyond the story, and so may refer to a moment long after the story's violation. */
     default boolean isBesideStory() {
-        return this instanceof Conclusion.Furthest || this instanceof Conclusion.Stalest;
+        return this instanceof Conclusion.Furthest
+                || this instanceof Conclusion.Stalest
+                || this instanceof OutageClaim.Outlasted;
     }
 
     /** A claim about one operation of the history. */

@@ -15,6 +15,7 @@ public sealed interface OutageClaim extends Claim
         permits RollCall,
                 OutageClaim.Outage,
                 OutageClaim.TimeSpent,
+                OutageClaim.Outlasted,
                 OutageClaim.TimedOut,
                 OutageClaim.Candidacies,
                 OutageClaim.HeartbeatsWentOn,
@@ -51,6 +52,13 @@ public sealed interface OutageClaim extends Claim
     /** The critical path of an operation, the longest part first. */
     record TimeSpent(long atNanos, Operation operation, List<Part> parts)
             implements OutageClaim, Claim.OfOperation {}
+
+    /** A request of an outage waited until this moment, although the outage had ended. */
+    record Outlasted(long atNanos, Operation operation) implements OutageClaim, Claim.OfOperation {
+        public long nanos() {
+            return atNanos - operation.invokedNanos();
+        }
+    }
 
     /** A timer of this length made a node stand for election. */
     record TimedOut(long atNanos, NodeId node, long nanos) implements OutageClaim {}

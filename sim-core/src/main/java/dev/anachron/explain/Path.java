@@ -19,8 +19,12 @@ public sealed interface Path extends Claim {
         RECEIVER_PAUSED,
         /** A fault delayed it, or its link is slow. */
         LATE,
-        /** Nothing disturbed it, but it had not arrived when it was needed. */
+        /** Nothing disturbed it, but it had not arrived when it was needed, or was never handled. */
         UNDER_WAY,
+        /** Most of its time went to a wait while its receiver handled other inputs. */
+        QUEUED,
+        /** Most of its time went to a wait while its receiver wrote to the disk. */
+        BEHIND_DISK,
 
         /** Its receiver handled it, and did not keep the change that it brought. */
         IGNORED
@@ -64,7 +68,7 @@ public sealed interface Path extends Claim {
      * Parties sent messages that had the same end.
      *
      * @param fault the strike that did it
-     * @param totalNanos the sum of their times until they arrived, if all did; otherwise 0
+     * @param totalNanos the sum of their times until they arrived or, if they waited, were handled, if all did; otherwise 0
      */
     record Messages(
             Tally tally,

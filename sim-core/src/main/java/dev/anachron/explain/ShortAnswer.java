@@ -220,8 +220,10 @@ public final class ShortAnswer {
                 .filter(one -> beginsFault(one)
                         || (one instanceof Step.Fault && !(outcome instanceof OutageClaim)))
                 .forEach(told::add);
-        return steps.stream()
-                .filter(one -> told.contains(one) || one.equals(outcome))
+        return story.stream()
+                .filter(one -> told.contains(one)
+                        || one.equals(outcome)
+                        || one instanceof OutageClaim.Outlasted)
                 .map(ShortAnswer::withoutEntry)
                 .toList();
     }

@@ -8,6 +8,7 @@ import dev.anachron.explain.Tally;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
 import dev.anachron.spi.Routed;
+import dev.anachron.trace.CriticalPaths;
 import dev.anachron.trace.Disturbance;
 import dev.anachron.trace.Disturbance.Effect;
 import dev.anachron.trace.Span;
@@ -17,7 +18,6 @@ import dev.anachron.trace.TraceEvent.Dropped;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
 import dev.anachron.trace.TraceEvent.Sent;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,6 +33,7 @@ public final class MessageEnds {
 
     private final StoryBuilder story;
     private final long untilNanos;
+    private final CriticalPaths paths;
 
     private final Map<Long, Sent> underWay = new LinkedHashMap<>();
     private final Set<Long> notAwaited = new TreeSet<>();
@@ -43,6 +44,7 @@ public final class MessageEnds {
 
         this.story = story;
         this.untilNanos = untilNanos;
+        this.paths = new CriticalPaths(story.timeline());
     }
 
     public void follow(Sent sent) {
@@ -62,32 +64,52 @@ public final class MessageEnds {
 
     /** Takes the next event of the trace; returns the send of a followed message that its receiver handles in time. */
     public @Nullable Sent take(TraceEvent event) {
+        if (!underWay.isEmpty()) {
+            paths.take(event);
+        }
         if (event instanceof Dropped dropped && underWay.containsKey(dropped.id())) {
             count(underWay.remove(dropped.id()), dropped.disturbance(), SimTime.NEVER);
             notAwaited.remove(dropped.id());
         } else if (event instanceof Delivered delivered && underWay.containsKey(delivered.id())) {
             Sent sent = underWay.remove(delivered.id());
-            classify(sent, delivered.disturbance(), delivered.arrivedNanos(), delivered.atNanos());
+            classify(sent, delivered.disturbance(), delivered);
             return delivered.atNanos() <= untilNanos ? sent : null;
         }
         return null;
     }
 
-    private void classify(
-            Sent sent, @Nullable Disturbance disturbance, long arrivedNanos, long handledNanos) {
-        Span<ProcessChanged> stop = story.timeline()
-                .stop(sent.to(), arrivedNanos == SimTime.NEVER ? sent.atNanos() : arrivedNanos);
-        boolean awaited = !notAwaited.remove(sent.id());
+    /** @param got null if the run ended first */
+    private void classify(Sent sent, @Nullable Disturbance disturbance, @Nullable Delivered got) {
+        long arrivedNanos = got == null ? SimTime.NEVER : got.arrivedNanos();
+        long handledNanos = got == null ? SimTime.NEVER : got.atNanos();
+        Span<ProcessChanged> stop =
+                story.timeline().stop(sent.to(), got == null ? sent.atNanos() : arrivedNanos);
+        boolean missed = !notAwaited.remove(sent.id()) && handledNanos > untilNanos;
+        End waited = missed && got != null ? waitAtReceiver(sent, got) : null;
         Effect effect = disturbance == null ? null : disturbance.effect();
-        if (disturbance != null && (effect == Effect.HELD || effect == Effect.DELAYED)) {
+        boolean delayed = effect == Effect.HELD || effect == Effect.DELAYED;
+        if (disturbance != null && delayed && (waited == null || arrivedNanos > untilNanos)) {
             count(sent, disturbance, arrivedNanos);
         } else if (stop != null && stop.began().change() == ProcessChanged.Change.PAUSED) {
             count(sent, End.RECEIVER_PAUSED, stop.began().fault(), SimTime.NEVER);
-        } else if (arrivedNanos != SimTime.NEVER && arrivedNanos - sent.atNanos() >= LONG_NANOS) {
+        } else if (waited != null) {
+            count(sent, waited, TraceEvent.NO_FAULT, handledNanos);
+        } else if (got != null && arrivedNanos - sent.atNanos() >= LONG_NANOS) {
             count(sent, End.LATE, TraceEvent.NO_FAULT, arrivedNanos);
-        } else if (awaited && handledNanos > untilNanos) {
-            count(sent, End.UNDER_WAY, TraceEvent.NO_FAULT, handledNanos);
+        } else if (missed) {
+            End end = arrivedNanos > untilNanos ? End.UNDER_WAY : End.LATE;
+            count(sent, end, TraceEvent.NO_FAULT, handledNanos);
         }
+    }
+
+    /** Null if the longest part of the message's time went to its link. */
+    private @Nullable End waitAtReceiver(Sent sent, Delivered got) {
+        return switch (paths.before(got, sent.atNanos()).getFirst().kind()) {
+            case DISK_QUEUE -> End.BEHIND_DISK;
+            case QUEUE -> End.QUEUED;
+            case PAUSE -> End.RECEIVER_PAUSED;
+            default -> null;
+        };
     }
 
     private void count(Sent sent, Disturbance disturbance, long arrivedNanos) {
@@ -126,11 +148,14 @@ public final class MessageEnds {
 
     /** The ends, after the whole trace: first those that a fault caused, then the most frequent ones. */
     public List<Path.Messages> ends() {
+        underWay.forEach((id, sent) ->
+                classify(sent, story.trace().aftermath().underWay().get(id), null));
+        underWay.clear();
         Map<List<?>, Path.Messages> bySender = new LinkedHashMap<>();
-        byLink().forEach(some -> bySender.merge(
-                Arrays.asList(some.end(), some.purpose(), some.fault(), some.by()),
-                some,
-                Path.Messages::plus));
+        for (Path.Messages some : byLink.values()) {
+            List<?> sender = Arrays.asList(some.end(), some.purpose(), some.fault(), some.by());
+            bySender.merge(sender, some, Path.Messages::plus);
+        }
         return Tally.sum(
                         bySender.values(),
                         some -> Arrays.asList(some.end(), some.purpose(), some.fault(), some.to()),
@@ -138,13 +163,5 @@ public final class MessageEnds {
                 .stream()
                 .sorted(Comparator.comparing(some -> !some.byFault()))
                 .toList();
-    }
-
-    /** The ends on each link, after the whole trace. */
-    private Collection<Path.Messages> byLink() {
-        underWay.forEach((id, sent) -> classify(
-                sent, story.trace().aftermath().underWay().get(id), SimTime.NEVER, SimTime.NEVER));
-        underWay.clear();
-        return byLink.values();
     }
 }

@@ -8,9 +8,10 @@ import dev.anachron.check.measure.Outage;
 import dev.anachron.check.measure.Outages;
 import dev.anachron.check.requests.ClientDeadline;
 import dev.anachron.explain.Claim;
-import dev.anachron.explain.Claims;
 import dev.anachron.explain.OutageClaim;
+import dev.anachron.explain.OutageClaim.Outlasted;
 import dev.anachron.explain.OutageClaim.Stretch;
+import dev.anachron.explain.OutageClaim.TimeSpent;
 import dev.anachron.explain.Path;
 import dev.anachron.explain.ReplicationClaim;
 import dev.anachron.explain.RollCall;
@@ -73,18 +74,15 @@ public record OutageStory(
                         && 2 * one.latencyNanos() >= time.nanos())
                 .max(Comparator.comparingLong(Operation::latencyNanos));
         tellSteppingDown();
-        Claims spent = new Claims(
-                slow.flatMap(one -> timeSpent(one, story.part)).stream().toList());
-        boolean queued = spent.all(OutageClaim.TimeSpent.class)
-                .anyMatch(one -> one.parts().get(0).kind() == Kind.QUEUE);
+        Optional<TimeSpent> spent = slow.flatMap(request -> timeSpent(request, story.part));
+        boolean queued =
+                spent.filter(path -> path.parts().get(0).kind() == Kind.QUEUE).isPresent();
         List<Stretch> stretches = stretches(queued);
         stretches.forEach(stretch -> stretch.claims().stream()
                 .filter(one -> !repeats(one))
                 .sorted(Comparator.comparing(one -> one instanceof RollCall))
                 .forEach(story::add));
-        spent.all(OutageClaim.TimeSpent.class)
-                .filter(one -> !retriedDuringFailover(one))
-                .forEach(story::add);
+        spent.filter(path -> !retriedDuringFailover(path)).ifPresent(story::add);
         tellElections(slow.map(one -> Exchange.of(one, story.trace()).answeredNanos())
                 .orElse(time.toNanos()));
         tellGivingUp();
@@ -92,7 +90,7 @@ public record OutageStory(
                 .forEach(story::add);
         story.tellDriftingClocks();
         // Retries keep a queue long after the fault that began it.
-        return story.end(
+        List<Claim> claims = story.end(
                 queued && story.told().has(Path.Queue.class) ? 0 : time.fromNanos(),
                 time.toNanos(),
                 new OutageClaim.Outage(
@@ -110,6 +108,18 @@ public record OutageStory(
                                                 one.ok() && one.returnedNanos() >= time.toNanos()),
                         !late.isEmpty(),
                         Refusals.reached(client, time, story.trace())));
+        outlasting().filter(_ -> slow.filter(this::spans).isEmpty()).ifPresent(claims::add);
+        return claims;
+    }
+
+    /** Answers to later requests end an outage, although an earlier request may wait much longer. */
+    private Optional<Outlasted> outlasting() {
+        return requests()
+                .filter(request -> time.contains(request.invokedNanos()))
+                .map(request -> new Outlasted(
+                        Math.min(request.returnedNanos(), story.part.endNanos()), request))
+                .max(Comparator.comparingLong(Outlasted::nanos))
+                .filter(wait -> 4 * wait.nanos() > 5 * time.nanos());
     }
 
     /** Those of the outage's kind and keys, on all connections of the client. */
@@ -143,7 +153,7 @@ public record OutageStory(
     }
 
     /** A client retries until a new leader can answer, so its timer is only a symptom. */
-    private boolean retriedDuringFailover(OutageClaim.TimeSpent spent) {
+    private boolean retriedDuringFailover(TimeSpent spent) {
         CriticalPaths.Part longest = spent.parts().get(0);
         Interval secondHalf = new Interval(time.toNanos() - time.nanos() / 2, time.toNanos());
         return longest.kind() == Kind.TIMER
@@ -202,8 +212,8 @@ public record OutageStory(
     }
 
     /** The critical path of an operation that succeeded. */
-    public static Optional<Claim> timeSpent(Operation operation, Dossier run) {
-        List<Claim> found = new ArrayList<>();
+    public static Optional<TimeSpent> timeSpent(Operation operation, Dossier run) {
+        List<TimeSpent> found = new ArrayList<>();
         CriticalPaths.of(
                 run.trace(),
                 run.timeline(),
@@ -215,8 +225,7 @@ public record OutageStory(
                                     && (!part.parties().contains(operation.client())
                                             || part.names().contains("NextOperation"))
                                     && !run.shard().nodes().containsAll(part.parties()))) {
-                        found.add(new OutageClaim.TimeSpent(
-                                operation.returnedNanos(), operation, parts));
+                        found.add(new TimeSpent(operation.returnedNanos(), operation, parts));
                     }
                 });
         return found.stream().filter(one -> operation.latencyNanos() > 0).findFirst();

@@ -38,6 +38,7 @@ record OutageSentences(Notation say) {
     private static String timer(String name) {
         return switch (name) {
             case "RetryDue" -> "retry timer";
+            case "BidAgain" -> "pauses for competing proposals";
             case "HeartbeatDue" -> "next heartbeat";
             case "ElectionCheck" -> "election timer";
             default -> "timer";
@@ -51,6 +52,10 @@ record OutageSentences(Notation say) {
             return outage(outage);
         } else if (claim instanceof OutageClaim.TimeSpent spent) {
             return sum(spent);
+        } else if (claim instanceof OutageClaim.Outlasted wait) {
+            Operation request = wait.operation();
+            return "But " + say.own(request) + " of " + SimTime.moment(request.invokedNanos())
+                    + " waited " + SimTime.length(wait.nanos()) + (request.ok() ? "" : " in vain");
         } else if (claim instanceof OutageClaim.TimedOut late) {
             return say.name(late.node()) + " stood for election after a timeout of "
                     + SimTime.length(late.nanos());

@@ -79,6 +79,8 @@ record PathSentences(Notation say) {
         String receivers = Notation.count(some.to()) == 1 ? "which was " : "which were ";
         FaultChanged fault = some.fault();
         String took = SimTime.length(some.tookNanos()) + (one ? "" : " on average");
+        String needed = one ? " when it was needed" : " when they were needed";
+        String handled = say.names(some.to()) + ", and" + were + " handled after " + took;
         return noun
                 + (one ? "" : "s")
                 + route
@@ -100,11 +102,15 @@ record PathSentences(Notation say) {
                                 + (some.tookNanos() == 0
                                         ? were + " delayed"
                                         : (one ? "" : " were sent, and") + " took " + took);
+                    // The trace does not show whether a message that was never handled had arrived.
                     case UNDER_WAY ->
-                        to + were + " still on " + (one ? "its" : "their") + " way when "
-                                + (one ? "it was" : "they were") + " needed"
-                                + (some.tookNanos() == 0 ? "" : ", and took " + took);
-
+                        to
+                                + (some.tookNanos() == 0
+                                        ? " had not been handled" + needed
+                                        : were + " still on " + (one ? "its" : "their") + " way"
+                                                + needed + ", and took " + took);
+                    case QUEUED -> " waited in the queue of " + handled;
+                    case BEHIND_DISK -> " waited for the disk of " + handled;
                     case IGNORED ->
                         to + " named the new version, but did not make the receiver store it";
                 };

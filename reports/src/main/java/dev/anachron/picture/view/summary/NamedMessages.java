@@ -138,7 +138,7 @@ record NamedMessages(KeyEvents keyEvents) {
     private static String fate(Arrow message, Path.End end) {
         return switch (end) {
             case HELD -> "is held" + length(message);
-            case RECEIVER_PAUSED -> "waits" + length(message);
+            case RECEIVER_PAUSED, QUEUED, BEHIND_DISK -> "waits" + length(message);
             case IGNORED -> "is ignored";
             default -> message.lost() ? "is lost" : takes(message);
         };
