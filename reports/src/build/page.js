@@ -519,11 +519,14 @@ var LessonPlan;
 
 /**
  * What a browser keeps of a lesson. By question, round has the latest round's choice (null if the answer was shown without
- * one), and first whether the first answer was right.
+ * one), and first whether the reader had chosen the right answer when it was first shown.
  *
  * @typedef {{step: number, finished: boolean, round: !Object<string, ?string>, first: !Object<string, boolean>}}
  */
 var StoredLesson;
+
+/** @typedef {{yaml: string, sets: !Array<string>}} */
+var Work;
 
 // The compiler knows these only as members of window.
 var addEventListener, getSelection, innerHeight, localStorage, matchMedia, scrollBy, scrollTo, scrollY;

@@ -37,18 +37,15 @@ public final class CatalogueSearch {
                     words(one.story()));
         }
 
-        double weight(String stem) {
+        double weight(Pattern stem) {
             if (has(name, stem)) {
                 return IN_NAME;
             }
             return has(title, stem) ? IN_QUESTION_OR_TAGS : has(story, stem) ? IN_STORY : 0;
         }
 
-        private static boolean has(List<String> words, String stem) {
-            // A single letter, such as the W of a quorum, would begin too many words.
-            return words.stream()
-                    .anyMatch(
-                            word -> stem.length() > 1 ? word.startsWith(stem) : word.equals(stem));
+        private static boolean has(List<String> words, Pattern stem) {
+            return words.stream().anyMatch(word -> stem.matcher(word).lookingAt());
         }
     }
 
@@ -58,8 +55,8 @@ public final class CatalogueSearch {
 
     /** Every scenario with all these words in its name, question and tags, and the best others. */
     public static List<Heading> find(String query, List<Heading> among) {
-        List<String> stems =
-                words(query).stream().map(CatalogueSearch::stem).distinct().toList();
+        List<Pattern> stems =
+                words(query).stream().distinct().map(CatalogueSearch::stem).toList();
         if (stems.isEmpty()) {
             return among;
         }
@@ -88,17 +85,23 @@ public final class CatalogueSearch {
                 .toList();
     }
 
-    private static String stem(String word) {
-        return ENDING.matcher(word).replaceFirst("");
+    /** Only another ending may replace an ending, so "lease" does not find "least". */
+    private static Pattern stem(String word) {
+        // A single letter, such as the W of a quorum, would begin too many words.
+        return Pattern.compile(
+                word.length() == 1
+                        ? word + "$"
+                        : word + "|" + ENDING.matcher(word).replaceFirst("")
+                                + "(?![b-df-hj-np-rt-xz])");
     }
 
-    private static double rarity(String stem, List<Words> all) {
+    private static double rarity(Pattern stem, List<Words> all) {
         long having = all.stream().filter(one -> one.weight(stem) > 0).count();
         return StrictMath.log((all.size() + 1.0) / Math.max(1, having));
     }
 
     private static Match match(
-            Heading scenario, Words words, List<String> stems, double[] rarities) {
+            Heading scenario, Words words, List<Pattern> stems, double[] rarities) {
         double[] weights = stems.stream().mapToDouble(words::weight).toArray();
         double sum = IntStream.range(0, weights.length)
                 .mapToDouble(i -> weights[i] * rarities[i])

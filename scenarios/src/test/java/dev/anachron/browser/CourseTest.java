@@ -81,7 +81,7 @@ class CourseTest {
                         all.levels(),
                         all.choices())
                 : all;
-        try (Opened opened = withLinks(screen.running(course(syllabus), ""))) {
+        try (Opened opened = withLinks(screen.running(course(syllabus, folder), ""))) {
             Page page = opened.page();
             page.addInitScript(WITHOUT_BARS);
             page.setViewportSize(390, 664);
@@ -163,7 +163,7 @@ class CourseTest {
         opened.ready();
     }
 
-    private static List<String> verdicts(Opened opened) {
+    static List<String> verdicts(Opened opened) {
         opened.until("!Anachron.experiment.running"
                 + " && !document.querySelector('.verdict').textContent.includes('Checking')");
         return opened.page().locator(".verdict .attempt").allTextContents();
@@ -175,7 +175,8 @@ class CourseTest {
         Syllabus all = OwnCourse.read();
         Lesson lesson = all.lessons().get(0);
         Path index = course(
-                new Syllabus(all.title(), List.of(lesson), List.of(), all.levels(), List.of()));
+                new Syllabus(all.title(), List.of(lesson), List.of(), all.levels(), List.of()),
+                folder);
         try (Opened opened = withLinks(screen.running(index, ""))) {
             Page page = opened.page();
             page.addInitScript(WITHOUT_BARS);
@@ -262,9 +263,9 @@ class CourseTest {
                 site.toString(),
                 "--syllabus",
                 syllabus.toString(),
-                scenario("one", "Who has the lock?", "Nothing happens.", "split-brain"),
+                scenario("one", "Who has the lock?", "A lease ends.", "split-brain"),
                 scenario("two", "Is the clock right?", "A story of split brain.", "2pc"),
-                scenario("three", "Is the brain locked?", "Nothing happens.", "other"));
+                scenario("three", "Is the brain locked?", "At least one leader.", "other"));
         assertThat(ran.code()).as(ran.err()).isZero();
         try (Opened opened = withLinks(screen.open(site.resolve("index.html")))) {
             Page page = opened.page();
@@ -277,6 +278,8 @@ class CourseTest {
             assertThat(found(page, "Split-Brain")).containsExactly("one", "two");
             assertThat(found(page, "2PC")).containsExactly("two");
             opened.isAccessible();
+            assertThat(found(page, "lease")).containsExactly("one");
+            assertThat(found(page, "leases")).containsExactly("one");
             assertThat(found(page, "paxos")).isEmpty();
             assertThat(found(page, "locks")).containsExactly("three", "one");
             assertThat(page.locator(".found").textContent()).isEqualTo("2 scenarios");
@@ -289,7 +292,8 @@ class CourseTest {
     @Test
     void theManualIsSearchedOfflineWithWrittenPagesFirst(Screen screen) throws Exception {
         Map<String, byte[]> sources = Map.of(
-                "README.md", "# Start\nA clock has a timeout.".getBytes(UTF_8),
+                "README.md",
+                        "# Start\nA clock has a timeout, and at least a leader.".getBytes(UTF_8),
                 "docs/a.md", "<!-- generated -->\n# Retry\nretry retry".getBytes(UTF_8),
                 "docs/b.md", "# Guide\n## Locks\nA <b> client retries.".getBytes(UTF_8));
         for (var file : Manual.files(new ManualSources(sources), VERSION).entrySet()) {
@@ -302,6 +306,7 @@ class CourseTest {
             assertThat(sections(page, "lock")).containsExactly("Guide › Locks");
             opened.isAccessible();
             assertThat(sections(page, "Timeouts")).containsExactly("Start");
+            assertThat(sections(page, "lease")).isEmpty();
             assertThat(sections(page, "retry (clock")).isEmpty();
             assertThat(sections(page, "retry")).containsExactly("Guide › Locks", "Retry");
             assertThat(page.locator(".results").textContent()).contains("A <b> client");
@@ -337,7 +342,7 @@ class CourseTest {
     }
 
     /** The text with changes, each as {@code path=value}. */
-    private static String changed(String yaml, List<String> sets) throws Exception {
+    static String changed(String yaml, List<String> sets) throws Exception {
         Problems problems = new Problems();
         Mapping tree = (Mapping)
                 Objects.requireNonNull(TreeParser.parse(new Source("start.yaml", yaml), problems));
@@ -350,7 +355,7 @@ class CourseTest {
     }
 
     /** The index of a site with these lessons. The command would leave out exercises in a build without the engine. */
-    private Path course(Syllabus syllabus) throws Exception {
+    static Path course(Syllabus syllabus, Path folder) throws Exception {
         List<String> names = syllabus.lessons().stream().map(Lesson::scenario).toList();
         Path out = folder.resolve("site");
         Map<String, LessonScript> scripts = new LinkedHashMap<>();

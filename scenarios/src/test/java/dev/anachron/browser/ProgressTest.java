@@ -84,7 +84,8 @@ class ProgressTest {
 
             opened.page().getByText("Answer yourself").click();
             finish(opened, RIGHT);
-            assertThat(card(opened)).contains("You predicted 2 of 2.");
+            // The link has shown the second answer.
+            assertThat(card(opened)).contains("You predicted 1 of 2.", "practice: 2 of 2");
             assertThat(opened.page().url()).endsWith("#11");
         }
     }
@@ -106,6 +107,35 @@ class ProgressTest {
             page.reload();
             finish(opened, RIGHT);
             assertThat(results(opened)).isEqualTo(TITLE + ": 1 of 2");
+        }
+    }
+
+    @Test
+    void aQuestionThatWasNeverShownStaysOpen(Screen screen) {
+        try (Opened opened = site(screen)) {
+            visit(opened, FIRST + "#7");
+            finish(opened, RIGHT);
+            assertThat(card(opened)).contains("1 of 2, 1 still open.").doesNotContain("practice");
+            assertThat(results(opened)).isEqualTo(TITLE + ": 1 of 2, 1 still open");
+
+            visit(opened, FIRST);
+            finish(opened, RIGHT);
+            assertThat(results(opened)).isEqualTo(TITLE + ": 2 of 2");
+        }
+    }
+
+    @Test
+    void afterASkippedLessonTheNextRoundIsPractice(Screen screen) {
+        try (Opened opened = site(screen)) {
+            visit(opened, FIRST);
+            Page page = opened.ready().page();
+            while (page.locator(".question .ways").count() == 0) {
+                page.keyboard().press("ArrowRight");
+            }
+            visit(opened, FIRST);
+            finish(opened, RIGHT);
+            assertThat(card(opened)).contains("You predicted 0 of 2.", "practice: 2 of 2");
+            assertThat(results(opened)).isEqualTo(TITLE + ": 0 of 2");
         }
     }
 

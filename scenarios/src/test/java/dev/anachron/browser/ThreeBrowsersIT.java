@@ -102,6 +102,30 @@ class ThreeBrowsersIT {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource
+    @Sample.OneRowIn(3)
+    void shownAnswersMakeTheNextRoundPractice(WebDriver.Browser kind) throws Exception {
+        String atEnd = "Anachron.lesson.number === Anachron.lesson.plan.steps.length";
+        try (WebDriver browser = WebDriver.start(kind, folder)) {
+            browser.open(folder.resolve("run/report.html"));
+            browser.until("window.Anachron?.experiment");
+            browser.value("location.hash = '#predict'");
+            browser.until("Anachron.lesson");
+            while (browser.value(atEnd).equals("false")) {
+                browser.press(WebDriver.ARROW_RIGHT);
+            }
+            assertThat(browser.value("Anachron.resultsText()")).contains(": 0 of ");
+            browser.reload();
+            browser.until("window.Anachron?.lesson?.number === 0");
+            while (browser.value(atEnd).equals("false")) {
+                browser.click("//div[@class = 'choices']//button[@class = 'choice' or . = 'Next']");
+            }
+            assertThat(browser.value("document.querySelector('.words-of-step').textContent"))
+                    .contains("You predicted 0 of ");
+        }
+    }
+
     private static void take(WebDriver browser, String route) throws Exception {
         for (String step : route.split("; ", -1)) {
             browser.until(Opened.RESTED);

@@ -28,6 +28,7 @@ final class WebDriver implements AutoCloseable {
     }
 
     static final String ARROW_LEFT = "\ue012";
+    static final String ARROW_RIGHT = "\ue014";
 
     private static final JsonMapper JSON = new JsonMapper();
     private static final String ELEMENT = "element-6066-11e4-a52e-4f735466cecf";

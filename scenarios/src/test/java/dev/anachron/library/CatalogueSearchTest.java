@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.load.Heading;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +37,25 @@ class CatalogueSearchTest {
         assertThat(CatalogueSearch.find("raft", ALL))
                 .containsAll(
                         ALL.stream().filter(one -> one.tags().contains("raft")).toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"lease, lease", "leases, lease", "stale, stale"})
+    void aWordFindsNoOtherThatOnlyBeginsLikeIt(String query, String word) {
+        assertThat(CatalogueSearch.find(
+                        query,
+                        ALL.stream()
+                                .filter(one -> !String.join(
+                                                " ",
+                                                one.name(),
+                                                one.question(),
+                                                one.story(),
+                                                one.tags().toString())
+                                        .toLowerCase(Locale.ROOT)
+                                        .contains(word))
+                                .toList()))
+                .isEmpty();
+        assertThat(CatalogueSearch.find(query, ALL)).isNotEmpty();
     }
 
     @Test

@@ -1,7 +1,7 @@
 // The index and the catalogue of a site: search, and which exercises this reader has solved.
 import { address } from './address.js';
 import { copyResults, forgetAll, lessonOf, resultOf, solvedOf } from './progress.js';
-import { searchWords, stemOf } from './stems.js';
+import { beginningOf, searchWords } from './stems.js';
 
 /** Labels the link of each lesson, and leads the main button to the one that is next. */
 function tickLessons() {
@@ -47,12 +47,9 @@ function ticks() {
   });
 }
 
-/**
- * Each wanted word must begin a word of the text: "lock" and "locks" find "locked", but not "clock". A single letter, such as
- * the W of a quorum, must be a word.
- */
+/** Each wanted word must begin a word of the text: "lock" and "locks" find "locked", but not "clock". */
 function matches(text, wanted) {
-  return wanted.every(word => text.includes(' ' + stemOf(word) + (word.length === 1 ? ' ' : '')));
+  return wanted.every(word => new RegExp(' ' + beginningOf(word)).test(text));
 }
 
 function search(input) {

@@ -8,11 +8,13 @@ export class Draft {
     this.name = name;
     /** @type {?string} null until the reader types */
     this.text = recall(name)?.text ?? null;
+    /** @type {(!Work|undefined)} the work in which the reader began to type, and whose origin the text shares */
+    this.from = recall(name)?.from;
   }
 
   /** @param {string} yaml the scenario that the page shows meanwhile */
   keep(yaml) {
-    remember(this.name, { text: this.text, yaml });
+    remember(this.name, { text: this.text, from: this.from, yaml });
     remember('last draft', this.name);
   }
 

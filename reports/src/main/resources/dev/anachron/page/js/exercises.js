@@ -2,7 +2,7 @@
 import { make, press } from './elements.js';
 import { onwardLinks } from './lesson.js';
 import { experimentFragment } from './link.js';
-import { copyResults, isOwnSolution, keepSolution, solvedOf } from './progress.js';
+import { copyResults, isOwnSolution, keepOrigin, keepSolution, solvedOf } from './progress.js';
 import { session } from './session.js';
 import { simulator } from './simulator.js';
 
@@ -90,7 +90,7 @@ class Exercises {
     }
     const result = make(this.verdict, 'div', 'attempt');
     const line = make(result, 'p', '', several ? 'Task ' + number + ': ' : '');
-    return { exercise, number, item, borrowed: false, state: make(line, 'b', 'state'),
+    return { exercise, number, item, result, state: make(line, 'b', 'state'),
       goals: make(result, 'ul', 'goals') };
   }
 
@@ -98,6 +98,8 @@ class Exercises {
   check() {
     const experiment = this.experiment;
     const now = JSON.stringify(experiment.request());
+    const work = experiment.work();
+    this.verdict.classList.toggle('outdated', experiment.running || experiment.problem !== '' || experiment.text() !== experiment.written);
     if (experiment.running || experiment.problem !== '' || this.checked === now) {
       return;
     }
@@ -107,9 +109,12 @@ class Exercises {
       task.goals.replaceChildren();
       simulator.attempt(experiment.request(), task.exercise.text, experiment.original.yaml)
         .then(attempt => experimentFragment(experiment).then(changes => {
+          // A solution from a link stays someone else's through every change that still solves the task.
+          if (!attempt.solved || isOwnSolution('#' + changes)) {
+            keepOrigin(work, experiment.borrowed(work).filter(number => number !== task.number));
+          }
           if (this.checked === now) {
-            this.show(task, attempt);
-            this.keep(task, attempt, '#' + changes);
+            this.judge(task, attempt, experiment.borrowed(work).includes(task.number), '#' + changes);
             this.update();
           }
         }), failure => {
@@ -122,8 +127,9 @@ class Exercises {
     this.update();
   }
 
-  /** @param {!Attempt} attempt */
-  show(task, attempt) {
+  /** Tells the verdict, and counts a solution unless it is someone else's. */
+  judge(task, /** !Attempt */ attempt, /** boolean */ isBorrowed, /** string */ fragment) {
+    task.result.classList.toggle('success', attempt.solved);
     const seed = attempt.seed === this.experiment.original.seed ? '' : ' with seed ' + attempt.seed;
     const missed = attempt.goals.filter(goal => !goal.met);
     task.state.textContent = attempt.solved ? '✓ Solved.'
@@ -136,21 +142,9 @@ class Exercises {
     attempt.outside.forEach(change => {
       make(task.goals, 'li', '', '✕ Undo this change: ' + change);
     });
-  }
-
-  /**
-   * A solution from a link stays someone else's through every change that still solves the task.
-   *
-   * @param {!Attempt} attempt
-   * @param {string} fragment
-   */
-  keep(task, attempt, fragment) {
-    const own = isOwnSolution(fragment);
-    this.experiment.borrowed = this.experiment.borrowed && !own;
-    task.borrowed = attempt.solved && !own && (task.borrowed || this.experiment.borrowed);
-    if (task.borrowed && task.item.className !== 'solved') {
-      task.state.textContent += ' This solution came with a link, and does not count for you.';
-    } else if (attempt.solved && !task.borrowed) {
+    if (isBorrowed && task.item.className !== 'solved') {
+      task.state.textContent += ' This solution came with a link, and does not count for you. ‘As it was’ begins your own.';
+    } else if (attempt.solved && !isBorrowed) {
       task.item.className = 'solved'; // it stays, since the next task may need another scenario
       keepSolution(this.lesson, task.number, task.exercise.task, fragment);
     }

@@ -3,6 +3,7 @@ import { address } from './address.js';
 import { Draft } from './draft.js';
 import { experimentFragment, offeredKnobs, readLink } from './link.js';
 import { place } from './place.js';
+import { keepOrigin, originOf } from './progress.js';
 import { redraw, redrawVariant } from './redraw.js';
 import { session } from './session.js';
 import { simulator } from './simulator.js';
@@ -56,8 +57,6 @@ class Experiment {
     this.refused = [];
     /** The changes of a link that wait for the knobs of its scenario. */
     this.linked = null;
-    /** Whether all changes came with a link, and none from the reader. */
-    this.borrowed = false;
     this.fragment = '';
     /** Ends when the fragment has the latest change. */
     this.packing = Promise.resolve();
@@ -93,7 +92,26 @@ class Experiment {
     return this.draft.text ?? this.written;
   }
 
+  /** @return {!Work} the changes, by which the browser knows their origin */
+  work() {
+    return { yaml: this.yaml, sets: this.linked ?? Array.from(this.turned, set => set.join('=')) };
+  }
+
+  /** @return {!Array<number>} the tasks for which some work is someone else's: all, if it was not made in this browser */
+  borrowed(/** !Work */ work) {
+    const isStart = work.yaml === this.original.yaml && work.sets.length === 0;
+    return isStart ? [] : originOf(work) ?? this.original.exercises.map((unused, i) => i + 1);
+  }
+
+  /** A change has the origin of the work that was changed. */
+  inherit(/** !Work */ from) {
+    if (this.original.exercises) {
+      keepOrigin(this.work(), this.borrowed(from));
+    }
+  }
+
   type(text) {
+    this.draft.from = this.text() === this.written ? this.work() : this.draft.from;
     this.draft.text = text;
     this.draft.keep(this.yaml);
     this.tell();
@@ -124,13 +142,14 @@ class Experiment {
 
   /** Turns a knob; its own value takes the change back. */
   turn(knob, value) {
-    this.borrowed = false;
+    const from = this.work();
     this.refused = [];
     if (value === knob.value) {
       this.turned.delete(knob.path);
     } else {
       this.turned.set(knob.path, value);
     }
+    this.inherit(from);
     this.changedByReader();
   }
 
@@ -165,13 +184,15 @@ class Experiment {
 
   /** Runs a text as it is: knobs and seed follow it. */
   edit(yaml) {
-    this.borrowed = this.borrowed && yaml === this.written;
+    const from = yaml === this.written ? this.work() : this.draft.from ?? this.work();
     this.refused = [];
     if (yaml !== this.written) {
       this.begin(yaml, true);
     }
     this.draft.text = this.draft.text === null ? null : yaml;
+    this.draft.from = this.work();
     this.draft.keep(this.yaml);
+    this.inherit(from);
     this.changedByReader();
   }
 
@@ -248,7 +269,6 @@ class Experiment {
     this.seed = link.seed ?? this.seed;
     this.draft = Draft.open(yaml);
     if (JSON.stringify(this.request()) !== before) {
-      this.borrowed = true;
       this.changed();
       return;
     }

@@ -1,4 +1,4 @@
-// A reader's way through one lesson. The first answer to each question counts, and answers from a link never do.
+// A reader's way through one lesson. A question counts only until its answer has been shown, and answers from a link never do.
 import { forgetLesson, keepLesson, keepScore, lessonOf, resultOf } from './progress.js';
 
 /** Takes the place of a choice if the answer was shown without one. */
@@ -59,13 +59,14 @@ export class LessonAttempt {
   /** @return {string} empty without a choice */
   count(/** !Map<number, number> */ chosen) {
     return Array.from(chosen.values()).some(place => place !== NO_CHOICE)
-      ? this.outOfAll(number => this.steps[number].choices[chosen.get(number)] === this.steps[number].answer) : '';
+      ? this.outOfAll(number => this.steps[number].choices[chosen.get(number)] === this.steps[number].answer, number => !chosen.has(number)) : '';
   }
 
   /** @return {string} */
-  outOfAll(/** function(number): boolean */ isRight) {
+  outOfAll(/** function(number): boolean */ isRight, /** function(number): boolean */ isOpen) {
     const questions = Array.from(this.steps.keys()).filter(number => this.steps[number].ask);
-    return `${questions.filter(isRight).length} of ${questions.length}`;
+    const open = questions.filter(isOpen).length;
+    return `${questions.filter(isRight).length} of ${questions.length}` + (open > 0 ? `, ${open} still open` : '');
   }
 
   /** @return {string} the score that is copied; empty if there is none yet */
@@ -73,39 +74,34 @@ export class LessonAttempt {
     return resultOf(this.name)?.text ?? '';
   }
 
-  /**
-   * @param {number} number
-   * @param {number} place
-   */
-  answer(number, place) {
-    this.own.set(number, place);
+  /** A card is on the screen. If it shows an answer for the first time, only the reader's own right choice earns the point. */
+  see(/** number */ number) {
     const { first } = lessonOf(this.name);
     // A score that was stored without its answers is final.
     const open = this.score() === '' || Object.keys(first).length > 0;
-    if (open && place !== NO_CHOICE && !(this.key(number) in first)) {
+    if (open && this.chosen().has(number) && !(this.key(number) in first)) {
       const { choices, answer } = this.steps[number];
-      keepLesson(this.name, { first: { ...first, [this.key(number)]: choices[place] === answer } });
+      first[this.key(number)] = choices[this.own.get(number)] === answer;
+      keepLesson(this.name, { first });
+    }
+    // The score begins at the end of a round, and then follows the answers to the questions that were still open.
+    const isDue = (number === this.steps.length && this.linked.size === 0) || this.score() !== '';
+    if (isDue && this.steps.some((step, i) => step.ask && this.key(i) in first)) {
+      keepScore(this.name, this.title, this.outOfAll(i => first[this.key(i)] === true, i => !(this.key(i) in first)));
     }
   }
 
-  /** Remembers the step to which the reader went, and at the end the score. */
+  /** Remembers the step to which the reader went. */
   moveTo(/** number */ number) {
-    const { first, finished, round: before } = lessonOf(this.name);
+    const { finished, round: before } = lessonOf(this.name);
     const round = Object.fromEntries(Array.from(this.own, ([step, place]) => [this.key(step), this.steps[step].choices[place] ?? null]));
     if (this.linked.size > 0) {
       keepLesson(this.name, { round });
       return;
     }
-    const ends = number === this.steps.length;
     // Looking back at the cards of a finished round begins no new one.
     const looksBack = finished && JSON.stringify(round) === JSON.stringify(before);
-    keepLesson(this.name, { step: number, round, finished: ends || looksBack });
-    if (ends && this.steps.some((step, i) => step.ask && this.key(i) in first)) {
-      // The reader has now seen all answers, so a skipped question stays wrong.
-      const skipped = this.steps.flatMap((step, i) => (step.ask ? [[this.key(i), false]] : []));
-      keepLesson(this.name, { first: { ...Object.fromEntries(skipped), ...first } });
-      keepScore(this.name, this.title, this.outOfAll(i => first[this.key(i)] === true));
-    }
+    keepLesson(this.name, { step: number, round, finished: number === this.steps.length || looksBack });
   }
 
   /** @return {void} */

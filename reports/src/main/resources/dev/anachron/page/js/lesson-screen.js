@@ -83,7 +83,7 @@ export class LessonScreen {
     }
     const now = attempt.count(attempt.own);
     return [sketch('h2', {}, `You predicted ${attempt.score()}.`), sketch('p', { class: 'rule' },
-      'Only your first answer to each question counts.' + (now === '' || now === attempt.score() ? '' : ` This round was practice: ${now}.`))];
+      'Only your first answer to each question counts.' + (now === '' || now === attempt.score() ? '' : ` You had seen answers, so this round was practice: ${now}.`))];
   }
 
   /** @return {!Sketch} folded, so that no slip deletes a score */
@@ -98,11 +98,11 @@ export class LessonScreen {
 
   /** @param {number} place */
   choose(place) {
-    this.attempt.answer(this.number, place);
+    this.attempt.own.set(this.number, place);
     this.go(this.number);
   }
 
-  /** Shows a step that the reader asked for. Opening a link is no such step, and so changes no progress. */
+  /** Shows a step that the reader asked for. Opening a link is no such step, and so leaves the reader's place as it is. */
   go(/** number */ number) {
     this.attempt?.moveTo(number);
     this.show(number);
@@ -111,6 +111,7 @@ export class LessonScreen {
   /** @param {number} number */
   show(number) {
     this.number = number;
+    this.attempt?.see(number);
     const { film, from, to, plain, chart } = this.step();
     const drawing = this.asks() ? undefined : document.querySelectorAll('template[data-chart]')[chart ?? -1];
     this.chart.replaceChildren(...(drawing ? [drawing.content.cloneNode(true)] : []));

@@ -1,6 +1,6 @@
 // The search of the manual. It is the only script of its pages, beside the index in sections.js.
 import { address } from './address.js';
-import { searchWords, stemOf } from './stems.js';
+import { beginningOf, searchWords } from './stems.js';
 
 const EXCERPT_BEFORE = 60;
 const EXCERPT_LENGTH = 220;
@@ -12,13 +12,12 @@ const nav = /** @type {!HTMLElement} */ (document.querySelector('nav'));
 const root = document.body.getAttribute('data-root') || '';
 
 /**
- * A pattern for each word, without its ending and with optional hyphens: "retry" finds "retries", and "timeout"
- * finds "time-out".
+ * A pattern for each word, which matches to the end of the word that it finds.
  * @param {string} query
  * @return {!Array<string>}
  */
 function terms(query) {
-  return searchWords(query).map(word => stemOf(word).split('').join('-?') + (word.length > 1 ? '[a-z]*' : '\\b'));
+  return searchWords(query).map(word => beginningOf(word) + '[a-z]*');
 }
 
 /**

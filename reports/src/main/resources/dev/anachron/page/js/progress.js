@@ -8,8 +8,8 @@ const SOLVED = 'anachron-solved';
 const RESULTS = 'anachron-results';
 /** This key stores each lesson's answers, and where the reader left it. */
 const LESSONS = 'anachron-lessons';
-/** This key counts the resets, so that work from before one is not counted again. */
-const RESETS = 'anachron-resets';
+/** This key stores where the work on exercises came from, by a hash of that work, so that every tab knows it until a reset. */
+const ORIGINS = 'anachron-origins';
 /** A browser may refuse to remember anything; then results last as long as the page. */
 const unsaved = new Map();
 
@@ -79,6 +79,21 @@ export function isOwnSolution(/** string */ fragment) {
   return ownSolutions().includes(fragment);
 }
 
+/** @return {string} */
+function hashOf(/** !Object */ work) {
+  return String(Array.from(address.file() + JSON.stringify(work)).reduce((hash, sign) => (hash * 131 + sign.charCodeAt(0)) % (2 ** 45 - 55), 0));
+}
+
+/** Notes for which tasks some work on this page is someone else's: for none, if it is the reader's own. */
+export function keepOrigin(/** !Object */ work, /** !Array<number> */ borrowed) {
+  put(ORIGINS, hashOf(work), borrowed);
+}
+
+/** @return {(!Array<number>|undefined)} what {@link keepOrigin} noted; undefined for work that this browser has not seen */
+export function originOf(/** !Object */ work) {
+  return read(ORIGINS)[hashOf(work)];
+}
+
 /** An exercise opens with its latest solution, unless the address or an earlier visit of this entry says otherwise. */
 export function reopenSolution() {
   const latest = ownSolutions().pop();
@@ -120,13 +135,7 @@ export function forgetLesson(name) {
 
 /** @return {void} */
 export function forgetAll() {
-  [LESSONS, RESULTS, SOLVED].forEach(key => write(key, {}));
-  put(RESETS, 'round', roundOfResults() + 1);
-}
-
-/** @return {number} from 1; each reset of all results begins a new round */
-export function roundOfResults() {
-  return Number(read(RESETS)['round']) || 1;
+  [LESSONS, ORIGINS, RESULTS, SOLVED].forEach(key => write(key, {}));
 }
 
 /**

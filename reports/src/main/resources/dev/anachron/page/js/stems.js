@@ -6,7 +6,16 @@ export function searchWords(/** string */ text) {
 }
 
 /** @return {string} the word without its ending: "retry" finds "retries", and "linearizability" finds "linearizable" */
-export function stemOf(/** string */ word) {
+function stemOf(/** string */ word) {
   const stem = word.replace(/^(.{5,}?)(ability|able|ations?|ions?|ency|ent|ity)$/, '$1');
-  return stem !== word ? stem : word.replace(/^(.{4,}?)(ies|ied|ing|es|ed|e|y)$/, '$1').replace(/(..[^s])s$/, '$1');
+  return stem !== word ? stem : word.replace(/^(.{4,}?)(?:ies|ied|ing|es|ed|e|y)$|(..[^s])s$/, '$1$2');
+}
+
+/**
+ * A pattern for the beginning of a word. Hyphens are optional, so "timeout" finds "time-out". Only another ending may replace
+ * an ending, so "lease" does not find "least". A single letter, such as the W of a quorum, must be a word.
+ */
+export function beginningOf(/** string */ word) {
+  const stem = stemOf(word);
+  return stem.split('').join('-?') + (word.length === 1 ? '(?!\\w)' : stem === word ? '' : '(?![b-df-hj-np-rt-xz])');
 }

@@ -4,7 +4,7 @@ import { clusterView } from './cluster.js';
 import { saveScenario } from './editor.js';
 import { button, make, patch, sketch } from './elements.js';
 import { onwardLinks } from './lesson.js';
-import { copyResults, roundOfResults } from './progress.js';
+import { copyResults, keepOrigin } from './progress.js';
 import { shareLink } from './page.js';
 import { session } from './session.js';
 import { TakeOver } from './takeover.js';
@@ -215,15 +215,19 @@ export class TakeOverScreen {
     this.written = run.plan();
     return run.fragment().then(fragment => {
       if (this.run !== null) {
-        address.replace(fragment, { 'own': run.isOwn() && roundOfResults() });
+        address.replace(fragment);
       }
     });
   }
 
-  /** @return {void} */
+  /** What came with a link is not kept, so it displaces nothing until the reader acts without it. */
   keep() {
-    if (this.run !== null) {
-      keepPlans(this.run.start, this.run.plans, this.run.borrowed, Math.floor(this.run.stage.at));
+    const run = this.run;
+    if (run?.isOwn() && (run.borrowed.length === 0 || run.plan().actions.length > 0)) {
+      keepPlans(run.start, run.plans.filter(plan => run.isOwn(plan)), Math.floor(run.stage.at));
+      if (this.challenge) {
+        keepOrigin(run.plan(), []);
+      }
     }
   }
 

@@ -2,7 +2,7 @@
 import { address } from './address.js';
 import { make, press } from './elements.js';
 import { place } from './place.js';
-import { isOwnSolution, roundOfResults } from './progress.js';
+import { isOwnSolution, originOf } from './progress.js';
 import { session } from './session.js';
 import { recall, remember } from './tab.js';
 import { TakeOver } from './takeover.js';
@@ -38,7 +38,7 @@ function enter(title, { yaml, sets, seed }, variant, atNanos, party) {
   remember('taken at', atNanos);
   const begin = start => {
     const kept = keptPlans(start);
-    return kept && kept.plans.length > 1 ? { ...kept, start, atNanos: hasMoved ? atNanos : kept.atNanos }
+    return kept && kept.plans.length > 1 ? { start, plans: kept.plans, borrowed: [], atNanos: hasMoved ? atNanos : kept.atNanos }
       : { start, plans: [{ settings: [], actions: [] }], borrowed: [], atNanos };
   };
   place.write();
@@ -50,18 +50,22 @@ function enter(title, { yaml, sets, seed }, variant, atNanos, party) {
  * A link has only the last plan. The tab knows the order of the changes if they were made here.
  *
  * @param {{start: string, plan: !Plan, atNanos: number}} link
- * @param {boolean} isOwn
+ * @param {boolean} wasOwn whether an earlier release stored it as a solution, or noted it as the reader's own
  * @return {!TakenStart}
  */
-function linked({ start, plan, atNanos }, isOwn) {
+function linked({ start, plan, atNanos }, wasOwn) {
+  const isExercise = Boolean(session.experiment.original.challenge);
+  if (isExercise && plan.actions.length === 0) {
+    return begun(start, atNanos);
+  }
   const kept = keptPlans(start);
   const isKept = kept !== null && JSON.stringify(kept.plans[kept.plans.length - 1]) === JSON.stringify(plan);
-  const plans = isKept ? kept.plans : TakeOver.stepsTo(plan, Boolean(session.experiment.original.challenge));
-  return { start, plans, atNanos, borrowed: [...(isKept ? kept.borrowed : []), ...(isOwn ? [] : plans[plans.length - 1].actions)] };
+  const plans = isKept ? kept.plans : TakeOver.stepsTo(plan, isExercise);
+  return { start, plans, atNanos, borrowed: !isExercise || wasOwn || originOf(plan) ? [] : plan.actions };
 }
 
 /**
- * An exercise goes on with the reader's own actions.
+ * An exercise goes on with the reader's own actions, unless the results were reset since.
  *
  * @param {string} start
  * @param {number} atNanos
@@ -69,7 +73,7 @@ function linked({ start, plan, atNanos }, isOwn) {
  */
 function begun(start, atNanos) {
   const kept = keptPlans(start);
-  return kept && kept.borrowed.length === 0
+  return kept && originOf(kept.plans[kept.plans.length - 1])
     ? { start, plans: kept.plans, borrowed: [], atNanos: kept.atNanos }
     : { start, plans: [{ settings: [], actions: [] }], borrowed: [], atNanos };
 }
@@ -84,9 +88,9 @@ export function followTakeOver(fragment) {
   const { challenge, yaml: start } = session.experiment.original;
   if (fragment.startsWith('#take=')) {
     const notes = address.notes();
-    const isOwn = notes['own'] === roundOfResults() || isOwnSolution(fragment);
-    address.note({ 'report': notes['report'] ?? place.shown() });
-    open('A run that was taken over', () => TakeOver.read(fragment).then(link => linked({ start: challenge ? start : link.start, plan: link.plan, atNanos: link.atNanos }, isOwn)));
+    const wasOwn = Boolean(notes['own']) || isOwnSolution(fragment);
+    address.note({ 'report': notes['report'] ?? place.shown(), 'own': false });
+    open('A run that was taken over', () => TakeOver.read(fragment).then(link => linked({ start: challenge ? start : link.start, plan: link.plan, atNanos: link.atNanos }, wasOwn)));
   } else if (challenge) {
     open('', () => Promise.resolve(begun(start, challenge.fromNanos)));
   } else {

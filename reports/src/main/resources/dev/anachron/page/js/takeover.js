@@ -44,8 +44,8 @@ export class TakeOver {
   }
 
   /** @return {boolean} */
-  isOwn() {
-    return !this.plan().actions.some(one => this.borrowed.includes(one));
+  isOwn(/** !Plan= */ plan = this.plan()) {
+    return !plan.actions.some(one => this.borrowed.includes(one));
   }
 
   /** @return {!Plan} */
