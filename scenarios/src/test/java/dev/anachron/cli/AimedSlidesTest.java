@@ -239,7 +239,7 @@ class AimedSlidesTest {
         String charts = "slides,side-by-side";
         Ran shipped = Ran.of("run", "late-repair", "--charts", charts, "--out", out());
         assertThat(shipped.out())
-                .contains("(4 pictures in charts/)")
+                .contains("(3 pictures in charts/)")
                 .doesNotContain("slide-1", "Bob 1.2s");
         Ran changed = Ran.of(
                 "run", "late-repair", "--set", "duration=2s", "--charts", charts, "--out", out());
@@ -254,6 +254,14 @@ class AimedSlidesTest {
                 "--out",
                 out());
         assertThat(own.err()).contains("'Bob 2s' finds nothing");
+    }
+
+    @Test
+    void aLongTransactionSaysWhatItReadAndWrote() throws IOException {
+        Ran.of("run", "lost-update", "--charts", "slides", "--svg", "--out", out());
+        assertThat(Files.readString(chart("slide-1.svg")))
+                .contains("transaction: read tickets=1, wrote tickets=0", "bob aborted")
+                .doesNotContain("only if");
     }
 
     @Test

@@ -125,9 +125,9 @@ class StateSlidesTest {
                 """;
         String svg = slide(yaml);
         assertThat(texts(svg))
-                .contains("1@1", "12@4")
+                .contains("1@1", "12@4", "term 4")
                 .noneMatch(text -> text.contains("variant ‘s1’"));
-        assertThat(String.join(" ", texts(svg))).contains("2@1 means index 2, term 1");
+        assertThat(String.join(" ", texts(svg))).contains("each entry shows index@term");
         String longer = slide(yaml.replace("[1, ", "[" + "1, ".repeat(11)));
         assertThat(found(longer, "<text[^>]* x=\"([^\"]*)\"[^>]*>17@1<"))
                 .hasSize(6)

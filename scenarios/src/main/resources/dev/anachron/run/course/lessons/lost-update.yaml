@@ -14,6 +14,9 @@ scenario:
   variants:
     snapshots:
       cluster.settings.isolation: snapshot-isolation
+      # bob gives up before he would repeat by himself, so that his card shows the abort.
+      clients.bob.timeout: 50ms
+      script.+: { at: 900ms, client: bob, transaction: [read sold, write sold=sold+1] }
       expect: { cursor-stability: holds }
 steps:
   - to: 50ms
@@ -36,8 +39,8 @@ steps:
     say: We replay this. At this level a transaction sees the data as it was at its start. It may write only what nobody has changed since.
   - ask: Do both sales commit at the first attempt?
     answer: No
-    to: 528ms
-    say: ann's commits first. bob's would overwrite her change, so it aborts, and must start again.
+    to: 600ms
+    say: ann's commits first. bob's would overwrite her change, so it aborts. His sale has failed, and he must start again.
   - to: 1300ms
     term: Serializable
     say: bob tries again, and the number is right. The stricter level "serializable" always gives the result of running transactions one after the other.

@@ -69,7 +69,7 @@ record LogBoard(List<StatesAtMoment> stills, Shards shards, Map<NodeId, Long> pa
                 .findFirst()
                 .orElse("term")
                 .split(" ", 2)[0];
-        return ownIds ? "" : "2@1 means index 2, " + era + " 1";
+        return ownIds ? "" : "each entry shows index@" + era;
     }
 
     @Override

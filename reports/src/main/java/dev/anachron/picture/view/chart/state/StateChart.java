@@ -133,7 +133,8 @@ public final class StateChart extends AbstractChart implements Chart {
                 tiles.add(new Tile(0, Role.FAINT, "", "no data", "", false));
             }
             if (conditions && isTold(still, node)) {
-                tiles.add(new Tile(-1, Role.FAINT, "", still.condition(node), "", false));
+                String era = still.leads(node) ? still.eras().getOrDefault(node, "") : "";
+                tiles.add(new Tile(-1, Role.FAINT, "", still.condition(node), era, false));
             }
             return tiles;
         }
