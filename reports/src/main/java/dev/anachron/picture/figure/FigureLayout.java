@@ -36,7 +36,7 @@ final class FigureLayout {
     private static final double LOW_PLOT = 200;
     private static final double LARGEST_TITLE = 23;
     private static final double SMALLEST_TITLE = 19;
-    private static final int MOST_LINES = 3;
+    private static final int MOST_LINES = 5;
     private static final String NO_ANSWER = "no answer";
     private static final TextStyle SUBTITLE = TextStyle.plain(15, false);
     private static final TextStyle BODY = TextStyle.plain(14, false);
