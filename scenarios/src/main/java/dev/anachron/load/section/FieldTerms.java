@@ -194,7 +194,7 @@ public final class FieldTerms {
             key(STEP, "put|set|update", "script.write"),
             advice(
                     STEP,
-                    "(un)?lock",
+                    "(.*[^bc])?locks?(-.*)?|(.*-)?(lease|mutex)|take|grab|obtain|claim",
                     "the steps with a lock are acquire: lock, locked-write: { x: 1 } and release: lock"),
             key(STEP, "get", "script.read"),
             key(STEP, "compare-and-(set|swap)", "script.cas"),
