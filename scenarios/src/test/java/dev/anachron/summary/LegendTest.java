@@ -87,6 +87,8 @@ class LegendTest {
     @CsvSource(delimiter = '|', textBlock = """
             raft   | reads: lease                 | lease: 2s         | lease: 150ms
             raft   | reads: lease, lease: 0ms, election-timeout: 1s..2s | lease: 2s | lease: 1s
+            raft   | reads: lease, clock-drift-bound: 5% | lease: 2s  | lease: 135.714ms
+            primary-backup | replication: semi-sync, degrade-after: 0ms | degrade-after: 1s | degrade-after: never
             raft   | reads: local                 | snapshot-every: 5 | snapshot-every: never
             raft   | reads: local                 | members: 2        | members: all
             quorum | read-quorum: 1               | down-after: 100ms | down-after: never
@@ -99,6 +101,17 @@ class LegendTest {
                         clients: [{ name: c, workload: register }]
                         variants: { other: { cluster.settings.%s } }
                         """.formatted(protocol, settings, change)).getFirst()).isEqualTo(words);
+    }
+
+    @Test
+    void aDefaultLeaseEqualsTheSameWrittenOne() throws Exception {
+        List<Variant> both = variants(RAFT.replace("heartbeat: 50ms", "reads: lease")
+                + "variants: { written: { cluster.settings.lease: 0.15s } }");
+
+        assertThat(SetUpLine.OfVariants.among(both).all())
+                .allMatch(line -> line.differing().isEmpty());
+        assertThat(ReadersChange.in(both.getFirst(), List.of("cluster.settings.lease=0ms")))
+                .containsExactly("lease: 150ms");
     }
 
     @Test

@@ -27,8 +27,20 @@ public final class ReadersChange {
         String own = VARIANTS + variant.name() + ".";
         return sets.stream()
                 .filter(set -> set.startsWith(own) || reaches(set, variant))
-                .map(set -> words(set.startsWith(own) ? set.substring(own.length()) : set))
+                .map(set -> set.startsWith(own) ? set.substring(own.length()) : set)
+                .map(set -> words(effective(set, variant)))
                 .toList();
+    }
+
+    /** Zero may be a code, and the variant's values say what it stands for. */
+    private static String effective(String set, Variant variant) {
+        String path = set.replaceFirst("\\s*=\\s*0[a-z]*$", "");
+        return variant.values().stream()
+                .filter(value -> value.party().isEmpty())
+                .filter(value -> path.equals("cluster.settings." + value.key()))
+                .map(value -> path + "=" + value.value())
+                .findFirst()
+                .orElse(set);
     }
 
     /** A variant's own value for a path, or for a section around it, replaces the reader's. */

@@ -241,18 +241,20 @@ public final class SetupValues {
             }
         }
         resolved.entries().stream()
-                .filter(one -> !idle.contains(one.key()))
-                .forEach(one -> add(Rank.DEFAULT, "", "", one));
+                .filter(one -> !idle.contains(one.key()) && effects.mayHaveEffect(one))
+                .forEach(one -> addDefault(one.key(), text(one.value(), false)));
         for (Setting one : acting) {
-            add(
-                    Rank.DEFAULT,
-                    "",
+            addDefault(
                     one.name(),
                     DefaultTimeouts.text(one, setup.cluster().settings()).replace("..", "–"));
             if (one.kind() == Setting.Kind.NAMES) {
                 add(Rank.ABSENT, "", one.name(), "none");
             }
         }
+    }
+
+    private void addDefault(String key, String text) {
+        add(Rank.DEFAULT, "", key, ZeroCodes.effective(setup.cluster(), key, text));
     }
 
     /** A setting that a version replaces is not true of the whole cluster. */
@@ -398,8 +400,7 @@ public final class SetupValues {
 
     /** The first value for a key counts, so defaults come last. */
     private void add(Rank rank, String party, String key, String text) {
-        String effective = party.isEmpty() ? ZeroCodes.effective(setup.cluster(), key, text) : text;
-        SetupValue value = new SetupValue(rank, party, key, effective, topic(party, key));
+        SetupValue value = new SetupValue(rank, party, key, text, topic(party, key));
         if (!text.isEmpty() && values.stream().noneMatch(value::isLike)) {
             values.add(value);
         }

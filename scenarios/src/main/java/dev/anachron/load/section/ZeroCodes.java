@@ -1,6 +1,6 @@
 package dev.anachron.load.section;
 
-import dev.anachron.load.yaml.Quantities;
+import dev.anachron.base.SimTime;
 import dev.anachron.protocol.raft.RaftProtocol;
 import dev.anachron.scenario.Setup.Cluster;
 
@@ -16,6 +16,7 @@ final class ZeroCodes {
     /** The keys are a protocol's name and that of its setting. */
     private static final Map<String, String> WORDS = Map.ofEntries(
             Map.entry("cache gossip", NEVER),
+            Map.entry("primary-backup degrade-after", NEVER),
             Map.entry("quorum anti-entropy", NEVER),
             Map.entry("quorum down-after", NEVER),
             Map.entry("quorum hint-expiry", NEVER),
@@ -31,11 +32,12 @@ final class ZeroCodes {
 
     /** What a setting amounts to, if it has this text; mostly the text itself. */
     static String effective(Cluster cluster, String setting, String text) {
-        if (!ZEROS.contains(text)) {
-            return text;
+        if (cluster.protocol() instanceof RaftProtocol && setting.equals("lease")) {
+            // The length may be derived or written in any unit, and equal leases must read alike.
+            return SimTime.span(RaftProtocol.leaseNanos(cluster.settings()));
         }
-        return cluster.protocol() instanceof RaftProtocol && setting.equals("lease")
-                ? Quantities.durationText(RaftProtocol.leaseNanos(cluster.settings()))
-                : WORDS.getOrDefault(cluster.protocol().name() + " " + setting, text);
+        return ZEROS.contains(text)
+                ? WORDS.getOrDefault(cluster.protocol().name() + " " + setting, text)
+                : text;
     }
 }
