@@ -213,17 +213,19 @@ record Candidate(EditableScenario frame, List<ScriptStep> steps, SortedSet<Messa
         return new Candidate(frame.rewritten(yaml), asking, through);
     }
 
-    /** This candidate, and if that differs, one with the defaults of settings that count nodes, such as quorums. */
-    List<Candidate> alsoWithDefaultCounts() {
-        EditableScenario plain = frame;
-        for (String key : frame.keys("cluster.settings")) {
+    /** This candidate, and if that differs, one with at most so many replicas, and with quorums of at most their majority. */
+    List<Candidate> alsoWithMajorities(int nodes) {
+        EditableScenario smaller = frame;
+        for (String key : List.of("replicas", "read-quorum", "write-quorum")) {
             String path = "cluster.settings." + key;
-            boolean counts = frame.text(path).matches("\\d+") && !key.equals("log-messages");
-            plain = counts ? plain.without(path) : plain;
+            int most = key.equals("replicas") ? nodes : nodes / 2 + 1;
+            if (frame.text(path).matches("\\d{1,9}") && Integer.parseInt(frame.text(path)) > most) {
+                smaller = smaller.with(path, Integer.toString(most));
+            }
         }
-        return plain.yaml().equals(frame.yaml())
+        return smaller.yaml().equals(frame.yaml())
                 ? List.of(this)
-                : List.of(this, new Candidate(plain, steps, through));
+                : List.of(this, new Candidate(smaller, steps, through));
     }
 
     // Time

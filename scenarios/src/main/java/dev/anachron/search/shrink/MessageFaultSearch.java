@@ -7,6 +7,7 @@ import dev.anachron.engine.Simulation;
 import dev.anachron.load.EditableScenario;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.scenario.Setup;
+import dev.anachron.trace.FaultType;
 import dev.anachron.trace.TraceEvent.Sent;
 
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import java.util.stream.LongStream;
  */
 final class MessageFaultSearch {
     private static final int FEW_NODES = 3;
+    private static final int FEW_FAULTS = 3;
     /** The number of seeds that are tried for each type of message. */
     private static final int SEEDS = 3;
 
@@ -34,11 +36,19 @@ final class MessageFaultSearch {
         this.trying = trying;
     }
 
-    /** Replaces all faults and slow links by trouble for one type of message, for this long. */
+    /**
+     * Replaces all faults and slow links by trouble for one type of message, for this long. A few faults without a loss
+     * stay, and no loss is made up, since a reader would not recognise a failover in a list of lost messages.
+     */
     void ofOneKind(String duration) {
         Candidate whole = trying.smallest();
         Setup setup = whole.setup().orElseThrow();
-        if (setup.cluster().nodes().size() <= FEW_NODES && whole.frame().size("faults") <= 1) {
+        int faults = setup.faults().size();
+        long losses = setup.faults().stream()
+                .filter(planned -> planned.fault().type() == FaultType.LOSS)
+                .count();
+        if ((losses == 0 && faults > 0 && faults <= FEW_FAULTS)
+                || (setup.cluster().nodes().size() <= FEW_NODES && faults <= 1)) {
             return;
         }
         List<Candidate> calm = calm(whole, setup, duration);
@@ -51,8 +61,11 @@ final class MessageFaultSearch {
                     Candidate seeded = few.with(frame -> frame.with("seed", other));
                     troubled.add(seeded.with(
                             frame -> frame.with("network.types", "{ " + type + ": 50ms }")));
-                    troubled.add(seeded.with(frame -> frame.with(
-                            "faults", "[{ at: 0ms, loss: { share: 85%, type: " + type + " } }]")));
+                    if (losses > 0) {
+                        troubled.add(seeded.with(frame -> frame.with(
+                                "faults",
+                                "[{ at: 0ms, loss: { share: 85%, type: " + type + " } }]")));
+                    }
                 }
             }
         }
@@ -74,10 +87,7 @@ final class MessageFaultSearch {
         }
     }
 
-    /**
-     * The scenario with few nodes and without faults, with its own quorums and with the default
-     * ones.
-     */
+    /** The scenario with few nodes and without faults, with its own quorums and with majorities. */
     private static List<Candidate> calm(Candidate whole, Setup setup, String duration) {
         EditableScenario frame = whole.frame()
                 .with("duration", duration)
@@ -89,7 +99,7 @@ final class MessageFaultSearch {
         for (String node : dispensable(setup)) {
             frame = frame.withoutParty(node);
         }
-        return new Candidate(frame, whole.steps()).alsoWithDefaultCounts();
+        return new Candidate(frame, whole.steps()).alsoWithMajorities(FEW_NODES);
     }
 
     /** All nodes except a few. Those that a client uses are preferred. */

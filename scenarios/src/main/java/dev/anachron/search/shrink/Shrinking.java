@@ -8,6 +8,7 @@ import dev.anachron.load.SingleClients;
 import dev.anachron.program.ProgramProtocol;
 import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.ScriptStep;
+import dev.anachron.spi.Setting;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,6 +18,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * Searches for the smallest scenario with the same kind of violation and the same seed. It first
@@ -45,6 +47,11 @@ final class Shrinking {
     private static final int FEW_STEPS = 10;
 
     private static final List<String> LATENCIES = List.of("1ms", "2ms", "5ms", "10ms");
+    private static final List<String> LEVELS = List.of("eventual", "strong", "one", "all");
+
+    /** Far-off values for flags, counts, durations and shares. Each setting accepts only those of its kind. */
+    private static final List<String> EXTREMES =
+            List.of("true", "false", "1", "2", "3", "1ms", "60s", "50%");
 
     private final Trying trying;
 
@@ -156,10 +163,7 @@ final class Shrinking {
                                 .toList()));
     }
 
-    /**
-     * Removes nodes. A smaller cluster may need smaller quorums, so each subset is also tried with
-     * the default ones.
-     */
+    /** Removes nodes. A smaller cluster may need smaller quorums, so each subset is also tried with majorities. */
     private void nodes() {
         List<String> nodes =
                 setup().cluster().nodes().stream().map(NodeId::name).toList();
@@ -170,7 +174,8 @@ final class Shrinking {
         }
         List<Candidate> fewer = new ArrayList<>();
         for (List<String> kept : smallSets(nodes)) {
-            fewer.addAll(whole.with(frame -> only(frame, nodes, kept)).alsoWithDefaultCounts());
+            fewer.addAll(
+                    whole.with(frame -> only(frame, nodes, kept)).alsoWithMajorities(kept.size()));
         }
         trying.first(fewer);
     }
@@ -386,39 +391,51 @@ final class Shrinking {
         }
     }
 
-    /** Removes settings that can have their defaults. */
+    /** Removes settings that the violation does not need. */
     private void plain() {
-        List<String> paths = new ArrayList<>(List.of("network", "cluster.settings"));
         EditableScenario frame = smallest().frame();
-        for (String section : List.of("network", "cluster", "cluster.settings")) {
+        removeUnlessNeeded("network", List.of());
+        for (String section : List.of("network", "cluster")) {
             frame.keys(section).stream()
-                    .filter(key -> !List.of("protocol", "system", "nodes").contains(key))
-                    .forEach(key -> paths.add(section + "." + key));
+                    .filter(key -> !key.matches("protocol|system|nodes|settings"))
+                    .forEach(key -> removeUnlessNeeded(section + "." + key, List.of()));
         }
         for (int i = 1; i <= frame.size("clients"); i++) {
-            for (String key : frame.keys("clients." + i)) {
-                paths.add("clients." + i + "." + key);
+            for (String key : frame.without("clients." + i + ".name").keys("clients." + i)) {
+                removeUnlessNeeded(
+                        "clients." + i + "." + key, key.equals("consistency") ? LEVELS : List.of());
             }
         }
         for (int i = 1; i <= frame.size("faults"); i++) {
-            paths.add("faults." + i + ".for");
+            removeUnlessNeeded("faults." + i + ".for", List.of());
         }
-        boolean isProgram = setup().cluster().protocol().name().equals(ProgramProtocol.NAME);
-        // With other requests or another folder, a program would fail in another way.
-        paths.removeIf(path -> isProgram && path.startsWith("cluster.settings"));
-        for (String path : paths) {
-            Candidate plainer = smallest().with(draft -> draft.without(path));
-            if (!path.endsWith(".name") && !smallest().frame().text(path).isEmpty()) {
-                trying.take(plainer);
-            }
+        if (setup().cluster().protocol().name().equals(ProgramProtocol.NAME)) {
+            return; // with other settings or names of nodes, a program might break in another way
         }
-        if (isProgram) {
-            return; // programs compute with the names of nodes, and might break in another way
+        for (Setting setting : setup().cluster().protocol().settings()) {
+            removeUnlessNeeded(
+                    "cluster.settings." + setting.name(),
+                    setting.choices().isEmpty() ? EXTREMES : setting.choices());
+        }
+        if (smallest().frame().keys("cluster.settings").isEmpty()) {
+            removeUnlessNeeded("cluster.settings", List.of());
         }
         trying.take(smallest().renumbered(setup().cluster().nodes()));
         String count = Integer.toString(setup().cluster().nodes().size());
         if (!smallest().frame().text("cluster.nodes").equals(count)) {
             trying.take(smallest().with(draft -> draft.with("cluster.nodes", count)));
+        }
+    }
+
+    /** The default may be the very cause, so a key also stays if one of these values avoids the violation. */
+    private void removeUnlessNeeded(String path, List<String> values) {
+        Candidate whole = smallest();
+        Stream<Candidate> others = values.stream()
+                .map(value -> whole.with(frame -> frame.with(path, value)))
+                .filter(other -> other.setup().isPresent());
+        if (whole.frame().at(path) != null
+                && trying.first(others.toList(), (_, fails) -> !fails) < 0) {
+            trying.take(whole.with(frame -> frame.without(path)));
         }
     }
 

@@ -8,6 +8,7 @@ import dev.anachron.search.shrink.Shrink.Watcher;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -89,6 +90,11 @@ final class Trying {
      * becomes the smallest one; -1 for none.
      */
     int first(List<Candidate> candidates) {
+        return first(candidates, (candidate, fails) -> fails && accepts(candidate));
+    }
+
+    /** The index of the first candidate that is sought, given whether it fails; -1 for none. */
+    int first(List<Candidate> candidates, BiPredicate<Candidate, Boolean> sought) {
         if (candidates.isEmpty() || over()) {
             return -1;
         }
@@ -100,7 +106,7 @@ final class Trying {
         try {
             inOrder.run(0, candidates.size(), (task, fails) -> {
                 runs++;
-                if (fails && accepts(candidates.get((int) task))) {
+                if (sought.test(candidates.get((int) task), fails)) {
                     found.add((int) task);
                 }
                 watcher.tried(runs, result::yaml);

@@ -102,6 +102,53 @@ class ShrinkTest {
         assertSameBreach(broken, judged(load(new Source("small", shrunk.yaml()), Overrides.NONE)));
     }
 
+    /** The kinds of fault and the settings are those of the file, even if lost messages or a default would fail, too. */
+    @ParameterizedTest
+    @CsvSource({"async, 11", "semi-sync, 20"})
+    void aFailoverIsStillRecognised(String replication, int seed) throws Exception {
+        Broken broken =
+                broken(load(new Source("likes", """
+                name: likes
+                about: monotonic-reads
+                seed: %d
+                duration: 8s
+                cluster: { protocol: primary-backup, nodes: 3, settings: { replication: %s } }
+                network: { latency: 1ms..10ms }
+                clients:
+                  - { name: fan, count: 2, workload: { counter: { reads: 0%% } }, rate: 10/s }
+                  - { name: viewer, count: 2, workload: { counter: { reads: 100%% } }, rate: 10/s }
+                nemesis: { from: 1s, havoc: 5s, kinds: { partition: {}, pause: {}, crash: {} } }
+                expect: { monotonic-reads: holds }
+                """.formatted(seed, replication)), Overrides.NONE));
+
+        assertThat(shrink(broken, 2_000, 2).yaml())
+                .contains("partition:", "settings: { replication: " + replication + " }")
+                .doesNotContain("loss:");
+    }
+
+    /** The level strong is the default, and a higher one would be a remedy. No kind of version would help. */
+    @Test
+    void smallQuorumsStayAndOtherSettingsGo() throws Exception {
+        Broken broken = broken(load(new Source("small-quorums", """
+                name: small-quorums
+                duration: 100ms
+                cluster:
+                  protocol: quorum
+                  nodes: 5
+                  settings: { replicas: 5, read-quorum: 1, write-quorum: 1, versions: last-write-wins }
+                clients: [{ name: ann, sees: n1 }, { name: ben, sees: n2, consistency: strong }]
+                script:
+                  - { at: 10ms, client: ann, write: { x: 1 } }
+                  - { at: 50ms, client: ben, read: x }
+                faults: [{ at: 1ms, partition: [[n1, ann], [n2, n3, n4, n5, ben]] }]
+                expect: { linearizable: violated }
+                """), Overrides.NONE));
+
+        assertThat(shrink(broken, 2_000, 2).yaml())
+                .contains("nodes: 2", "read-quorum: 1, write-quorum: 1", "consistency: strong")
+                .doesNotContain("versions");
+    }
+
     /** Of a second of doctors who come and go, two transactions are left. */
     @Test
     void aWriteSkewNeedsTwoTransactions() throws Exception {
