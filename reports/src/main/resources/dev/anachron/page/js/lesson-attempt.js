@@ -79,7 +79,7 @@ export class LessonAttempt {
     const { first } = lessonOf(this.name);
     // A score that was stored without its answers is final.
     const open = this.score() === '' || Object.keys(first).length > 0;
-    if (open && this.chosen().has(number) && !(this.key(number) in first)) {
+    if (open && this.steps[number]?.ask && this.chosen().has(number) && !(this.key(number) in first)) {
       const { choices, answer } = this.steps[number];
       first[this.key(number)] = choices[this.own.get(number)] === answer;
       keepLesson(this.name, { first });
