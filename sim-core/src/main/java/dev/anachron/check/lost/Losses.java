@@ -1,5 +1,6 @@
 package dev.anachron.check.lost;
 
+import java.util.LinkedHashSet;
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
@@ -89,7 +90,7 @@ public final class Losses {
         Set<Operation> sole = LastRead.of(run).stream()
                 .filter(_ -> !writes(run).isEmpty())
                 .flatMap(LastRead::soleAdditions)
-                .collect(Collectors.toSet());
+                .collect(Collectors.toCollection(LinkedHashSet::new));
         return Stream.concat(
                         inLastReads(run), forGood(run).filter(loss -> sole.contains(loss.write())))
                 .filter(loss -> Operations.addedItem(loss.write().command()) != null);

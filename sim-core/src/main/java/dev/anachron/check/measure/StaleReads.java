@@ -1,5 +1,7 @@
 package dev.anachron.check.measure;
 
+import java.util.LinkedHashSet;
+import java.util.TreeMap;
 import dev.anachron.base.Command;
 import dev.anachron.base.Version;
 import dev.anachron.check.AbstractMeasure;
@@ -52,8 +54,10 @@ public final class StaleReads extends AbstractMeasure implements ClientMeasure {
                 : Losses.writes(run);
         Map<String, List<Operation>> byKey = lost.stream()
                 .sorted(Comparator.comparingLong(Operation::returnedNanos))
-                .collect(Collectors.groupingBy(write -> write.command().key()));
-        Set<Version> versions = lost.stream().map(Operation::version).collect(Collectors.toSet());
+                .collect(Collectors.groupingBy(
+                        write -> write.command().key(), TreeMap::new, Collectors.toList()));
+        Set<Version> versions =
+                new LinkedHashSet<>(lost.stream().map(Operation::version).toList());
         return reads.stream()
                 .filter(ReadStaleness::stale)
                 .filter(stale -> {

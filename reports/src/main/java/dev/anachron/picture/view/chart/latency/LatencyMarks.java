@@ -96,13 +96,13 @@ public record LatencyMarks(
     }
 
     private List<Series> series(List<String> names, Axis.Numbers x, Axis y, boolean told) {
-        Function<Stream<Operation>, List<Series.Point>> marks = requests -> Thinning.visible(
-                requests.map(request -> point(request, x, true, told)).toList(), x, y);
         Set<Integer> lost = Stream.concat(lostWrites(names).stream(), lostUpdates(names).stream())
                 .map(Operation::id)
                 .collect(Collectors.toSet());
         Set<Integer> proofs = new HashSet<>(OverTime.violating(judged));
         proofs.removeAll(lost);
+        Function<Stream<Operation>, List<Series.Point>> marks = requests -> Thinning.visible(
+                requests.map(request -> point(request, x, true, told && proofs.contains(request.id()))).toList(), x, y);
         boolean large = Thinning.areFew(variants);
         List<Series.Points> dots = new ArrayList<>();
         // The empty lane gives all variants the same axis.
@@ -111,7 +111,7 @@ public record LatencyMarks(
             String name = groups.names().size() > 1 ? group : "request";
             Role role = groups.colour(group, Role.READ);
             List<Series.Point> points = answered(List.of(group))
-                    .filter(answer -> !proofs.contains(answer.id()) && !lost.contains(answer.id()))
+                    .filter(answer -> !proofs.contains(answer.id()))
                     .map(request -> point(request, x, large, told))
                     .toList();
             dots.add(new Series.Points(name, role, Shape.CIRCLE, Thinning.visible(points, x, y)));
@@ -202,6 +202,11 @@ public record LatencyMarks(
 
     /** {@code 25 lost writes}, or updates, counted over the whole run as in the table; empty for none. */
     public String losses(List<String> names) {
+        return groups.caption(
+                names, name -> !lost(List.of(name)).isEmpty(), this::lost, OverTime.LONGEST_NAME / 3);
+    }
+
+    private String lost(List<String> names) {
         return Texts.joined(
                 "; ",
                 counted(lostWrites(names), "lost write"),
