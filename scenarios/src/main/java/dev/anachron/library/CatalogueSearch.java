@@ -87,12 +87,12 @@ public final class CatalogueSearch {
 
     /** Only another ending may replace an ending, so "lease" does not find "least". */
     private static Pattern stem(String word) {
+        String stem = ENDING.matcher(word).replaceFirst("");
+        String next = word.equals(stem) || word.equals(stem + "s")
+                ? ""
+                : "(?=" + stem.charAt(stem.length() - 1) + "|(?![b-df-hj-np-rt-xz]))";
         // A single letter, such as the W of a quorum, would begin too many words.
-        return Pattern.compile(
-                word.length() == 1
-                        ? word + "$"
-                        : word + "|" + ENDING.matcher(word).replaceFirst("")
-                                + "(?![b-df-hj-np-rt-xz])");
+        return Pattern.compile(word.length() == 1 ? word + "$" : word + "|" + stem + next);
     }
 
     private static double rarity(Pattern stem, List<Words> all) {

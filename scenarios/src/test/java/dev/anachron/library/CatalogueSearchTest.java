@@ -58,6 +58,15 @@ class CatalogueSearchTest {
         assertThat(CatalogueSearch.find(query, ALL)).isNotEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"commits, figure-eight", "replicas, async-failover", "writes, lab-steps"})
+    void aWordFindsItsOtherForms(String query, String scenario) {
+        List<Heading> only =
+                ALL.stream().filter(heading -> heading.name().equals(scenario)).toList();
+
+        assertThat(CatalogueSearch.find(query, only)).hasSize(1);
+    }
+
     @Test
     void anUnknownWordFindsNothing() {
         assertThat(CatalogueSearch.find("xylophone", ALL)).isEmpty();

@@ -17,5 +17,6 @@ function stemOf(/** string */ word) {
  */
 export function beginningOf(/** string */ word) {
   const stem = stemOf(word);
-  return stem.split('').join('-?') + (word.length === 1 ? '(?!\\w)' : stem === word ? '' : '(?![b-df-hj-np-rt-xz])');
+  const next = [stem, `${stem}s`].includes(word) ? '' : `(?=${stem.slice(-1)}|(?![b-df-hj-np-rt-xz]))`;
+  return stem.split('').join('-?') + (word.length === 1 ? '(?!\\w)' : next);
 }

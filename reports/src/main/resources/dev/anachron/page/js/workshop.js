@@ -195,7 +195,7 @@ class Workshop {
       if (isSeed(text)) {
         experiment.reseed(String(BigInt(text)));
       } else {
-        this.status.textContent = `‘${text.slice(0, 60)}’ is not a seed; expected a whole number of up to 18 digits. The seed is still ${experiment.currentSeed()}.`;
+        this.status.textContent = `‘${text.slice(0, 60)}’ is not a seed; expected a whole number such as 7. The seed is still ${experiment.currentSeed()}.`;
         this.status.classList.add('problem');
       }
       seed.value = experiment.currentSeed();
