@@ -149,8 +149,7 @@ final class NumbersJudge implements Judge {
             additions += sum == 0 ? 0 : Math.max(0, sum - Changes.number(read.value()));
         }
         Losses.writes(result.judged().dossier()).stream()
-                .filter(write -> last.containsKey(write.command().key())
-                        && isOnlyChangeOfItem(write, result))
+                .filter(write -> isOnlyChangeOfItem(write, result))
                 .forEach(items::add);
         counted.put("lost-items", withoutLate("lost-items", items, last, result));
         counted.put("returned-items", withoutLate("returned-items", returned, last, result));
@@ -189,6 +188,7 @@ final class NumbersJudge implements Judge {
                 .watchedUpTo(Integer.MAX_VALUE)
                 .run();
         return changes.stream()
+                .filter(change -> lastReads.containsKey(change.command().key()))
                 .filter(change -> {
                     String key = change.command().key();
                     Map<NodeId, Long> sinceNanos = new HashMap<>();
@@ -199,6 +199,7 @@ final class NumbersJudge implements Judge {
                         }
                         if (change.command() instanceof Command.Remove remove
                                 ? ValuesJudge.parts(value).noneMatch(remove.item()::equals)
+                                        || isInsertedAgain(change, held.atNanos(), result)
                                 : Recount.shows(value, change)) {
                             sinceNanos.putIfAbsent(held.node(), held.atNanos());
                         } else {
@@ -214,6 +215,17 @@ final class NumbersJudge implements Judge {
                 .map(Operation::command)
                 .distinct()
                 .count();
+    }
+
+    /** Whether a client has asked by then to put the item back, so that a replica may rightly hold it. */
+    private static boolean isInsertedAgain(Operation removal, long atNanos, Result result) {
+        Command.Remove remove = (Command.Remove) removal.command();
+        return result.operations().stream()
+                .anyMatch(other ->
+                        other.command().equals(new Command.Insert(remove.key(), remove.item()))
+                                && Changes.possible(other)
+                                && !Changes.before(other, removal)
+                                && other.invokedNanos() <= atNanos);
     }
 
     /** Whether it removed an item that the read shows, although every insertion had ended before it. */

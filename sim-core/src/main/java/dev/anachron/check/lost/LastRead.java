@@ -10,6 +10,7 @@ import dev.anachron.check.order.Effect;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -20,7 +21,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** A final read of an object, or without any its last read, with the changes that it should show. */
 public final class LastRead {
@@ -187,17 +187,6 @@ public final class LastRead {
         return change.command() instanceof Command.Insert insert
                 && !has(insert.item())
                 && !removed.contains(insert.item());
-    }
-
-    /** The additions whose items no other change concerns, so that each item is missing if its addition is lost. */
-    Stream<Operation> soleAdditions() {
-        Map<@Nullable Value, Integer> counts = new LinkedHashMap<>();
-        changes.stream()
-                .filter(Operation::mayChange)
-                .forEach(one -> counts.merge(Operations.item(one.command()), 1, Integer::sum));
-        return changes.stream()
-                .filter(one -> counts.getOrDefault(Operations.addedItem(one.command()), 0) == 1
-                        && endingLast.stream().allMatch(overwrite -> overwrite.precedes(one)));
     }
 
     /** The acknowledged removals whose items it has. */

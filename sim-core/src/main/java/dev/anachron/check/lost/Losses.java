@@ -1,6 +1,5 @@
 package dev.anachron.check.lost;
 
-import java.util.LinkedHashSet;
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
@@ -12,18 +11,24 @@ import dev.anachron.check.Violation.LostWrite;
 import dev.anachron.check.Violation.LostWrite.Proof;
 import dev.anachron.check.invariant.ProvenLosses;
 import dev.anachron.check.observed.FullReplication;
+import dev.anachron.check.order.Effect;
 import dev.anachron.check.order.WriteOrder;
 import dev.anachron.check.txn.IsolationChecker;
+import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.FinalState;
-
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The acknowledged writes that are missing in the end, each with its proof. {@code durability}, {@code nothing-lost} and the
@@ -85,25 +90,43 @@ public final class Losses {
         return run.answer(QUESTION).stream().filter(loss -> loss.proof() == Proof.LAST_READ);
     }
 
-    /** The items that a last read lacks, and those that were lost for good after it. */
+    /** The items that a last read lacks, and those that were lost for good, whether or not a read shows it. */
     public static Stream<LostWrite> ofItems(Dossier run) {
-        Set<Operation> sole = LastRead.of(run).stream()
+        Set<Operation> sole = run.byObject().stream()
                 .filter(_ -> !writes(run).isEmpty())
-                .flatMap(LastRead::soleAdditions)
+                .flatMap(Losses::soleAdditions)
                 .collect(Collectors.toCollection(LinkedHashSet::new));
         return Stream.concat(
                         inLastReads(run), forGood(run).filter(loss -> sole.contains(loss.write())))
                 .filter(loss -> Operations.addedItem(loss.write().command()) != null);
     }
 
+    /** The additions whose items no other change concerns, so that each item is missing if its addition is lost. */
+    private static Stream<Operation> soleAdditions(History object) {
+        List<Operation> changes =
+                object.operations().stream().filter(Operation::mayChange).toList();
+        Map<@Nullable Value, Integer> counts = new LinkedHashMap<>();
+        changes.forEach(change -> counts.merge(Operations.item(change.command()), 1, Integer::sum));
+        Optional<Operation> overwrite = changes.stream()
+                .filter(change -> Effect.ifDone(change.command()) != null)
+                .max(Comparator.comparingLong(Operation::latestEffectNanos));
+        return changes.stream()
+                .filter(change ->
+                        counts.getOrDefault(Operations.addedItem(change.command()), 0) == 1
+                                && (overwrite.isEmpty() || overwrite.get().precedes(change)));
+    }
+
     /** The removals whose items a last read has, unless it only came before the item was gone everywhere. */
     public static Stream<Operation> undoneRemovals(LastRead last, Dossier run) {
         return last.undoneRemovals()
                 .filter(removal -> !wasOnlyLate(removal, last, run)
-                        || isHeldInTheEnd((Command.Remove) removal.command(), run.part(removal)));
+                        || isUndoneInTheEnd(removal, run.part(removal)));
     }
 
-    private static boolean isHeldInTheEnd(Command.Remove remove, Dossier part) {
+    /** Whether a node has the item in the end, and no later insertion accounts for that. */
+    private static boolean isUndoneInTheEnd(Operation removal, Dossier part) {
+        Command.Remove remove = (Command.Remove) removal.command();
+        Command insert = new Command.Insert(remove.key(), remove.item());
         FinalState state = part.trace().aftermath().finalState();
         Stream<Value> values = state != null
                 ? state.values(remove.key()).stream()
@@ -112,7 +135,10 @@ public final class Losses {
                         .flatMap(
                                 version -> Stream.ofNullable(WriteOrder.of(part).find(version)))
                         .map(write -> write.what().value());
-        return values.anyMatch(value -> SetItems.has(value, remove.item()));
+        return values.anyMatch(value -> SetItems.has(value, remove.item()))
+                && part.history().operations().stream()
+                        .filter(change -> change.mayChange() && change.command().equals(insert))
+                        .allMatch(insertion -> insertion.precedes(removal));
     }
 
     public static Stream<LostWrite> ofAdditions(Dossier run) {

@@ -98,7 +98,7 @@ public final class MessageEnds {
             count(sent, End.LATE, TraceEvent.NO_FAULT, arrivedNanos);
         } else if (missed) {
             End end = arrivedNanos > untilNanos ? End.UNDER_WAY : End.LATE;
-            count(sent, end, TraceEvent.NO_FAULT, handledNanos);
+            count(sent, end, TraceEvent.NO_FAULT, arrivedNanos);
         }
     }
 

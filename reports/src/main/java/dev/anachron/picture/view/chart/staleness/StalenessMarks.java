@@ -154,9 +154,7 @@ public record StalenessMarks(Judged judged, List<Judged> variants, ClientGroups 
                 ? "; lost items keep reads stale"
                 : new ReturnedItems().measure(judged.dossier()) > 0
                         ? "; returned items keep reads stale"
-                        : lost == 0
-                                ? ""
-                                : "; " + Digits.grouped(lost) + " lacked only a lost write";
+                        : lost == 0 ? "" : "; " + Digits.grouped(lost) + " lacked only lost writes";
     }
 
     private List<ReadStaleness> reads(List<String> names) {
