@@ -90,7 +90,7 @@ public final class CatalogueSearch {
         String stem = ENDING.matcher(word).replaceFirst("");
         String next = word.equals(stem) || word.equals(stem + "s")
                 ? ""
-                : "(?=" + stem.charAt(stem.length() - 1) + "|(?![b-df-hj-np-rt-xz]))";
+                : "(?=ten|(?![b-df-hj-np-rt-xz]))";
         // A single letter, such as the W of a quorum, would begin too many words.
         return Pattern.compile(word.length() == 1 ? word + "$" : word + "|" + stem + next);
     }

@@ -17,6 +17,6 @@ function stemOf(/** string */ word) {
  */
 export function beginningOf(/** string */ word) {
   const stem = stemOf(word);
-  const next = [stem, `${stem}s`].includes(word) ? '' : `(?=${stem.slice(-1)}|(?![b-df-hj-np-rt-xz]))`;
+  const next = [stem, `${stem}s`].includes(word) ? '' : '(?=ten|(?![b-df-hj-np-rt-xz]))';
   return stem.split('').join('-?') + (word.length === 1 ? '(?!\\w)' : next);
 }
