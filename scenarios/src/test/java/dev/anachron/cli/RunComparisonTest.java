@@ -79,11 +79,14 @@ class RunComparisonTest {
         List<String> words = PageView.of(report, film -> "").dotPlots().getFirst().texts().stream()
                 .map(Text::words)
                 .toList();
+        assertThat(table.headings()).endsWith("read median", "stale reads");
         assertThat(words)
-                .containsSequence(
-                        table.headings().subList(table.texts(), table.headings().size()))
+                .contains("read median")
+                .as("no read was stale, so that panel would say nothing")
+                .doesNotContain("stale reads")
                 .containsSubsequence(table.rows().stream()
                         .flatMap(List::stream)
+                        .filter(cell -> !cell.equals("0 %"))
                         .filter(cell -> !cell.isEmpty() && !cell.contains("much as before"))
                         .toList())
                 .contains("During the delay", "48 ms");

@@ -48,6 +48,6 @@ class SessionCasesTest {
                 .endsWith("(and 2 more).");
         assertThat(shown.terminal())
                 .contains("Violated: monotonic-reads", "3 reads went back in time");
-        assertThat(ShownCasesTest.overview("three-reads-go-back")).contains("3\u00a0backwards");
+        assertThat(ShownCasesTest.overview("three-reads-go-back")).contains("3 went back");
     }
 }
