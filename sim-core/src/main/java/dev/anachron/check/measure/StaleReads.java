@@ -1,7 +1,5 @@
 package dev.anachron.check.measure;
 
-import java.util.LinkedHashSet;
-import java.util.TreeMap;
 import dev.anachron.base.Command;
 import dev.anachron.base.Version;
 import dev.anachron.check.AbstractMeasure;
@@ -17,9 +15,11 @@ import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.history.Operation;
 
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**

@@ -102,7 +102,11 @@ public record LatencyMarks(
         Set<Integer> proofs = new HashSet<>(OverTime.violating(judged));
         proofs.removeAll(lost);
         Function<Stream<Operation>, List<Series.Point>> marks = requests -> Thinning.visible(
-                requests.map(request -> point(request, x, true, told && proofs.contains(request.id()))).toList(), x, y);
+                requests.map(request ->
+                                point(request, x, true, told && proofs.contains(request.id())))
+                        .toList(),
+                x,
+                y);
         boolean large = Thinning.areFew(variants);
         List<Series.Points> dots = new ArrayList<>();
         // The empty lane gives all variants the same axis.
@@ -203,7 +207,10 @@ public record LatencyMarks(
     /** {@code 25 lost writes}, or updates, counted over the whole run as in the table; empty for none. */
     public String losses(List<String> names) {
         return groups.caption(
-                names, name -> !lost(List.of(name)).isEmpty(), this::lost, OverTime.LONGEST_NAME / 3);
+                names,
+                name -> !lost(List.of(name)).isEmpty(),
+                this::lost,
+                OverTime.LONGEST_NAME / 3);
     }
 
     private String lost(List<String> names) {
