@@ -53,7 +53,7 @@ public record Answer(String word, List<Part> parts, String more) {
         return new Answer(
                         word,
                         parts.stream()
-                                .filter(one -> !one.role.equals(Part.TABLE))
+                                .filter(part -> !part.role.equals(Part.TABLE))
                                 .toList(),
                         "")
                 .text();
@@ -91,7 +91,7 @@ public record Answer(String word, List<Part> parts, String more) {
 
     /** Separates {@code Yes.} or another short answer from the rest. */
     private static Answer apart(List<Part> spoken) {
-        String first = spoken.get(0).text();
+        String first = spoken.getFirst().text();
         int end = first.indexOf(". ") + 1;
         if (end == 0 || end > LONGEST_WORD) {
             return new Answer("", spoken, "");
@@ -102,7 +102,8 @@ public record Answer(String word, List<Part> parts, String more) {
     }
 
     private static Answer derived(Report report) {
-        VariantHeadline written = VariantHeadline.of(report.variants().get(0), report.summary());
+        VariantHeadline written =
+                VariantHeadline.of(report.variants().getFirst(), report.summary());
         String word = word(report, written);
         Told told = report.scenario().told();
         boolean withheld = !told.answer().isEmpty() && told.unanswered().contains("");
@@ -120,9 +121,9 @@ public record Answer(String word, List<Part> parts, String more) {
      */
     private static String word(Report report, VariantHeadline written) {
 
-        Judged first = report.variants().get(0);
+        Judged first = report.variants().getFirst();
         boolean demonstrates = first.variant().expectations().stream()
-                .anyMatch(one -> one.demand() instanceof Expectation.Violated);
+                .anyMatch(expectation -> expectation.demand() instanceof Expectation.Violated);
         if (!demonstrates || !claimsPossibility(report.scenario())) {
             return "";
         }
@@ -139,7 +140,8 @@ public record Answer(String word, List<Part> parts, String more) {
     private static boolean claimsPossibility(Scenario scenario) {
         return scenario.question().toLowerCase(Locale.ROOT).startsWith("can ")
                 && !scenario.told().answer().isEmpty()
-                && scenario.told().answer().get(0).parts().get(0) instanceof Sentence.Words words
+                && scenario.told().answer().getFirst().parts().getFirst()
+                        instanceof Sentence.Words words
                 && words.text().startsWith("Yes.");
     }
 }

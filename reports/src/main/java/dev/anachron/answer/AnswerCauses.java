@@ -30,8 +30,8 @@ record AnswerCauses(Judged judged, VariantSummary shown) {
     private Claims story(Finding finding, RerunSentences reruns) {
         List<Claim> claims = judged.stories().claims(finding);
         return new Claims(claims.stream()
-                .filter(one ->
-                        !(one instanceof ClockError clock) || reruns.mayBlameClock(clock.node()))
+                .filter(claim ->
+                        !(claim instanceof ClockError clock) || reruns.mayBlameClock(clock.node()))
                 .toList());
     }
 

@@ -80,7 +80,7 @@ record AnswerReasons(Judged judged, Claims story, Narrator narrator) {
 
     private boolean waitedForTimer(Interval time) {
         return story.all(TimeSpent.class)
-                .map(spent -> spent.parts().get(0))
+                .map(spent -> spent.parts().getFirst())
                 .anyMatch(part -> part.kind() == Kind.TIMER && 2 * part.nanos() > time.nanos());
     }
 
@@ -93,7 +93,7 @@ record AnswerReasons(Judged judged, Claims story, Narrator narrator) {
                 run.timeline(),
                 Map.of(slow.id(), slow.invokedNanos()),
                 (id, all) -> parts.addAll(all));
-        parts.removeIf(one -> !run.shard().nodes().containsAll(one.parties()));
+        parts.removeIf(part -> !run.shard().nodes().containsAll(part.parties()));
         return 2 * parts.stream().mapToLong(Part::nanos).sum() > slow.latencyNanos()
                 ? Optional.of(new TimeSpent(slow.returnedNanos(), slow, parts))
                 : Optional.empty();
@@ -111,7 +111,7 @@ record AnswerReasons(Judged judged, Claims story, Narrator narrator) {
         }
         Part longest = parts(spent, kind).findFirst().orElseThrow();
 
-        NodeId node = longest.parties().get(0);
+        NodeId node = longest.parties().getFirst();
         String load =
                 Findings.number(judged, "queue-growth") > 0 ? " could not keep up" : " was busy";
         String cause = switch (longest.kind()) {
@@ -134,7 +134,7 @@ record AnswerReasons(Judged judged, Claims story, Narrator narrator) {
     }
 
     private static Stream<Part> parts(TimeSpent spent, Kind resource) {
-        return spent.parts().stream().filter(one -> resource(one) == resource);
+        return spent.parts().stream().filter(part -> resource(part) == resource);
     }
 
     private static Kind resource(Part part) {
@@ -233,9 +233,9 @@ record AnswerReasons(Judged judged, Claims story, Narrator narrator) {
                 .orElse("");
         long sinceNanos;
         String fate;
-        if (stops.size() == 1 && stops.get(0).began().node().equals(former.node())) {
-            sinceNanos = stops.get(0).fromNanos();
-            fate = stops.get(0).began().change() == ProcessChanged.Change.PAUSED
+        if (stops.size() == 1 && stops.getFirst().began().node().equals(former.node())) {
+            sinceNanos = stops.getFirst().fromNanos();
+            fate = stops.getFirst().began().change() == ProcessChanged.Change.PAUSED
                     ? " was paused"
                     : " went down";
         } else {

@@ -76,7 +76,8 @@ public record AuthorTemplates(Report report) {
                     ? Optional.of(new Part(words.text(), ""))
                     : part instanceof Named named
                             ? ran(named.variant())
-                                    .map(one -> new Part("‘" + one.variant().name() + "’", ""))
+                                    .map(judged ->
+                                            new Part("‘" + judged.variant().name() + "’", ""))
                             : part instanceof Blank blank ? value(blank) : Optional.empty();
             if (filled.isEmpty()) {
                 return List.of();
@@ -105,7 +106,7 @@ public record AuthorTemplates(Report report) {
     }
 
     private boolean isAsWritten(Variant variant) {
-        return variant.equals(report.variants().get(0).variant())
+        return variant.equals(report.variants().getFirst().variant())
                 && variant.changes().isEmpty();
     }
 

@@ -52,8 +52,8 @@ public record CountedFailure(String name, String noun, String clause, State stat
         List<CountedFailure> all = new ArrayList<>();
         judged.findings().forEach(finding -> all.add(ofPromise(judged, finding)));
         judged.measures().stream()
-                .filter(one -> one.subject().countsErrors())
-                .forEach(one -> all.add(ofErrors(judged, one)));
+                .filter(measure -> measure.subject().countsErrors())
+                .forEach(measure -> all.add(ofErrors(judged, measure)));
         all.add(new CountedFailure(
                 OUTAGE,
                 "availability",
@@ -124,8 +124,8 @@ public record CountedFailure(String name, String noun, String clause, State stat
         boolean tested = !Double.isNaN(errors.value())
                 && !errors.result().failures().areAll()
                 && Findings.named(judged, MeasureWords.promiseOf(name))
-                        .map(one ->
-                                one.status() != Status.VALID || one.verdict().tested())
+                        .map(finding -> finding.status() != Status.VALID
+                                || finding.verdict().tested())
                         .orElse(true);
         return new CountedFailure(
                 name,
@@ -137,11 +137,11 @@ public record CountedFailure(String name, String noun, String clause, State stat
     /** The worse side of an expected bound is the failure, whichever side the variant should be on. */
     private static Optional<CountedFailure> ofCost(Judged judged, Subject subject) {
         return judged.expectations().stream()
-                .filter(one -> Subject.of(one.expectation()).equals(subject)
-                        && one.expectation().demand().aboutNumber()
+                .filter(met -> Subject.of(met.expectation()).equals(subject)
+                        && met.expectation().demand().aboutNumber()
                         && !subject.countsErrors())
                 .findFirst()
-                .map(one -> ofBound(judged, one));
+                .map(met -> ofBound(judged, met));
     }
 
     private static CountedFailure ofBound(Judged judged, Judged.Met expected) {

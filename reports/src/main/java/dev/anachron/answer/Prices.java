@@ -70,26 +70,27 @@ record Prices(String answers, String latency) {
                         .flatMap(its -> RequestColumn.ALL.stream()
                                 .map(column -> new Compared(column, row, its))))
                 // The subject's value would only be repeated.
-                .filter(one ->
-                        rows.size() > 1 || theirs.size() > 1 || !one.column.shows(tables.subject()))
+                .filter(compared -> rows.size() > 1
+                        || theirs.size() > 1
+                        || !compared.column.shows(tables.subject()))
                 .toList();
         return new Prices(
                 all.stream()
-                        .filter(one -> one.column.statistic() == Statistic.ANSWERED
-                                && one.missing() > RequestColumn.CLEAR_POINTS)
+                        .filter(compared -> compared.column.statistic() == Statistic.ANSWERED
+                                && compared.missing() > RequestColumn.CLEAR_POINTS)
                         .max(Comparator.comparingDouble(Compared::missing))
-                        .map(one -> one.clause(table))
+                        .map(compared -> compared.clause(table))
                         .orElse(""),
                 all.stream()
-                        .filter(one -> one.column.statistic() == Statistic.MEDIAN
-                                || (one.column.statistic() == Statistic.P99
-                                        && one.column.shows(tables.subject())))
-                        .filter(one -> one.ratio() > Findings.CLEARLY_WORSE)
+                        .filter(compared -> compared.column.statistic() == Statistic.MEDIAN
+                                || (compared.column.statistic() == Statistic.P99
+                                        && compared.column.shows(tables.subject())))
+                        .filter(compared -> compared.ratio() > Findings.CLEARLY_WORSE)
                         // Of similar ratios the first is named, since a price of the healthy time
                         // is paid all the time.
-                        .min(Comparator.comparingLong(
-                                one -> -Math.round(PureMath.log(one.ratio()) / PureMath.log(2))))
-                        .map(one -> one.clause(table))
+                        .min(Comparator.comparingLong(compared ->
+                                -Math.round(PureMath.log(compared.ratio()) / PureMath.log(2))))
+                        .map(compared -> compared.clause(table))
                         .orElse(""));
     }
 
@@ -107,8 +108,8 @@ record Prices(String answers, String latency) {
         double greatest = Findings.CLEARLY_WORSE;
         for (Operation step : Steps.operations(own)) {
             Operation same = theirs.stream()
-                    .filter(one -> one.client().equals(step.client())
-                            && one.command().equals(step.command()))
+                    .filter(their -> their.client().equals(step.client())
+                            && their.command().equals(step.command()))
                     .findFirst()
                     .orElse(null);
             long nanos = RequestAccount.waitNanos(step, own.dossier().endNanos());

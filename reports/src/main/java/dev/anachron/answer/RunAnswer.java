@@ -80,7 +80,7 @@ final class RunAnswer {
         VariantSummary shown = Subjects.shown(report, judged);
         Optional<Subject> harm = VariantWords.otherHarm(
                 outcome.harmsBeyond(first), shown.subject(), shown.status(), prices);
-        String other = harm.map(one -> ResultSentences.clause(judged, one))
+        String other = harm.map(subject -> ResultSentences.clause(judged, subject))
                 .or(() -> ResultSentences.reservation(judged, shown))
                 .orElse("");
         // The cause of an outage must not seem to explain a promise that held.
@@ -133,18 +133,19 @@ final class RunAnswer {
     private Optional<String> absentHarms() {
         return Stream.of(Known.STALE_READS, Known.LOST_WRITES)
                 .filter(harm -> report.variants().stream()
-                        .allMatch(one -> harm == Known.LOST_WRITES
-                                ? Harm.lostNothing(one)
-                                : Findings.number(one, harm) == 0
-                                        && one.run().history().reads().anyMatch(Operation::ok)))
+                        .allMatch(variant -> harm == Known.LOST_WRITES
+                                ? Harm.lostNothing(variant)
+                                : Findings.number(variant, harm) == 0
+                                        && variant.run().history().reads().anyMatch(Operation::ok)))
                 .map(harm -> ResultSentences.clause(report.main(), harm))
                 .reduce((one, other) -> one + ", and " + other);
     }
 
     private List<String> attempts(Judged judged) {
         ElectionWinners winners = new ElectionWinners(judged);
-        String others = ElectionWinners.ofEach(
-                report.variants().stream().filter(one -> !one.equals(judged)).toList());
+        String others = ElectionWinners.ofEach(report.variants().stream()
+                .filter(variant -> !variant.equals(judged))
+                .toList());
         return others.isEmpty()
                 ? winners.withAttempts(ATTEMPTS_AT_MOST)
                 : List.of(
@@ -169,8 +170,8 @@ final class RunAnswer {
                 .stream()
                 .map(text -> text.equals(words.cause())
                                 || ElectionAttempt.of(judged).stream()
-                                        .anyMatch(one ->
-                                                text.startsWith(one.candidate().name() + " "))
+                                        .anyMatch(attempt -> text.startsWith(
+                                                attempt.candidate().name() + " "))
                         ? Texts.closed(text)
                         : Texts.sentence(text))
                 .toList();

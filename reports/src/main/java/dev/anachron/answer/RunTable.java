@@ -32,7 +32,7 @@ public record RunTable(List<Table> parts, List<String> notes, Common common) {
     }
 
     public RunTable {
-        parts = parts.stream().filter(one -> !one.rows().isEmpty()).toList();
+        parts = parts.stream().filter(table -> !table.rows().isEmpty()).toList();
     }
 
     /** Staged elections and short scripts have tables of their own, before the two of every result. */

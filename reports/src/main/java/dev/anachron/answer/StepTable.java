@@ -31,13 +31,13 @@ record StepTable(Report report) {
             }
         }
         if (brief && !rows.isEmpty()) {
-            Cell first = rows.get(0).get(0);
+            Cell first = rows.getFirst().getFirst();
             List<List<Cell>> known = rows.stream()
-                    .filter(row -> row.get(0).equals(first))
+                    .filter(row -> row.getFirst().equals(first))
                     .map(row -> row.subList(1, 4))
                     .toList();
             if (rows.removeIf(
-                    row -> !row.get(0).equals(first) && known.contains(row.subList(1, 4)))) {
+                    row -> !row.getFirst().equals(first) && known.contains(row.subList(1, 4)))) {
                 notes.add("Steps that went as in ‘" + first.text()
                         + "’ are left out; --details has all.");
             }
@@ -48,7 +48,7 @@ record StepTable(Report report) {
     /** Whether two variants took the same steps at the same times. */
     private boolean canBePaired() {
         List<List<String>> steps = report.variants().stream()
-                .map(one -> Steps.results(one).stream()
+                .map(variant -> Steps.results(variant).stream()
                         .map(step -> SimTime.moment(step.atNanos()) + step.caption())
                         .toList())
                 .toList();
@@ -81,13 +81,13 @@ record StepTable(Report report) {
 
     private static String harm(StepResult step, Judged judged) {
         if (Losses.writes(judged.dossier()).stream()
-                .anyMatch(one -> one.id() == step.operation())) {
+                .anyMatch(write -> write.id() == step.operation())) {
             return " Lost later.";
         }
         return Staleness.of(judged.dossier()).stream()
-                .filter(one -> one.stale() && one.read().id() == step.operation())
+                .filter(read -> read.stale() && read.read().id() == step.operation())
                 .findFirst()
-                .map(one -> " Stale by " + SimTime.length(one.staleNanos()) + ".")
+                .map(read -> " Stale by " + SimTime.length(read.staleNanos()) + ".")
                 .orElse("");
     }
 }

@@ -86,7 +86,7 @@ public record SweepAnswer(Summary summary) {
     private static Warning counted(Warning caveat, List<Tally> having) {
         long runs = having.stream().mapToLong(Tally::ended).sum();
         long concerned = having.stream()
-                .mapToLong(one -> one.caveats().getOrDefault(caveat, 0L))
+                .mapToLong(tally -> tally.caveats().getOrDefault(caveat, 0L))
                 .sum();
         return concerned == runs
                 ? caveat
@@ -98,10 +98,10 @@ public record SweepAnswer(Summary summary) {
     /** Names the settings whose runs met their expectations; empty if there is no choice. */
     public Optional<String> meetingExpectations() {
         List<Tally> judged = summary.tallies().stream()
-                .filter(one -> !one.cell().expectations().isEmpty())
+                .filter(tally -> !tally.cell().expectations().isEmpty())
                 .toList();
         List<String> names = judged.stream()
-                .filter(one -> one.outcome() == SearchOutcome.MET)
+                .filter(tally -> tally.outcome() == SearchOutcome.MET)
                 .map(this::name)
                 .toList();
         if (judged.size() < 2) {
@@ -120,12 +120,13 @@ public record SweepAnswer(Summary summary) {
     public Optional<Replay> unmet() {
         return summary.tallies().stream()
                 .flatMap(tally -> tally.expectations().stream())
-                .filter(one -> one.outcome() == SearchOutcome.NOT_MET
-                        && !one.expected().sometimes())
+                .filter(result -> result.outcome() == SearchOutcome.NOT_MET
+                        && !result.expected().sometimes())
                 .findFirst()
-                .map(one -> new Replay(
-                        "To repeat a run that did not meet '" + one.expected().text() + "':",
-                        one.unmet().first().get(0).replay()));
+                .map(result -> new Replay(
+                        "To repeat a run that did not meet '"
+                                + result.expected().text() + "':",
+                        result.unmet().first().getFirst().replay()));
     }
 
     /** A run for each promise that the table names as violated: that of the question first, and then the gravest. */
@@ -141,7 +142,7 @@ public record SweepAnswer(Summary summary) {
                             new Replay(
                                     "To repeat a run that violated " + PromiseNouns.of(promise)
                                             + ":",
-                                    seeds.first().get(0).replay()));
+                                    seeds.first().getFirst().replay()));
                 }
             });
         }

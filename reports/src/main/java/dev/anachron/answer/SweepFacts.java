@@ -35,7 +35,7 @@ record SweepFacts(Summary summary) {
     String text() {
         ResultTables tables = summary.tables();
         List<Outcome> ran =
-                tables.outcomes().stream().filter(one -> one.runs() > 0).toList();
+                tables.outcomes().stream().filter(outcome -> outcome.runs() > 0).toList();
         List<Outcome> measured = ran.stream().filter(this::hasValue).toList();
         List<Outcome> all = measured.isEmpty() && tables.isAsked() ? ran : measured;
         if (all.isEmpty()) {
@@ -49,10 +49,10 @@ record SweepFacts(Summary summary) {
                     all.stream().filter(outcome -> isOnLine(outcome, through)).toList()));
         } else {
             worded.add(failing.orElseGet(() -> Collections.max(
-                    all, Comparator.comparingDouble(one -> one.cost(tables.subject())))));
+                    all, Comparator.comparingDouble(outcome -> outcome.cost(tables.subject())))));
         }
         Outcome last = worded.getLast();
-        tables.contrast(all.stream().filter(one -> areRivals(one, last)).toList(), last)
+        tables.contrast(all.stream().filter(outcome -> areRivals(outcome, last)).toList(), last)
                 .ifPresent(worded::add);
         List<String> sentences = new ArrayList<>();
         Outcome before = worded.getFirst();
@@ -70,7 +70,8 @@ record SweepFacts(Summary summary) {
 
     /** The settings at both ends of a line, which an overload ends early. A setting in between is added if only it fails, or if it is clearly the best. */
     private List<Outcome> ofLine(List<Outcome> line) {
-        ToDoubleFunction<Outcome> cost = one -> one.cost(summary.tables().subject());
+        ToDoubleFunction<Outcome> cost =
+                outcome -> outcome.cost(summary.tables().subject());
         Outcome first = line.getFirst();
         Outcome last =
                 line.stream().skip(1).filter(this::isOverloaded).findFirst().orElse(line.getLast());
@@ -199,10 +200,10 @@ record SweepFacts(Summary summary) {
             return " in " + runs;
         }
         return OperationLatency.named(measure.key())
-                .filter(one -> one.countsAllSent() && requests > 0)
+                .filter(latency -> latency.countsAllSent() && requests > 0)
                 .map(OperationLatency::percentile)
-                .filter(one -> !one.equals(Percentile.MAX)
-                        && !Quantiles.exists(one.perMille() / 10.0, (double) requests))
+                .filter(percentile -> !percentile.equals(Percentile.MAX)
+                        && !Quantiles.exists(percentile.perMille() / 10.0, (double) requests))
                 .map(_ -> " (the slowest of only " + Counts.grouped(requests, "request") + ")")
                 .orElse("");
     }

@@ -34,9 +34,9 @@ public final class SweepLabels {
         // The dot of a number such as 0.5ms stays.
         String parts = key.replaceAll("(?<!\\d)\\.|\\.(?!\\d)", " ");
         return PATHS.stream()
-                .filter(one -> parts.matches(one.getKey()))
+                .filter(entry -> parts.matches(entry.getKey()))
                 .findFirst()
-                .map(one -> parts.replaceFirst(one.getKey(), one.getValue()))
+                .map(entry -> parts.replaceFirst(entry.getKey(), entry.getValue()))
                 .orElse(parts)
                 .replace("of client *", "of all clients")
                 .replace("clients *", "clients in each group")

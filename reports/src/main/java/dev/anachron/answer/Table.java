@@ -63,7 +63,7 @@ public record Table(List<String> headings, List<List<String>> rows, int texts, M
         List<List<Integer>> harm = new ArrayList<>();
         Cell before = Cell.EMPTY;
         for (List<Cell> row : rows) {
-            boolean repeated = row.get(0).equals(before);
+            boolean repeated = row.getFirst().equals(before);
             shown.add(used.stream()
                     .map(i -> i == 0 && repeated ? "" : row.get(i).text())
                     .toList());
@@ -71,7 +71,7 @@ public record Table(List<String> headings, List<List<String>> rows, int texts, M
                     .filter(i -> row.get(i).harm())
                     .map(used::indexOf)
                     .toList());
-            before = row.get(0);
+            before = row.getFirst();
         }
         List<Kind> kinds = used.stream().map(i -> columns.get(i).kind()).toList();
         int texts = IntStream.range(0, kinds.size())

@@ -106,7 +106,7 @@ public record VariantHeadline(String value, String what, String but, String styl
                         ? new VariantHeadline(
                                 "",
                                 shown.lead() == Lead.LAST_STEP
-                                        ? Steps.outcomes(judged).get(0)
+                                        ? Steps.outcomes(judged).getFirst()
                                         : new ElectionWinners(judged).withVotes(),
                                 "",
                                 "")
@@ -138,7 +138,7 @@ public record VariantHeadline(String value, String what, String but, String styl
                     !Double.isNaN(Findings.compared(judged, subject)) && !subject.countsErrors();
             return cost || subject.is(Known.OUTCOME) ? PLAIN : OPEN;
         }
-        boolean tested = number.map(one -> !one.failures().areAll())
+        boolean tested = number.map(measurement -> !measurement.failures().areAll())
                 .orElse(subject.is(Known.PROMISES) || Harm.isKept(judged, subject));
         return tested && judged.vacuity().isRealTest() ? GOOD : OPEN;
     }

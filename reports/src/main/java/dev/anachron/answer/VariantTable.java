@@ -60,7 +60,7 @@ final class VariantTable {
         addPromises(promises);
         Stream.of(
                         tables.asked().stream(),
-                        outcomes.stream().flatMap(one -> one.harms().stream()),
+                        outcomes.stream().flatMap(outcome -> outcome.harms().stream()),
                         Outcome.USUAL.stream())
                 .flatMap(some -> some)
                 .distinct()
@@ -69,10 +69,10 @@ final class VariantTable {
                         || name.is(Known.LOST_WRITES)
                         || ((leaderChanges || !name.is(Known.LEADER_CHANGES))
                                 && outcomes.stream()
-                                        .anyMatch(
-                                                one -> Math.abs(one.number(name).value()) > 0)))
+                                        .anyMatch(outcome ->
+                                                Math.abs(outcome.number(name).value()) > 0)))
                 .forEach(this::addNumber);
-        if (outcomes.stream().allMatch(one -> one.number(Known.OUTAGE).value() == 0)) {
+        if (outcomes.stream().allMatch(outcome -> outcome.number(Known.OUTAGE).value() == 0)) {
             equalNumbers.add(Cell.of("no outage"));
         } else {
             add(Column.words("longest outage"), VariantTable::outage);
@@ -86,9 +86,9 @@ final class VariantTable {
         boolean unasked = measure.equals(tables.subject()) && !tables.isAsked();
         return (measure.is(Known.OUTAGE) && !outcomes.getFirst().isMean(measure))
                 || RequestColumn.ALL.stream()
-                        .anyMatch(one -> one.shows(measure)
-                                && one.hasCells(rows)
-                                && (one.isOfStaleness()
+                        .anyMatch(column -> column.shows(measure)
+                                && column.hasCells(rows)
+                                && (column.isOfStaleness()
                                         || rows.size() <= outcomes.size()
                                         || unasked));
     }
@@ -97,8 +97,8 @@ final class VariantTable {
         add(
                 Column.number((measure.is(Known.OUTAGE) ? "mean " : "")
                         + MeasureWords.label(measure.key())),
-                one -> {
-                    Amount number = one.number(measure);
+                outcome -> {
+                    Amount number = outcome.number(measure);
                     return new Cell(
                             tables.asked().contains(measure)
                                     ? number.withInterval()
@@ -136,7 +136,7 @@ final class VariantTable {
             Verdicts first = outcomes.getFirst().promises().get(promise);
             if (first != null
                     && outcomes.stream()
-                                    .map(one -> cell(one, promise))
+                                    .map(outcome -> cell(outcome, promise))
                                     .distinct()
                                     .count()
                             == 1) {
@@ -145,18 +145,18 @@ final class VariantTable {
                         .add(PromiseNouns.of(promise)
                                 + outcomes.getFirst().inRuns(first.runs(), " runs"));
             } else if (columns++ < most
-                    || outcomes.stream().noneMatch(one -> isViolated(one, promise))) {
-                add(Column.words(promise), one -> cell(one, promise));
+                    || outcomes.stream().noneMatch(outcome -> isViolated(outcome, promise))) {
+                add(Column.words(promise), outcome -> cell(outcome, promise));
             } else {
                 further.add(promise);
             }
         }
-        add(Column.words("also violated"), one -> {
+        add(Column.words("also violated"), outcome -> {
             List<String> own = further.stream()
-                    .filter(name -> isViolated(one, name))
+                    .filter(name -> isViolated(outcome, name))
                     .map(name -> PromiseNouns.of(name)
-                            + one.inRuns(
-                                    Objects.requireNonNull(one.promises().get(name))
+                            + outcome.inRuns(
+                                    Objects.requireNonNull(outcome.promises().get(name))
                                             .violated(),
                                     ""))
                     .toList();

@@ -64,7 +64,7 @@ public record ComparisonTable(
                 varied,
                 rows,
                 types.size() == 1 && order.stream().filter(Phase::isDuring).count() < 2
-                        ? types.get(0).noun()
+                        ? types.getFirst().noun()
                         : SEVERAL,
                 settings.values().stream().anyMatch(PooledRuns::hasTransactions)
                         ? "transaction"
@@ -163,7 +163,7 @@ public record ComparisonTable(
         Map<Setting, Setting> names = new HashMap<>();
         for (List<Setting> equal : same.values()) {
             String joined = equal.stream().map(Setting::variant).collect(Collectors.joining(" = "));
-            Setting first = equal.get(0);
+            Setting first = equal.getFirst();
             if (varied.isEmpty() && joined.length() <= JOINED_LETTERS_AT_MOST) {
                 names.put(first, new Setting(first.index(), joined, first.values()));
             } else {
@@ -199,14 +199,16 @@ public record ComparisonTable(
     /** The settings with many pending or unsent requests, such as overloaded ones. */
     public List<Uncounted> uncounted() {
         return ofEachSetting()
-                .filter(one -> one.hasManyPending() || one.unsent > MANY_UNCOUNTED * one.counted)
+                .filter(uncounted -> uncounted.hasManyPending()
+                        || uncounted.unsent > MANY_UNCOUNTED * uncounted.counted)
                 .toList();
     }
 
     /** For each setting, the share of its due requests that were not sent. */
     public DoubleStream unsentShares() {
         return ofEachSetting()
-                .mapToDouble(one -> (double) one.unsent / (one.counted + one.pending + one.unsent));
+                .mapToDouble(uncounted -> (double) uncounted.unsent
+                        / (uncounted.counted + uncounted.pending + uncounted.unsent));
     }
 
     private Stream<Uncounted> ofEachSetting() {

@@ -29,10 +29,10 @@ final class DividingFaults {
      * @param rivals all variants of the scenario, even if they do not run
      */
     static Map<Phase, List<PlannedFault>> of(Variant variant, List<Variant> rivals) {
-        boolean drawn = rivals.stream().anyMatch(one -> !one.drawn().isNothing());
+        boolean drawn = rivals.stream().anyMatch(rival -> !rival.drawn().isNothing());
         List<PlannedFault> own = candidates(variant.setup());
         List<List<PlannedFault>> all = rivals.stream()
-                .map(one -> candidates(one.setup()))
+                .map(rival -> candidates(rival.setup()))
                 .filter(faults -> !faults.isEmpty())
                 .toList();
         List<PlannedFault> shared = (own.isEmpty() && !all.isEmpty() ? all.getFirst() : own)
@@ -51,11 +51,11 @@ final class DividingFaults {
         Interval window = setup.measuring().window().within(new Interval(0, setup.durationNanos()));
         long startNanos = Math.max(window.fromNanos(), setup.durationNanos() / SET_UP_ONE_IN);
         return setup.faults().stream()
-                .filter(one -> one.atNanos() < window.toNanos())
-                .filter(one -> one.isTriggered()
-                        || isRepeated(one)
-                        || one.atNanos() > startNanos
-                        || (endNanos(one) > startNanos && endNanos(one) < window.toNanos()))
+                .filter(fault -> fault.atNanos() < window.toNanos())
+                .filter(fault -> fault.isTriggered()
+                        || isRepeated(fault)
+                        || fault.atNanos() > startNanos
+                        || (endNanos(fault) > startNanos && endNanos(fault) < window.toNanos()))
                 .sorted(Comparator.comparingLong(PlannedFault::atNanos))
                 .toList();
     }
@@ -63,8 +63,8 @@ final class DividingFaults {
     /** Variants often differ in the strength or the targets of a fault that they share. */
     private static boolean has(List<PlannedFault> faults, PlannedFault wanted) {
         return faults.stream()
-                .anyMatch(one -> one.atNanos() == wanted.atNanos()
-                        && one.fault().type() == wanted.fault().type());
+                .anyMatch(fault -> fault.atNanos() == wanted.atNanos()
+                        && fault.fault().type() == wanted.fault().type());
     }
 
     private static Map<Phase, List<PlannedFault>> named(List<PlannedFault> faults, boolean drawn) {
@@ -104,8 +104,8 @@ final class DividingFaults {
     /** A restart or the like only ends the fault that it overlaps. */
     private static String noun(List<PlannedFault> group) {
         List<String> nouns = group.stream()
-                .filter(one -> lasts(one) || group.size() == 1)
-                .map(one -> one.fault().type().noun())
+                .filter(fault -> lasts(fault) || group.size() == 1)
+                .map(fault -> fault.fault().type().noun())
                 .distinct()
                 .toList();
         return nouns.isEmpty() || nouns.size() > 2 ? "faults" : String.join(" and ", nouns);

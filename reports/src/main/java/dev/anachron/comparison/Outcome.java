@@ -82,14 +82,14 @@ public record Outcome(
     static Outcome of(Setting setting, Judged judged, List<Subject> asked) {
         Map<String, Verdicts> promises = new LinkedHashMap<>();
         judged.findings().stream()
-                .filter(one ->
-                        asked.contains(one.subject()) || !ReadsOfRegisters.notJudged(one.verdict()))
-                .forEach(one -> promises.put(
-                        one.checker(),
+                .filter(finding -> asked.contains(finding.subject())
+                        || !ReadsOfRegisters.notJudged(finding.verdict()))
+                .forEach(finding -> promises.put(
+                        finding.checker(),
                         new Verdicts(
-                                one.status() == Status.INVALID ? 1 : 0,
-                                one.status() == Status.UNKNOWN ? 1 : 0,
-                                one.verdict().tested())));
+                                finding.status() == Status.INVALID ? 1 : 0,
+                                finding.status() == Status.UNKNOWN ? 1 : 0,
+                                finding.verdict().tested())));
         List<Subject> harms = Harm.named(judged);
         Map<Subject, Amount> numbers = new LinkedHashMap<>();
         Stream.of(asked, USUAL, harms)
@@ -99,13 +99,13 @@ public record Outcome(
                         || harms.contains(name)
                         || Harm.lostNothing(judged))
                 .forEach(name -> Findings.measured(judged, name)
-                        .ifPresent(one -> numbers.put(name, amount(one, judged))));
+                        .ifPresent(measured -> numbers.put(name, amount(measured, judged))));
         return new Outcome(setting, 1, promises, numbers, harms, outage(judged));
     }
 
     private static Amount amount(Judged.Measured measured, Judged judged) {
         boolean share = Limits.measure(measured.measure())
-                .filter(one -> one.most() == 1)
+                .filter(measure -> measure.most() == 1)
                 .isPresent();
         return ShownLatency.of(measured.measure(), judged.dossier())
                 .map(latency -> latency.isRefused()
@@ -131,10 +131,10 @@ public record Outcome(
         return !served && told.isEmpty()
                 ? null
                 : Outages.longest(judged.dossier())
-                        .map(one -> new Unserved(
-                                Amount.millis(SimTime.toMillis(one.time().nanos()), atLeast),
-                                one.isPartial() ? one.requests() : "",
-                                one.client().owner().name()))
+                        .map(outage -> new Unserved(
+                                Amount.millis(SimTime.toMillis(outage.time().nanos()), atLeast),
+                                outage.isPartial() ? outage.requests() : "",
+                                outage.client().owner().name()))
                         .orElse(Unserved.NONE);
     }
 

@@ -37,13 +37,13 @@ public final class Phases {
         List<Interval> all = new ArrayList<>();
         DividingFaults.of(judged.variant(), rivals).forEach((phase, faults) -> {
             List<Interval> times =
-                    faults.stream().flatMap(one -> times(one, judged)).toList();
+                    faults.stream().flatMap(fault -> times(fault, judged)).toList();
             all.addAll(times);
             active.put(
                     phase,
                     Interval.union(
                             times.stream().filter(time -> time.nanos() > 0).toList()));
-            faults.forEach(one -> types.add(one.fault().type()));
+            faults.forEach(fault -> types.add(fault.fault().type()));
         });
         this.firstNanos = all.stream().mapToLong(Interval::fromNanos).min().orElse(SimTime.NEVER);
     }

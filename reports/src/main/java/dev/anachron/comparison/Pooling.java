@@ -36,9 +36,10 @@ public enum Pooling {
     public static Pooling of(List<Setup> setups) {
         Pooling first = Stream.concat(
                         Stream.of(values())
-                                .filter(one -> setups.stream().allMatch(one::showsAllInFewRows)),
+                                .filter(pooling ->
+                                        setups.stream().allMatch(pooling::showsAllInFewRows)),
                         Stream.of(ALL, REGIONS, GROUPS)
-                                .filter(one -> setups.stream().allMatch(one::suits)))
+                                .filter(pooling -> setups.stream().allMatch(pooling::suits)))
                 .findFirst()
                 // A large group spans regions, so a row for each client would be too many.
                 .orElseGet(() ->
@@ -78,8 +79,8 @@ public enum Pooling {
         if (groups.size() == 2) {
             return Stream.of(true, false)
                     .anyMatch(reads -> groups.values().stream()
-                            .allMatch(group ->
-                                    group.stream().anyMatch(one -> sends(one, reads, setup))));
+                            .allMatch(group -> group.stream()
+                                    .anyMatch(client -> sends(client, reads, setup))));
         }
         return !areAlike(
                 setup.clients(),
@@ -107,7 +108,7 @@ public enum Pooling {
         Predicate<NodeId> meant = setup.measuring().clients(row.getKey());
         return !row.getKey().isEmpty()
                 && row.getValue().stream()
-                        .allMatch(one -> meant.test(one.settings().id()));
+                        .allMatch(client -> meant.test(client.settings().id()));
     }
 
     private static List<?> service(ClientPlan client, boolean reads) {
@@ -132,8 +133,8 @@ public enum Pooling {
         return rows.stream()
                 .allMatch(row -> isWhole(row, side)
                         || row.stream()
-                                        .map(one -> groups.getOrDefault(
-                                                one.settings().id(), name(one)))
+                                        .map(client -> groups.getOrDefault(
+                                                client.settings().id(), name(client)))
                                         .distinct()
                                         .count()
                                 == 1);
@@ -141,7 +142,11 @@ public enum Pooling {
 
     /** Whether the side has all of these clients or none. */
     private static boolean isWhole(List<ClientPlan> clients, Set<String> side) {
-        return clients.stream().map(one -> side.contains(name(one))).distinct().count() == 1;
+        return clients.stream()
+                        .map(client -> side.contains(name(client)))
+                        .distinct()
+                        .count()
+                == 1;
     }
 
     /** A reader and a writer are always alike, since they share no column. */

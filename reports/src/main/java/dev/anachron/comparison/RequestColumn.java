@@ -16,8 +16,9 @@ public record RequestColumn(OperationKind kind, Statistic statistic) {
     /** In their order. Transactions take the place of writes. */
     public static final List<RequestColumn> ALL = Stream.of(
                     OperationKind.READ, OperationKind.WRITE, OperationKind.LOCK)
-            .flatMap(kind -> Stream.of(Statistic.values()).map(one -> new RequestColumn(kind, one)))
-            .filter(one -> one.kind == OperationKind.READ || !one.isOfStaleness())
+            .flatMap(kind -> Stream.of(Statistic.values())
+                    .map(statistic -> new RequestColumn(kind, statistic)))
+            .filter(column -> column.kind == OperationKind.READ || !column.isOfStaleness())
             .toList();
 
     /** Shares that differ by fewer percentage points are alike. */
@@ -92,9 +93,10 @@ public record RequestColumn(OperationKind kind, Statistic statistic) {
             case STALENESS -> measure.whole().is(Known.STALENESS_MAX);
             case MEDIAN, P99 ->
                 OperationLatency.named(measure.key())
-                        .filter(one -> one.countsAllSent() && own.equals(one.percentile()))
-                        .filter(one ->
-                                kind == (one.reads() ? OperationKind.READ : OperationKind.WRITE))
+                        .filter(latency ->
+                                latency.countsAllSent() && own.equals(latency.percentile()))
+                        .filter(latency -> kind
+                                == (latency.reads() ? OperationKind.READ : OperationKind.WRITE))
                         .isPresent();
         };
     }

@@ -117,10 +117,11 @@ public record ResultTables(
         return Stream.of(
                         Stream.of(Subjects.compared(report)),
                         report.variants().stream()
-                                .map(one -> Subjects.shown(report, one).subject()),
+                                .map(variant -> Subjects.shown(report, variant).subject()),
                         Stream.<Subject>of(Known.AVAILABILITY)
                                 .filter(name -> report.variants().stream()
-                                        .anyMatch(one -> one.variant().expects(name.key()))),
+                                        .anyMatch(
+                                                variant -> variant.variant().expects(name.key()))),
                         OF_TRIALS.stream().filter(_ -> report.main().dossier().isExcerpt()))
                 .flatMap(some -> some)
                 .distinct()
@@ -145,24 +146,25 @@ public record ResultTables(
         List<String> named = Stream.of(
                         asked.stream().map(Subject::key),
                         outcomes.stream()
-                                .flatMap(one ->
-                                        BrokenPromises.named(
-                                                one.promises(its -> its.violated() > 0))
+                                .flatMap(
+                                        outcome -> BrokenPromises.named(
+                                                outcome.promises(its -> its.violated() > 0))
                                                 .stream())
                                 .distinct()
                                 .sorted(BrokenPromises.gravestFirst()),
                         outcomes.stream()
-                                .filter(one ->
-                                        one.promises(its -> its.violated() > 0).isEmpty())
-                                .flatMap(one -> mostKnown(
-                                        one.promises(its -> its.status() == Status.UNKNOWN))))
+                                .filter(outcome -> outcome.promises(its -> its.violated() > 0)
+                                        .isEmpty())
+                                .flatMap(outcome -> mostKnown(
+                                        outcome.promises(its -> its.status() == Status.UNKNOWN))))
                 .flatMap(some -> some)
                 .distinct()
-                .filter(name -> outcomes.stream().anyMatch(one -> one.promises().containsKey(name)))
+                .filter(name ->
+                        outcomes.stream().anyMatch(outcome -> outcome.promises().containsKey(name)))
                 .toList();
         return named.isEmpty()
                 ? mostKnown(outcomes.stream()
-                                .flatMap(one -> one.promises(Verdicts::kept).stream())
+                                .flatMap(outcome -> outcome.promises(Verdicts::kept).stream())
                                 .toList())
                         .filter(KNOWN::contains)
                         .toList()
@@ -184,14 +186,15 @@ public record ResultTables(
      */
     public Optional<Outcome> contrast(List<Outcome> some, Outcome first) {
         List<Outcome> others = some.stream()
-                .filter(one -> !one.setting().equals(first.setting()) && one.runs() > 0)
+                .filter(outcome -> !outcome.setting().equals(first.setting()) && outcome.runs() > 0)
                 .toList();
-        int sign = others.stream().allMatch(one -> one.cost(subject()) > first.cost(subject()))
-                ? -1
-                : 1;
+        int sign =
+                others.stream().allMatch(outcome -> outcome.cost(subject()) > first.cost(subject()))
+                        ? -1
+                        : 1;
         return others.stream()
-                .min(Comparator.comparingDouble((Outcome one) -> sign * one.cost(subject()))
-                        .thenComparing(one ->
-                                one.harms().stream().map(Harm::new).anyMatch(Harm::isGrave)));
+                .min(Comparator.comparingDouble((Outcome outcome) -> sign * outcome.cost(subject()))
+                        .thenComparing(outcome ->
+                                outcome.harms().stream().map(Harm::new).anyMatch(Harm::isGrave)));
     }
 }

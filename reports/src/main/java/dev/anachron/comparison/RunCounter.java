@@ -53,17 +53,22 @@ final class RunCounter {
         Function<Phase, Draft> draft = phase -> drafts.computeIfAbsent(phase, _ -> new Draft());
         for (RequestAccount account : phases.accounts(name).toList()) {
             Function<Operation, WaitsDraft> waits =
-                    one -> draft.apply(phases.of(one)).kind(account.kind());
-            account.answered().forEach(one -> waits.apply(one).answered.add(waitNanos(one)));
-            account.refused().forEach(one -> waits.apply(one).refused.add(waitNanos(one)));
-            account.unanswered().forEach(one -> waits.apply(one).unanswered.add(waitNanos(one)));
+                    operation -> draft.apply(phases.of(operation)).kind(account.kind());
+            account.answered()
+                    .forEach(
+                            operation -> waits.apply(operation).answered.add(waitNanos(operation)));
+            account.refused()
+                    .forEach(operation -> waits.apply(operation).refused.add(waitNanos(operation)));
+            account.unanswered()
+                    .forEach(operation ->
+                            waits.apply(operation).unanswered.add(waitNanos(operation)));
             if (account.pending() > 0 && account.kind() != OperationKind.LOCK) {
                 draft.apply(phases.of(run.endNanos() - 1, run.endNanos() - 1)).pending +=
                         account.pending();
             }
         }
         Staleness.measured(run, name)
-                .forEach(one -> draft.apply(phases.of(one.read())).judged.add(one));
+                .forEach(read -> draft.apply(phases.of(read.read())).judged.add(read));
         for (LoadCounts.Skipped one : run.load().skipped()) {
             if (clients.test(one.client())
                     && !one.command().locks()

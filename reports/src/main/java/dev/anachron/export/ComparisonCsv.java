@@ -29,11 +29,11 @@ public final class ComparisonCsv {
     public static Content of(Summary summary) {
         List<Column> columns = columns(summary);
         return Content.lines(out -> {
-            out.append(
-                    Csv.row(columns.stream().map(one -> Csv.text(one.heading)).toList()));
+            out.append(Csv.row(
+                    columns.stream().map(column -> Csv.text(column.heading)).toList()));
             for (Row row : summary.table().rows()) {
                 out.append(Csv.row(
-                        columns.stream().map(one -> one.value.apply(row)).toList()));
+                        columns.stream().map(column -> column.value.apply(row)).toList()));
             }
         });
     }

@@ -31,7 +31,7 @@ final class OperationsCsv {
             out.append(NAMES);
             Map<Integer, ReadStaleness> reads = new HashMap<>();
             Staleness.of(new Dossier(run.history(), run.trace()))
-                    .forEach(one -> reads.put(one.read().id(), one));
+                    .forEach(read -> reads.put(read.read().id(), read));
             for (Operation operation : run.history().operations()) {
                 out.append(line(operation, reads.get(operation.id())));
             }

@@ -39,8 +39,9 @@ final class PlumeText {
                 Ranks.among(run.history().operations().stream().map(Operation::process)));
         run.history()
                 .reads()
-                .forEach(one -> read.computeIfAbsent(one.command().key(), key -> new HashSet<>())
-                        .add(one.value()));
+                .forEach(operation -> read.computeIfAbsent(
+                                operation.command().key(), key -> new HashSet<>())
+                        .add(operation.value()));
     }
 
     static Content of(Run run) throws NotExportableException {

@@ -73,9 +73,11 @@ final class PorcupineJson {
     }
 
     private Collection<List<Operation>> byKey() {
-        Stream<Operation> possible =
-                run.history().operations().stream().filter(one -> one.outcome() != Outcome.FAIL);
-        return new TreeMap<>(Grouping.by(possible, one -> one.command().key())).values();
+        Stream<Operation> possible = run.history().operations().stream()
+                .filter(operation -> operation.outcome() != Outcome.FAIL);
+        return new TreeMap<>(
+                        Grouping.by(possible, operation -> operation.command().key()))
+                .values();
     }
 
     private void element(Operation operation, JsonObject node) {

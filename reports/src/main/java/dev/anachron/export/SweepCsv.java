@@ -28,14 +28,14 @@ public final class SweepCsv {
     public static Content of(Summary summary, Summary.Runs runs) {
         List<Column> columns = columns(summary);
         return Content.lines(out -> {
-            out.append(
-                    Csv.row(columns.stream().map(one -> Csv.text(one.heading)).toList()));
+            out.append(Csv.row(
+                    columns.stream().map(column -> Csv.text(column.heading)).toList()));
             for (Cell cell : summary.design().cells()) {
                 try (Stream<RunLine> lines = runs.of(cell)) {
                     for (Iterator<RunLine> all = lines.iterator(); all.hasNext(); ) {
                         RunLine run = all.next();
                         out.append(Csv.row(columns.stream()
-                                .map(one -> one.value.apply(cell, run))
+                                .map(column -> column.value.apply(cell, run))
                                 .toList()));
                     }
                 }

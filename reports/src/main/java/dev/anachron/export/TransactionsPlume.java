@@ -26,7 +26,7 @@ final class TransactionsPlume {
                 Recorded.of(new Dossier(run.history(), run.trace())).attempts());
         PlumeLines lines = new PlumeLines(
                 Ranks.among(attempts.stream()
-                        .flatMap(one -> one.micros().stream())
+                        .flatMap(attempt -> attempt.micros().stream())
                         .map(MicroOperation::key)),
                 Ranks.among(attempts.stream().map(Attempt::operation).map(Operation::process)));
         attempts.sort(Comparator.comparing(

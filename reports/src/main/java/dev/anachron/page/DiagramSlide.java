@@ -55,8 +55,9 @@ public final class DiagramSlide {
 
     DiagramSlide(Report report, List<MessageDiagram> diagrams, Wishes wishes) {
         this.report = report;
-        this.pictures =
-                diagrams.stream().map(one -> new DiagramPicture(one, diagrams)).toList();
+        this.pictures = diagrams.stream()
+                .map(diagram -> new DiagramPicture(diagram, diagrams))
+                .toList();
         this.variants = pictures.stream().map(DiagramPicture::judged).toList();
         this.wishes = wishes;
         for (int i = 0; i < 2 && variants.size() == 2; i++) {
@@ -86,7 +87,7 @@ public final class DiagramSlide {
 
     /** The name of its first variant. */
     String variant() {
-        return variants.get(0).variant().name();
+        return variants.getFirst().variant().name();
     }
 
     /** Whether its halves differ in more than their verdicts. */
@@ -96,7 +97,7 @@ public final class DiagramSlide {
 
     /** For each lane, the values that it shows in turn. */
     Stream<List<String>> values() {
-        return pictures.stream().flatMap(one -> one.values().stream());
+        return pictures.stream().flatMap(picture -> picture.values().stream());
     }
 
     /** The whole slide, and then its steps. */
@@ -106,7 +107,7 @@ public final class DiagramSlide {
         DiagramRow row = new DiagramRow(
                 pictures,
                 colours,
-                one -> !contrasted || headings.get(variants.indexOf(one)).wrong(),
+                judged -> !contrasted || headings.get(variants.indexOf(judged)).wrong(),
                 !wishes.bare);
         double width = pictures.size() == 1 ? WIDTH : SEVERAL_WIDTH;
         double each = row.widthOfEach(width);
@@ -148,9 +149,10 @@ public final class DiagramSlide {
 
     private String description() {
         return pictures.stream()
-                .map(one ->
-                        (pictures.size() > 1 ? "In ‘" + one.judged().variant().name() + "’, " : "")
-                                + one.description())
+                .map(picture -> (pictures.size() > 1
+                                ? "In ‘" + picture.judged().variant().name() + "’, "
+                                : "")
+                        + picture.description())
                 .collect(Collectors.joining(" "));
     }
 
@@ -158,14 +160,14 @@ public final class DiagramSlide {
     private Slide slide(boolean whole, Drawing drawing) {
         SetUpLine all = MessageSlides.setUp(report, variants);
         List<String> parties = pictures.stream()
-                .flatMap(one -> one.diagram().lanes().stream())
+                .flatMap(picture -> picture.diagram().lanes().stream())
                 .map(NodeId::name)
                 .toList();
         List<SetupValue> shown = all.values().stream()
-                .filter(one ->
-                        !DRAWN_SETTINGS.contains(one.key()) || all.differing().contains(one))
-                .filter(one -> !QUORUMS.contains(one.key()))
-                .filter(one -> one.party().isEmpty() || parties.contains(one.party()))
+                .filter(value ->
+                        !DRAWN_SETTINGS.contains(value.key()) || all.differing().contains(value))
+                .filter(value -> !QUORUMS.contains(value.key()))
+                .filter(value -> value.party().isEmpty() || parties.contains(value.party()))
                 .toList();
         String question = report.scenario().question();
         return wishes.bare

@@ -95,7 +95,7 @@ public final class HistoryView {
                 judged.variant().drawn(),
                 VariantView.VerdictView.of(judged),
                 judged.measures().stream()
-                        .filter(one -> !Double.isNaN(one.value()))
+                        .filter(measure -> !Double.isNaN(measure.value()))
                         .map(VariantView.MeasureView::of)
                         .toList(),
                 "",
@@ -144,7 +144,7 @@ public final class HistoryView {
     private static SortedMap<NodeId, Long> byNode(Stream<Operation> operations) {
         SortedMap<NodeId, Long> counts = new TreeMap<>();
         operations
-                .flatMap(one -> Stream.ofNullable(one.servedBy()))
+                .flatMap(operation -> Stream.ofNullable(operation.servedBy()))
                 .forEach(node -> counts.merge(node, 1L, Long::sum));
         return counts;
     }

@@ -78,7 +78,7 @@ public record Lesson(List<Question> questions) {
                 .toList();
         return own.isEmpty()
                 ? new Lesson(decisive(judged, focus, why, kept).stream().toList())
-                : new Lesson(own.stream().map(one -> before(one, own)).toList());
+                : new Lesson(own.stream().map(question -> before(question, own)).toList());
     }
 
     /** The question with its answer shown in time for the next one, which would otherwise be given away. */
@@ -113,18 +113,19 @@ public record Lesson(List<Question> questions) {
                 : decisive.map(Question::stopNanos).orElse(0L);
         Optional<Question> deciding = decisive.filter(one -> one.atNanos() > stop)
                 .or(() -> judged.operations().stream()
-                        .filter(one -> one.invokedNanos() >= stop)
+                        .filter(operation -> operation.invokedNanos() >= stop)
                         .findFirst()
-                        .map(one -> answered(judged, one, "")));
+                        .map(operation -> answered(judged, operation, "")));
         boolean given = question.decidedNanos() >= 0;
         long at = given
                 ? Math.min(question.decidedNanos(), judged.run().simulatedNanos())
                 : deciding.map(Question::atNanos).orElse(end(judged, stop));
         Optional<Operation> ended = judged.operations().stream()
-                .filter(one -> given
-                        && one.returnedNanos() > stop
-                        && Math.abs(one.returnedNanos() - at) <= SimTime.MILLI)
-                .min(Comparator.comparingLong(one -> Math.abs(one.returnedNanos() - at)));
+                .filter(operation -> given
+                        && operation.returnedNanos() > stop
+                        && Math.abs(operation.returnedNanos() - at) <= SimTime.MILLI)
+                .min(Comparator.comparingLong(
+                        operation -> Math.abs(operation.returnedNanos() - at)));
         return new Question(
                 stop < at ? stop : Math.max(0, at - BEFORE_NANOS),
                 ended.map(Operation::returnedNanos).orElse(at),
@@ -171,10 +172,10 @@ public record Lesson(List<Question> questions) {
                 .min()
                 .orElse(0);
         return operations.stream()
-                .filter(one -> one.invokedNanos() >= from)
+                .filter(operation -> operation.invokedNanos() >= from)
                 .findFirst()
                 .or(() -> operations.stream().findFirst())
-                .map(one -> answered(judged, one, Texts.sentence(one.text())))
+                .map(operation -> answered(judged, operation, Texts.sentence(operation.text())))
                 .or(() -> judged.expectations().stream()
                         .flatMap(
                                 met -> Findings.named(judged, met.expectation().subject()).stream())

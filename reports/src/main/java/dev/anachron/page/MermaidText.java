@@ -22,7 +22,7 @@ final class MermaidText {
     static String of(SlideContent slide) {
         List<MessageDiagram> diagrams = slide.diagrams();
         List<NodeId> parties = diagrams.stream()
-                .flatMap(one -> one.lanes().stream())
+                .flatMap(diagram -> diagram.lanes().stream())
                 .distinct()
                 .toList();
         StringBuilder text =
@@ -43,8 +43,9 @@ final class MermaidText {
             DiagramWords words = new DiagramWords(diagrams.get(i), diagrams);
             List<Operation> waiting = new ArrayList<>(diagrams.get(i).requests());
             for (Arrow arrow : arrows) {
-                while (!waiting.isEmpty() && waiting.get(0).invokedNanos() <= arrow.sentNanos()) {
-                    text.append(note(waiting.remove(0), words, parties));
+                while (!waiting.isEmpty()
+                        && waiting.getFirst().invokedNanos() <= arrow.sentNanos()) {
+                    text.append(note(waiting.removeFirst(), words, parties));
                 }
                 text.append("    p" + parties.indexOf(arrow.from()) + head(arrow) + "p"
                         + parties.indexOf(arrow.to()) + ": "
@@ -63,7 +64,7 @@ final class MermaidText {
 
     private static String note(Operation request, DiagramWords words, List<NodeId> parties) {
         return "    Note over p" + parties.indexOf(request.client().owner()) + ": "
-                + escaped(words.of(request).get(0)) + "\n";
+                + escaped(words.of(request).getFirst()) + "\n";
     }
 
     /** Mermaid's arrows cannot cross, so one that is overtaken says when it was received. */

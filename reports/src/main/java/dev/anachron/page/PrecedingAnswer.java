@@ -25,18 +25,21 @@ final class PrecedingAnswer {
             return why;
         }
         Run run = judged.run();
-        long begins = why.steps().get(0).atNanos();
+        long begins = why.steps().getFirst().atNanos();
         SortedSet<Integer> marked = CloseUp.highlights(judged.dossier(), focus).marked();
         return run.history().operations().stream()
-                .filter(one -> one.ok() && one.returnedNanos() < begins)
-                .filter(one -> one.client().owner().equals(wrong.client().owner()))
-                .filter(one -> one.isRead() == wrong.isRead() && !one.command().locks())
-                .filter(one -> one.command().key().equals(wrong.command().key()))
-                .filter(one -> !marked.contains(one.id()))
+                .filter(operation -> operation.ok() && operation.returnedNanos() < begins)
+                .filter(operation ->
+                        operation.client().owner().equals(wrong.client().owner()))
+                .filter(operation -> operation.isRead() == wrong.isRead()
+                        && !operation.command().locks())
+                .filter(operation ->
+                        operation.command().key().equals(wrong.command().key()))
+                .filter(operation -> !marked.contains(operation.id()))
                 .reduce((earlier, later) -> later)
-                .filter(one -> !(one.isRead() && Value.isEmpty(one.value())))
-                .map(one -> {
-                    List<Step> steps = new ArrayList<>(List.of(step(one)));
+                .filter(operation -> !(operation.isRead() && Value.isEmpty(operation.value())))
+                .map(operation -> {
+                    List<Step> steps = new ArrayList<>(List.of(step(operation)));
                     steps.addAll(why.steps());
                     return new Why(why.title(), why.heading(), List.copyOf(steps));
                 })

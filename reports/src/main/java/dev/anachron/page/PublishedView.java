@@ -92,7 +92,7 @@ public record PublishedView(String family, List<String> measures, List<Row> rows
         if (measures.isEmpty()) {
             return "";
         }
-        String first = measures.get(0);
+        String first = measures.getFirst();
         String family = first.substring(0, first.lastIndexOf('.') + 1);
         return measures.stream().allMatch(name -> name.startsWith(family)) ? family : "";
     }

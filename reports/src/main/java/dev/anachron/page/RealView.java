@@ -71,7 +71,8 @@ public final class RealView {
                 .toList();
         boolean latencies = comparison.variants().stream()
                 .flatMap(variant -> variant.measurements().stream())
-                .anyMatch(one -> one.disagrees() && one.quantity().dependsOnMachine());
+                .anyMatch(measurement ->
+                        measurement.disagrees() && measurement.quantity().dependsOnMachine());
         return "The simulation " + (where.isEmpty() ? "agrees" : "disagrees") + " with "
                 + servers(comparison)
                 + (where.isEmpty() ? "." : " on " + String.join("; on ", where) + ".")
@@ -112,12 +113,12 @@ public final class RealView {
                                 .filter(promise -> isMain(promise, variant))
                                 .map(RealView::row),
                         variant.script().stream()
-                                .map(one -> new Row(
-                                        one.name(),
+                                .map(transaction -> new Row(
+                                        transaction.name(),
                                         "",
-                                        ways(one.real()),
-                                        ways(one.simulated()),
-                                        badge(one.disagrees()))),
+                                        ways(transaction.real()),
+                                        ways(transaction.simulated()),
+                                        badge(transaction.disagrees()))),
                         variant.measurements().stream().map(RealView::row))
                 .flatMap(rows -> rows)
                 .toList();
@@ -132,7 +133,7 @@ public final class RealView {
 
     private static boolean isMain(RealComparison.Promise promise, Variant variant) {
         return promise.disagrees()
-                || variant.runs().get(0).report().deciding().stream()
+                || variant.runs().getFirst().report().deciding().stream()
                         .anyMatch(finding -> finding.checker().equals(promise.name()))
                 || variant.written().expects(promise.name());
     }
@@ -193,14 +194,14 @@ public final class RealView {
     /** A line for each expectation of the scenario, with its result on the real servers. */
     public static List<String> expectations(Variant variant) {
         return variant.expectations().stream()
-                .map(one -> "Expected " + one.expectation().written().infinitive() + " – "
-                        + result(one) + ".")
+                .map(expected -> "Expected " + expected.expectation().written().infinitive() + " – "
+                        + result(expected) + ".")
                 .toList();
     }
 
     private static String result(RealComparison.Expected expected) {
         List<String> unmet = expected.results().stream()
-                .filter(one -> !one.met())
+                .filter(met -> !met.met())
                 .map(Judged.Met::measured)
                 .toList();
         if (expected.results().isEmpty()) {

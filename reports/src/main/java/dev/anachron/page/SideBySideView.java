@@ -124,7 +124,9 @@ public record SideBySideView(
     private static String title(List<PageView> pages) {
         List<String> questions =
                 pages.stream().map(PageView::question).distinct().toList();
-        return questions.size() == 1 ? questions.get(0) : pages.size() + " results side by side";
+        return questions.size() == 1
+                ? questions.getFirst()
+                : pages.size() + " results side by side";
     }
 
     private static List<Row<Badge>> verdicts(List<Column> columns) {
@@ -186,7 +188,7 @@ public record SideBySideView(
                 .flatMap(column -> column.variant().charts().stream()
                         .map(picture -> new Cell(column.anchor(), column.name(), picture)));
         return Grouping.by(all, cell -> cell.picture().name()).values().stream()
-                .map(cells -> new Charts(cells.get(0).picture(), aligned(cells, partings)))
+                .map(cells -> new Charts(cells.getFirst().picture(), aligned(cells, partings)))
                 .toList();
     }
 

@@ -246,7 +246,7 @@ public record SiteView(
         }
 
         private static Stream<Picture> named(List<Picture> all, String name) {
-            return all.stream().filter(one -> one.name().equals(name));
+            return all.stream().filter(picture -> picture.name().equals(name));
         }
 
         private static Thumbnail of(Figure figure) {

@@ -36,20 +36,20 @@ public record Slides(List<Named> all) {
     public List<Named> onPage() {
         List<Named> aimed = aimed();
         Stream<Named> pair = of("").stream()
-                .filter(one -> one.name.equals(MessageSlides.SIDE_BY_SIDE))
-                .filter(one -> aimed.stream().noneMatch(own -> own.slide.equals(one.slide)));
+                .filter(named -> named.name.equals(MessageSlides.SIDE_BY_SIDE))
+                .filter(named -> aimed.stream().noneMatch(own -> own.slide.equals(named.slide)));
         return Stream.concat(pair, aimed.stream()).toList();
     }
 
     /** Those that the scenario asks for. */
     public List<Named> aimed() {
         return all.stream()
-                .filter(one -> SlideContent.FILES.contains(PartNames.first(one.name)))
+                .filter(named -> SlideContent.FILES.contains(PartNames.first(named.name)))
                 .toList();
     }
 
     /** Those in the folder of a variant, or for an empty name in that of the result. */
     public List<Named> of(String variant) {
-        return all.stream().filter(one -> one.variant.equals(variant)).toList();
+        return all.stream().filter(named -> named.variant.equals(variant)).toList();
     }
 }

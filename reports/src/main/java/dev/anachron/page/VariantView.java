@@ -247,11 +247,11 @@ public record VariantView(
     public record VerdictView(String name, String promise, Badge badge, String reason) {
         static List<VerdictView> of(Judged judged) {
             return judged.findings().stream()
-                    .map(one -> new VerdictView(
-                            one.checker(),
-                            one.promise(),
-                            Badge.of(one.verdict()),
-                            Texts.closed(one.verdict().reason())))
+                    .map(finding -> new VerdictView(
+                            finding.checker(),
+                            finding.promise(),
+                            Badge.of(finding.verdict()),
+                            Texts.closed(finding.verdict().reason())))
                     .toList();
         }
     }
@@ -375,10 +375,10 @@ public record VariantView(
                 .ifPresent(load -> story.add(
                         "Requests: " + LoadSummary.requests(judged) + ". " + Texts.sentence(load)));
         summary.warnings(judged)
-                .filter(one -> !one.kind().label().isEmpty()
-                        && !one.kind().isOfFaults()
-                        && one.kind() != Warning.Kind.FEW_ANSWERS)
-                .forEach(one -> story.add(Texts.sentence(one.text())));
+                .filter(warning -> !warning.kind().label().isEmpty()
+                        && !warning.kind().isOfFaults()
+                        && warning.kind() != Warning.Kind.FEW_ANSWERS)
+                .forEach(warning -> story.add(Texts.sentence(warning.text())));
         return story;
     }
 

@@ -44,7 +44,7 @@ public record EntryLabel(Described content, String text) implements Described {
     public String brief() {
         List<Described> parts = DescriptionParts.of(content);
         List<Described> command = parts.subList(request(parts) + 1, parts.size());
-        String function = command.size() < 2 ? "" : command.get(0).text();
+        String function = command.size() < 2 ? "" : command.getFirst().text();
         return DescriptionParts.text(
                 command.subList(function.equals(WRITE) ? 1 : 0, command.size()));
     }

@@ -115,9 +115,10 @@ public final class FilmRecorder {
                 judged.run().faults().stream().map(FaultReport::number).toList());
         events.read(run.trace().events(), windows);
         OperationRows operations = new OperationRows(words, this::place, cues);
-        requests.forEach(one -> operations.add(one, failures.get(one.id())));
+        requests.forEach(request -> operations.add(request, failures.get(request.id())));
         NodeStates interior = new NodeStateRecorder(this::place).of(run, windows, words);
-        List<Film.Brief> briefs = item.map(one -> one.briefs(interior.holdings(), requests, words))
+        List<Film.Brief> briefs = item.map(
+                        item -> item.briefs(interior.holdings(), requests, words))
                 .orElse(List.of());
         return new Film(
                 judged.variant().name(),

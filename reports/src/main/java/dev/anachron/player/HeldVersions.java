@@ -46,7 +46,7 @@ public record HeldVersions(List<Version> versions, int count) implements Describ
         return notation.isTime()
                 ? (count > versions.size() ? "… " : "")
                         + versions.stream()
-                                .map(one -> notation.text(one, one))
+                                .map(version -> notation.text(version, version))
                                 .collect(Collectors.joining(", "))
                 : text();
     }

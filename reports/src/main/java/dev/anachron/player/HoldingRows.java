@@ -56,7 +56,7 @@ final class HoldingRows {
     HoldingRows(RecordingWindows shots, WordTable words, List<States.LocalValue> values) {
         this.shots = shots;
         this.words = words;
-        values.forEach(one -> at(held, one.key(), one.node()).reports.add(one));
+        values.forEach(value -> at(held, value.key(), value.node()).reports.add(value));
         reported = Set.copyOf(held.keySet());
     }
 
@@ -206,7 +206,7 @@ final class HoldingRows {
                     deleted ? DELETED : content.value(),
                     hint
                             ? state::keepsHint
-                            : one -> state.versions(content.key()).contains(one),
+                            : version -> state.versions(content.key()).contains(version),
                     hint ? state.hintRemovals() : state.removals(content.key()));
         }
 

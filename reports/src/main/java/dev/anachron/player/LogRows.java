@@ -94,11 +94,11 @@ final class LogRows implements ClusterTimeline.Observer {
         void chooseAgain(long atNanos, List<Fact> decisions) {
             int unseen = 0;
             if (decisions.size() > TAIL
-                    && OmittedFacts.position(decisions.get(0)) == committed + 1) {
+                    && OmittedFacts.position(decisions.getFirst()) == committed + 1) {
                 unseen = decisions.size() - TAIL;
                 commit(atNanos, committed + unseen);
             }
-            decisions.subList(unseen, decisions.size()).forEach(one -> take(atNanos, one));
+            decisions.subList(unseen, decisions.size()).forEach(fact -> take(atNanos, fact));
         }
 
         private void put(long atNanos, Version version, Described content) {

@@ -89,7 +89,7 @@ final class OperationRows {
 
     private static boolean hasItems(Value value) {
         return value instanceof Value.Siblings siblings
-                ? hasItems(siblings.values().get(0))
+                ? hasItems(siblings.values().getFirst())
                 : value instanceof Value.Items || value instanceof Value.Listing;
     }
 

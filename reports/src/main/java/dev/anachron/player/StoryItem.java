@@ -56,22 +56,24 @@ public record StoryItem(String key, Value item) {
             }
         }
         requests.stream()
-                .filter(one -> one.ok() && one.isRead() && one.command().key().equals(key))
+                .filter(request -> request.ok()
+                        && request.isRead()
+                        && request.command().key().equals(key))
                 .map(Operation::value)
                 .forEach(value -> values.put(
                         words.number(BriefText.shown(value)),
                         new HeldValues(Value.siblings(value))));
         List<String> texts = words.words();
         return values.entrySet().stream()
-                .filter(one -> texts.get(one.getKey()).length() > LONGEST_VALUE)
-                .map(one -> new Film.Brief(one.getKey(), words.number(brief(one.getValue()))))
+                .filter(entry -> texts.get(entry.getKey()).length() > LONGEST_VALUE)
+                .map(entry -> new Film.Brief(entry.getKey(), words.number(brief(entry.getValue()))))
                 .toList();
     }
 
     /** {@code … "rice" …}, {@code no "rice"}, or among siblings {@code "rice" in 1 of 2}. */
     private String brief(HeldValues held) {
         List<Value> all = held.values().stream().distinct().toList();
-        long having = all.stream().filter(one -> HeldValues.has(one, item)).count();
+        long having = all.stream().filter(value -> HeldValues.has(value, item)).count();
         if (having == 0 || having == all.size()) {
             return having == 0 ? "no " + item.text() : "… " + item.text() + " …";
         }

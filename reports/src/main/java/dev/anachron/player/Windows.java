@@ -33,7 +33,7 @@ final class Windows {
             return List.of(new Window(0, endNanos, 0, size));
         }
         List<Moment> playhead = moments.stream()
-                .filter(one -> one.kind().equals(Moment.PLAYHEAD))
+                .filter(moment -> moment.kind().equals(Moment.PLAYHEAD))
                 .toList();
         List<Moment> chosen = (playhead.isEmpty() ? moments : playhead)
                 .stream()

@@ -47,7 +47,7 @@ public final class BlameText {
         if (blame.needsNone()) {
             happensAnyway();
         } else if (blame.enough().size() == 1) {
-            together(blame.enough().get(0));
+            together(blame.enough().getFirst());
         } else if (blame.enough().stream().allMatch(set -> set.size() == 1)) {
             eachAlone();
         } else {
@@ -140,7 +140,7 @@ public final class BlameText {
     }
 
     private void eachAlone() {
-        List<Integer> each = blame.enough().stream().map(set -> set.get(0)).toList();
+        List<Integer> each = blame.enough().stream().map(set -> set.getFirst()).toList();
         say(each.size() == 2 ? "Either " : "Any one of ");
         names(each, each.size() == 2 ? "or" : "and");
         say(" is enough: the violation disappears only without "

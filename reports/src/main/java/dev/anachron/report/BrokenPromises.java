@@ -26,9 +26,9 @@ public final class BrokenPromises {
     public static Stream<Subject> ofSessions(Judged judged) {
         return Harm.OF_SESSIONS.stream()
                 .filter(promise -> Findings.named(judged, promise)
-                        .filter(one -> one.status() == Status.INVALID)
-                        .filter(one ->
-                                judged.variant().expects(promise.key()) || isOldAnswer(one, judged))
+                        .filter(finding -> finding.status() == Status.INVALID)
+                        .filter(finding -> judged.variant().expects(promise.key())
+                                || isOldAnswer(finding, judged))
                         .isPresent());
     }
 
@@ -41,7 +41,7 @@ public final class BrokenPromises {
         Focus focus = Focus.of(finding, judged);
         return focus.inverted()
                 || SimilarViolations.staleReads(judged.dossier())
-                        .anyMatch(one -> one.equals(focus.wrong()));
+                        .anyMatch(read -> read.equals(focus.wrong()));
     }
 
     /** Leaves out each violated promise that a named one explains, since it includes that one. The gravest comes first. */

@@ -13,15 +13,15 @@ public final class ComparedRuns {
 
     public static boolean areComparable(List<Judged> variants) {
         return variants.size() > 1
-                && variants.stream().anyMatch(one -> !one.run().faults().isEmpty())
+                && variants.stream().anyMatch(variant -> !variant.run().faults().isEmpty())
                 && haveLoad(variants);
     }
 
     public static boolean haveLoad(List<Judged> variants) {
         return variants.stream()
                 .filter(OfferedLoad::hasWorkload)
-                .anyMatch(one -> Stream.of(true, false)
-                        .anyMatch(reads -> RequestAccount.of(one.dossier(), reads, "")
+                .anyMatch(variant -> Stream.of(true, false)
+                        .anyMatch(reads -> RequestAccount.of(variant.dossier(), reads, "")
                                 .requests()
                                 .findAny()
                                 .isPresent()));

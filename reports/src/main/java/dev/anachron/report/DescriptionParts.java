@@ -95,7 +95,7 @@ public final class DescriptionParts implements Description {
     /** The first part, which is the name of a timer; empty if there is none. */
     public static String name(Described described) {
         List<Described> parts = of(described);
-        return parts.isEmpty() ? "" : parts.get(0).text();
+        return parts.isEmpty() ? "" : parts.getFirst().text();
     }
 
     /** The parts as one line, for a label. */

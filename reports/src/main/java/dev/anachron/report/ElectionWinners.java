@@ -21,8 +21,9 @@ public final class ElectionWinners {
     public ElectionWinners(Judged judged) {
         this.judged = judged;
         this.attempts = new VoteCounter(judged.dossier()).attempts();
-        attempts.forEach(one ->
-                byTerm.computeIfAbsent(one.term(), term -> new ArrayList<>()).add(one));
+        attempts.forEach(
+                attempt -> byTerm.computeIfAbsent(attempt.term(), term -> new ArrayList<>())
+                        .add(attempt));
     }
 
     /** {@code nobody won terms 2 to 3, and P3 won term 4}. */
@@ -56,11 +57,11 @@ public final class ElectionWinners {
         List<ElectionAttempt> won =
                 attempts.stream().filter(ElectionAttempt::won).toList();
         if (byTerm.size() == 1 && won.size() == 1) {
-            return won.get(0).outcome();
+            return won.getFirst().outcome();
         }
         return attempts.size() == 1
                 ? (isLost(byTerm.firstKey()) ? "nobody won: " : "")
-                        + attempts.get(0).outcome()
+                        + attempts.getFirst().outcome()
                 : text();
     }
 
@@ -87,7 +88,7 @@ public final class ElectionWinners {
             ElectionWinners own = new ElectionWinners(one);
             List<NodeId> won = winners(own.attempts);
             if (own.byTerm.size() == 1 && won.size() == 1) {
-                String name = won.get(0).name();
+                String name = won.getFirst().name();
                 winners.add(name.equals(variant) ? name : name + " (in " + quoted + ")");
             } else if (own.byTerm.keySet().stream().allMatch(own::isLost)) {
                 nobody.add(quoted);
@@ -122,17 +123,18 @@ public final class ElectionWinners {
     /** Names a candidate that had no rival in these terms. */
     private String ofLost(long first, long last) {
         List<NodeId> candidates = candidates(attempts.stream()
-                .filter(one -> !one.preVote() && one.term() >= first && one.term() <= last));
+                .filter(attempt ->
+                        !attempt.preVote() && attempt.term() >= first && attempt.term() <= last));
         String terms = first == last ? "term " + last : "terms " + first + " to " + last;
         return candidates.size() == 1
-                ? candidates.get(0) + " lost the election" + (first == last ? "" : "s") + " of "
+                ? candidates.getFirst() + " lost the election" + (first == last ? "" : "s") + " of "
                         + terms
                 : "nobody won " + terms;
     }
 
     /** A pre-vote asks about a term without beginning it. */
     private boolean hasBegun(long term) {
-        return in(term).stream().anyMatch(one -> !one.preVote());
+        return in(term).stream().anyMatch(attempt -> !attempt.preVote());
     }
 
     private boolean isLostElection(long term) {
@@ -140,7 +142,7 @@ public final class ElectionWinners {
     }
 
     private boolean isLost(long term) {
-        return in(term).stream().allMatch(one -> one.result() == Result.LOST);
+        return in(term).stream().allMatch(attempt -> attempt.result() == Result.LOST);
     }
 
     private List<ElectionAttempt> in(long term) {
@@ -161,7 +163,7 @@ public final class ElectionWinners {
     private static String joined(List<String> clauses) {
         int last = clauses.size() - 1;
         return last == 0
-                ? clauses.get(0)
+                ? clauses.getFirst()
                 : String.join(", ", clauses.subList(0, last)) + ", and " + clauses.get(last);
     }
 }

@@ -23,7 +23,7 @@ public record Failure(Judged judged, Subject broken, RunSummary summary) {
     /** The first variant with a violation. The main variant comes first. */
     public static Optional<Failure> of(Report report) {
         return Stream.concat(Stream.of(report.main()), report.variants().stream())
-                .flatMap(one -> of(one, report.summary()).stream())
+                .flatMap(judged -> of(judged, report.summary()).stream())
                 .findFirst();
     }
 

@@ -31,7 +31,7 @@ public final class FaultEffects {
         long[] returned =
                 operations.stream().mapToLong(Operation::returnedNanos).sorted().toArray();
         long[] instant = operations.stream()
-                .filter(one -> one.invokedNanos() == one.returnedNanos())
+                .filter(operation -> operation.invokedNanos() == operation.returnedNanos())
                 .mapToLong(Operation::invokedNanos)
                 .sorted()
                 .toArray();

@@ -258,12 +258,13 @@ public record Judged(
     /** Whether the finding refutes an expectation of the variant. */
     public boolean isUnmet(Finding finding) {
         return expectations.stream()
-                .anyMatch(one ->
-                        one.refuted() && Subject.of(one.expectation()).equals(finding.subject()));
+                .anyMatch(met ->
+                        met.refuted() && Subject.of(met.expectation()).equals(finding.subject()));
     }
 
     public boolean hasTransactions() {
-        return operations().stream().anyMatch(one -> one.command() instanceof Command.Transaction);
+        return operations().stream()
+                .anyMatch(operation -> operation.command() instanceof Command.Transaction);
     }
 
     /** The runs without some faults, if any were made. */

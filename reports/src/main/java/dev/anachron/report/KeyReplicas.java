@@ -19,7 +19,7 @@ public final class KeyReplicas {
         return cluster.shards().divided()
                 ? cluster.nodes()
                 : cluster.protocol()
-                        .replicas(cluster.deployment(cluster.shards().all().get(0)), key);
+                        .replicas(cluster.deployment(cluster.shards().all().getFirst()), key);
     }
 
     /** A sentence for the key of the story, and for those of a script, unless every node is a replica. */
@@ -28,7 +28,7 @@ public final class KeyReplicas {
                         Stream.ofNullable(told)
                                 .flatMap(finding -> judged.proof(finding).wrong().stream()),
                         Steps.operations(judged).stream())
-                .map(one -> one.command().key())
+                .map(operation -> operation.command().key())
                 .distinct()
                 .filter(key -> of(judged, key).size()
                         < judged.setup().cluster().nodes().size())

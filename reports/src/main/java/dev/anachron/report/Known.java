@@ -81,7 +81,7 @@ public enum Known implements Subject {
     MESSAGES_PER_OPERATION("messages-per-operation");
 
     private static final Map<String, Subject> BY_KEY =
-            Arrays.stream(values()).collect(Collectors.toMap(Known::key, one -> one));
+            Arrays.stream(values()).collect(Collectors.toMap(Known::key, known -> known));
 
     private final String key;
 

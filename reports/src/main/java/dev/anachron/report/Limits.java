@@ -90,7 +90,9 @@ public final class Limits {
 
     /** The promises about numbers in these expectations. */
     public static List<Limit> of(List<Expectation> expectations) {
-        return expectations.stream().flatMap(one -> of(one).stream()).toList();
+        return expectations.stream()
+                .flatMap(expectation -> of(expectation).stream())
+                .toList();
     }
 
     /** The finding of a limit that the run exceeds. */

@@ -31,7 +31,7 @@ public final class LoadSummary {
         if (run.isExcerpt()
                 || run.load().loaded().nanos() == 0
                 || run.load().clients().values().stream()
-                        .allMatch(one -> one.workload().nanos() == 0)) {
+                        .allMatch(client -> client.workload().nanos() == 0)) {
             return Optional.empty();
         }
         return Optional.of("throughput " + amount(new Throughput(), run) + ", busiest processor "
@@ -49,7 +49,8 @@ public final class LoadSummary {
         List<String> groups = List.copyOf(setup.measuring().groups().keySet());
         List<String> all = Stream.concat(
                         groups.stream(),
-                        setup.clients().stream().map(one -> one.settings().id().name()))
+                        setup.clients().stream()
+                                .map(client -> client.settings().id().name()))
                 .distinct()
                 .toList();
         return all.size() <= NAMES_AT_MOST

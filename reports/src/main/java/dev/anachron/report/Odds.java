@@ -63,7 +63,7 @@ public record Odds(String promise, List<Point> points) {
 
         /** The most probable cause. */
         public String event() {
-            return before.events().get(0);
+            return before.events().getFirst();
         }
     }
 

@@ -18,7 +18,7 @@ public record OverallVerdict(Status status, List<Judged.Finding> findings) {
                 .max(Status::compareTo)
                 .orElse(Status.UNKNOWN);
         return new OverallVerdict(
-                worst, all.stream().filter(one -> one.status() == worst).toList());
+                worst, all.stream().filter(finding -> finding.status() == worst).toList());
     }
 
     public List<String> names() {
@@ -26,6 +26,6 @@ public record OverallVerdict(Status status, List<Judged.Finding> findings) {
     }
 
     public boolean tested() {
-        return findings.stream().anyMatch(one -> one.verdict().tested());
+        return findings.stream().anyMatch(finding -> finding.verdict().tested());
     }
 }

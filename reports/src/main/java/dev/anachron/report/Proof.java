@@ -52,11 +52,12 @@ public record Proof(Judged judged, Finding finding) {
      * have read it.
      */
     public long brokenNanos() {
-        boolean read = operations().stream().anyMatch(one -> one.ok() && one.isRead());
+        boolean read =
+                operations().stream().anyMatch(operation -> operation.ok() && operation.isRead());
         return finding.verdict().evidence().stream()
                 .filter(evidence -> !read
                         || operation(evidence)
-                                .filter(one -> one.command() instanceof Command.Write)
+                                .filter(operation -> operation.command() instanceof Command.Write)
                                 .isEmpty())
                 .mapToLong(evidence -> operation(evidence)
                         .map(Operation::returnedNanos)

@@ -28,7 +28,7 @@ public record RunSummary(
     public static RunSummary of(Scenario scenario, List<Judged> runs) {
         Subject subject = Subjects.of(scenario);
         List<TopicTable> tables = runs.parallelStream()
-                .map(one -> TopicTable.of(one, subject, scenario.told()))
+                .map(run -> TopicTable.of(run, subject, scenario.told()))
                 .toList();
         List<Optional<Row>> own =
                 tables.parallelStream().map(TopicTable::ownRow).toList();
@@ -61,7 +61,7 @@ public record RunSummary(
     /** The warnings of one variant. */
     public Stream<Warning> warnings(Judged judged) {
         return warnings.stream()
-                .filter(one -> one.variant().equals(judged.variant().name()));
+                .filter(warning -> warning.variant().equals(judged.variant().name()));
     }
 
     /** The warnings of these kinds, each once. */
@@ -71,8 +71,8 @@ public record RunSummary(
             byName.put(
                     variant.name(),
                     warnings.stream()
-                            .filter(one -> List.of(kinds).contains(one.kind())
-                                    && List.of("", variant.name()).contains(one.variant()))
+                            .filter(warning -> List.of(kinds).contains(warning.kind())
+                                    && List.of("", variant.name()).contains(warning.variant()))
                             .toList());
         }
         return Warning.sentences(byName);
@@ -80,12 +80,12 @@ public record RunSummary(
 
     public boolean nothingBroke() {
         return variants.stream()
-                .allMatch(one -> !one.wrong() && one.violations().isEmpty());
+                .allMatch(variant -> !variant.wrong() && variant.violations().isEmpty());
     }
 
     public VariantSummary variant(Judged judged) {
         return variants.stream()
-                .filter(one -> one.name().equals(judged.variant().name()))
+                .filter(variant -> variant.name().equals(judged.variant().name()))
                 .findFirst()
                 .orElseThrow();
     }
@@ -93,9 +93,9 @@ public record RunSummary(
     /** The runs with their findings, for pictures and searches that get only one run. */
     public List<Judged> applyTo(List<Judged> runs) {
         return runs.stream()
-                .map(one -> Optional.ofNullable(variant(one).finding())
-                        .map(one::showing)
-                        .orElse(one))
+                .map(run -> Optional.ofNullable(variant(run).finding())
+                        .map(run::showing)
+                        .orElse(run))
                 .toList();
     }
 

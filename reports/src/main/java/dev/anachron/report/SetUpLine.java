@@ -40,9 +40,9 @@ public record SetUpLine(String variant, List<SetupValue> values, List<SetupValue
 
         public static OfVariants among(List<Variant> all) {
             return new OfVariants(
-                    all.stream().map(one -> SetUpLine.of(one, all)).toList(),
+                    all.stream().map(variant -> SetUpLine.of(variant, all)).toList(),
                     FaultLine.ofAll(all),
-                    all.stream().map(one -> FaultLine.of(one, all)).toList());
+                    all.stream().map(variant -> FaultLine.of(variant, all)).toList());
         }
 
         /** The settings and faults that all variants share. Only settings are cut to make it fit. */
@@ -95,7 +95,7 @@ public record SetUpLine(String variant, List<SetupValue> values, List<SetupValue
     public static SetUpLine common(Judged a, Judged b) {
         // A client's level is a main value only if it takes the place of the setting 'reads'.
         boolean byLevel = Stream.of(a, b)
-                .flatMap(one -> one.variant().values().stream())
+                .flatMap(judged -> judged.variant().values().stream())
                 .anyMatch(value -> value.rank() == Rank.MAIN && !value.party().isEmpty());
         List<SetupValue> shared = a.variant().values().stream()
                 .filter(value -> !byLevel || !value.key().equals("reads"))
@@ -138,7 +138,7 @@ public record SetUpLine(String variant, List<SetupValue> values, List<SetupValue
 
     /** In a legend, the first variant has all that the heading lacks. The others have what they change in that. */
     public static SetUpLine inLegend(Variant one, List<Variant> all) {
-        Variant first = all.get(0);
+        Variant first = all.getFirst();
         return one.name().equals(first.name()) ? of(one, all).own() : changed(one, first);
     }
 
@@ -159,7 +159,7 @@ public record SetUpLine(String variant, List<SetupValue> values, List<SetupValue
         boolean perfect = value.key().equals("clock")
                 && setup.cluster().clocks().isEmpty()
                 && setup.faults().stream()
-                        .flatMap(one -> one.fault().failureModes().stream())
+                        .flatMap(fault -> fault.fault().failureModes().stream())
                         .noneMatch(mode -> mode == FailureMode.WRONG_CLOCKS);
         return perfect ? "is perfect" : "not set";
     }
@@ -253,7 +253,8 @@ public record SetUpLine(String variant, List<SetupValue> values, List<SetupValue
         Map<String, String> parties = new LinkedHashMap<>();
         groups.forEach((group, text) -> parties.merge(text, group.party, both));
         return parties.entrySet().stream()
-                .map(one -> (one.getValue().isEmpty() ? "" : one.getValue() + ": ") + one.getKey())
+                .map(entry -> (entry.getValue().isEmpty() ? "" : entry.getValue() + ": ")
+                        + entry.getKey())
                 .toList();
     }
 

@@ -51,7 +51,8 @@ public final class ShownRequests {
         List<Operation> found = wrong == null
                 ? List.of()
                 : like(wrong, judged.dossier()).stream()
-                        .sorted(Comparator.comparing(one -> workload && looksAlike(one, wrong)))
+                        .sorted(Comparator.comparing(
+                                operation -> workload && looksAlike(operation, wrong)))
                         .limit(wrong.isRead() ? FEW : 1)
                         .toList();
         if (found.size() > 1 && found.stream().noneMatch(Operation::ok)) {
@@ -61,10 +62,10 @@ public final class ShownRequests {
         return !found.isEmpty()
                 ? found
                 : all.stream()
-                        .min(Comparator.comparing(
-                                        (Operation one) -> !judged.dossier().counts(one))
+                        .min(Comparator.comparing((Operation operation) ->
+                                        !judged.dossier().counts(operation))
                                 .thenComparing(Operation::isRead)
-                                .thenComparing(one -> one.returnedNanos() < faultNanos))
+                                .thenComparing(operation -> operation.returnedNanos() < faultNanos))
                         .stream()
                         .toList();
     }
@@ -74,18 +75,20 @@ public final class ShownRequests {
         List<Operation> own =
                 run.byClient().getOrDefault(wrong.client().owner(), List.of()).stream()
                         .filter(run::counts)
-                        .filter(one -> wrong.isRead()
-                                ? one.isRead() && one.returnedNanos() >= wrong.invokedNanos()
-                                : one.command().equals(wrong.command()))
+                        .filter(operation -> wrong.isRead()
+                                ? operation.isRead()
+                                        && operation.returnedNanos() >= wrong.invokedNanos()
+                                : operation.command().equals(wrong.command()))
                         .toList();
         List<Operation> latest = own.stream()
-                .filter(one -> one.invokedNanos() <= wrong.invokedNanos())
+                .filter(operation -> operation.invokedNanos() <= wrong.invokedNanos())
                 .reduce((earlier, later) -> later)
                 .stream()
                 .toList();
         return Overlaps.apart(own.stream()
-                .filter(one -> latest.stream()
-                        .noneMatch(last -> one.id() < last.id() && Overlaps.between(one, last)))
+                .filter(operation -> latest.stream()
+                        .noneMatch(last ->
+                                operation.id() < last.id() && Overlaps.between(operation, last)))
                 .toList());
     }
 
@@ -114,7 +117,7 @@ public final class ShownRequests {
             return lastRead;
         }
         List<Operation> answered = run.history().operations().stream()
-                .filter(one -> one.ok() && run.counts(one))
+                .filter(operation -> operation.ok() && run.counts(operation))
                 .toList();
         List<Operation> candidates =
                 latency ? answered : ofClientWithOutage(underMostFaults(answered, run), run);
@@ -125,7 +128,7 @@ public final class ShownRequests {
                                 ? candidates.stream().anyMatch(Operation::isRead)
                                 : candidates.stream().allMatch(Operation::isRead));
         List<Operation> sorted = candidates.stream()
-                .filter(one -> one.isRead() == reads)
+                .filter(candidate -> candidate.isRead() == reads)
                 .sorted(Comparator.comparingLong(Operation::latencyNanos))
                 .toList();
         if (sorted.isEmpty()) {
@@ -139,13 +142,15 @@ public final class ShownRequests {
         ToLongFunction<Operation> faultsAround = around(sorted, faults);
         Set<Integer> overlapping = Overlaps.among(run.history().operations());
         return sorted.stream()
-                .filter(one -> Math.abs(one.latencyNanos() - nanos) <= nanos / TENTH)
-                .min(Comparator.comparing((Operation one) -> stopsAround.applyAsLong(one) == 0)
-                        .thenComparing(one -> faultsAround.applyAsLong(one) == 0)
+                .filter(operation -> Math.abs(operation.latencyNanos() - nanos) <= nanos / TENTH)
+                .min(Comparator.comparing(
+                                (Operation operation) -> stopsAround.applyAsLong(operation) == 0)
+                        .thenComparing(operation -> faultsAround.applyAsLong(operation) == 0)
                         // A read of nothing does not show that reads were fresh.
-                        .thenComparing(one -> reads && !latency && Value.isEmpty(one.value()))
-                        .thenComparing(one -> overlapping.contains(one.id()))
-                        .thenComparingLong(one -> distanceToFirstFault(one, faults))
+                        .thenComparing(
+                                operation -> reads && !latency && Value.isEmpty(operation.value()))
+                        .thenComparing(operation -> overlapping.contains(operation.id()))
+                        .thenComparingLong(operation -> distanceToFirstFault(operation, faults))
                         .thenComparingInt(Operation::id));
     }
 
@@ -155,19 +160,21 @@ public final class ShownRequests {
             return Optional.empty();
         }
         return judged.run().history().operations().stream()
-                .filter(one -> one.client().owner().equals(wait.client().owner())
-                        && wait.kind().has(one))
-                .filter(one ->
-                        wait.time().overlapNanos(one.invokedNanos(), one.returnedNanos()) > 0)
-                .max(Comparator.comparingLong((Operation one) ->
-                                wait.time().overlapNanos(one.invokedNanos(), one.returnedNanos()))
-                        .thenComparingLong(one -> -one.latencyNanos()));
+                .filter(operation ->
+                        operation.client().owner().equals(wait.client().owner())
+                                && wait.kind().has(operation))
+                .filter(operation -> wait.time()
+                                .overlapNanos(operation.invokedNanos(), operation.returnedNanos())
+                        > 0)
+                .max(Comparator.comparingLong((Operation operation) -> wait.time()
+                                .overlapNanos(operation.invokedNanos(), operation.returnedNanos()))
+                        .thenComparingLong(operation -> -operation.latencyNanos()));
     }
 
     /** The first final read; or else the last read, if it began after every fault had begun. */
     private static Optional<Operation> lastRead(Dossier run) {
         List<Operation> reads = run.history().operations().stream()
-                .filter(one -> one.ok() && one.isRead())
+                .filter(operation -> operation.ok() && operation.isRead())
                 .toList();
         return reads.stream()
                 .filter(run.history()::isFinal)
@@ -186,15 +193,17 @@ public final class ShownRequests {
 
     /** Without faults, the earliest request is best: the page of a long run may have only its beginning. */
     private static long distanceToFirstFault(Operation request, List<? extends Span<?>> faults) {
-        return Math.abs(
-                request.invokedNanos() - (faults.isEmpty() ? 0 : faults.get(0).fromNanos()));
+        return Math.abs(request.invokedNanos()
+                - (faults.isEmpty() ? 0 : faults.getFirst().fromNanos()));
     }
 
     /** The picture names the faults, so its request should be one that they could have harmed. */
     private static List<Operation> underMostFaults(List<Operation> requests, Dossier run) {
         ToLongFunction<Operation> around = around(requests, run.timeline().faults());
         long most = requests.stream().mapToLong(around).max().orElse(0);
-        return requests.stream().filter(one -> around.applyAsLong(one) == most).toList();
+        return requests.stream()
+                .filter(request -> around.applyAsLong(request) == most)
+                .toList();
     }
 
     /** The strip shows the answers of one client, which must not hide the outage that the text names. */
@@ -202,7 +211,7 @@ public final class ShownRequests {
         List<Operation> own = Outages.longest(run)
                 .map(Outage::client)
                 .map(client -> answered.stream()
-                        .filter(one -> one.client().owner().equals(client.owner()))
+                        .filter(operation -> operation.client().owner().equals(client.owner()))
                         .toList())
                 .orElse(List.of());
         return own.isEmpty() ? answered : own;
@@ -223,11 +232,11 @@ public final class ShownRequests {
                     && byStart.get(next).fromNanos() <= request.invokedNanos()) {
                 lasting.add(byStart.get(next++));
             }
-            lasting.removeIf(one -> !one.contains(request.invokedNanos()));
+            lasting.removeIf(span -> !span.contains(request.invokedNanos()));
             counts.put(
                     request.id(),
                     lasting.stream()
-                            .filter(one -> one.contains(request.returnedNanos()))
+                            .filter(span -> span.contains(request.returnedNanos()))
                             .count());
         }
         return request -> counts.getOrDefault(request.id(), 0L);

@@ -46,16 +46,16 @@ final class StepMessages {
     List<Sent> attemptsDuring(Operation step) {
         if (attempts == null) {
             attempts = trace.of(Sent.class)
-                    .takeWhile(one -> one.atNanos() <= untilNanos)
-                    .filter(one -> one.message() instanceof Request
-                            ? clients.contains(one.from())
-                            : one.message() instanceof Response.Behind
-                                    && clients.contains(one.to()))
+                    .takeWhile(sent -> sent.atNanos() <= untilNanos)
+                    .filter(sent -> sent.message() instanceof Request
+                            ? clients.contains(sent.from())
+                            : sent.message() instanceof Response.Behind
+                                    && clients.contains(sent.to()))
                     .toList();
         }
         return attempts.subList(
-                BinarySearch.firstIndex(attempts, one -> one.atNanos() >= step.invokedNanos()),
-                BinarySearch.firstIndex(attempts, one -> one.atNanos() > step.returnedNanos()));
+                BinarySearch.firstIndex(attempts, sent -> sent.atNanos() >= step.invokedNanos()),
+                BinarySearch.firstIndex(attempts, sent -> sent.atNanos() > step.returnedNanos()));
     }
 
     long endNanos(Operation step) {
@@ -68,14 +68,15 @@ final class StepMessages {
             Map<NodeId, List<TraceEvent>> byClient = new LinkedHashMap<>();
             clients.forEach(client -> byClient.put(client, new ArrayList<>()));
             trace.events().stream()
-                    .takeWhile(one -> one.atNanos() <= untilNanos)
-                    .forEach(one -> client(one).map(byClient::get).ifPresent(own -> own.add(one)));
+                    .takeWhile(event -> event.atNanos() <= untilNanos)
+                    .forEach(event ->
+                            client(event).map(byClient::get).ifPresent(own -> own.add(event)));
             exchanged = byClient;
         }
         List<TraceEvent> own = exchanged.getOrDefault(step.client(), List.of());
         return own.subList(
-                BinarySearch.firstIndex(own, one -> one.atNanos() >= step.invokedNanos()),
-                BinarySearch.firstIndex(own, one -> one.atNanos() > endNanos(step)));
+                BinarySearch.firstIndex(own, event -> event.atNanos() >= step.invokedNanos()),
+                BinarySearch.firstIndex(own, event -> event.atNanos() > endNanos(step)));
     }
 
     /** Who sent this request or got this refusal; empty for other events. */

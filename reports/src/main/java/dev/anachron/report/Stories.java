@@ -64,10 +64,10 @@ public record Stories(Judged judged) {
         boolean told = judged.findings().stream().anyMatch(this::explains);
         // A variant that fails tells all these stories, so that of its answer must be among them.
         Stream<Finding> asked = Stream.ofNullable(judged.selected())
-                .filter(one -> judged.refuted()
-                        && !judged.findings().contains(one)
-                        && one.subject().equals(Subject.askedIn(judged)))
-                .filter(one -> !judged.variant().expects(one.checker()));
+                .filter(finding -> judged.refuted()
+                        && !judged.findings().contains(finding)
+                        && finding.subject().equals(Subject.askedIn(judged)))
+                .filter(finding -> !judged.variant().expects(finding.checker()));
         return Stream.concat(
                         asked,
                         judged.limits().stream()

@@ -61,13 +61,14 @@ public final class Subjects {
         if (main.lead() == Lead.LAST_STEP) {
             return Known.OUTCOME;
         }
-        if (report.variants().stream().anyMatch(one -> LongestOutage.of(one).isPresent())) {
+        if (report.variants().stream()
+                .anyMatch(variant -> LongestOutage.of(variant).isPresent())) {
             return Known.OUTAGE;
         }
         return Stream.of("latency.read.p50", "latency.write.p50")
                 .map(Subject::named)
                 .filter(name -> report.variants().stream()
-                        .noneMatch(one -> Double.isNaN(Findings.number(one, name))))
+                        .noneMatch(variant -> Double.isNaN(Findings.number(variant, name))))
                 .findFirst()
                 .orElse(Known.OUTCOME);
     }
@@ -123,7 +124,7 @@ public final class Subjects {
                 .limit(1)
                 .flatMap(List::stream)
                 .limit(1)
-                .filter(one -> one.demand().aboutNumber())
+                .filter(expectation -> expectation.demand().aboutNumber())
                 .map(Subject::of)
                 .findFirst();
         if (first.isPresent()) {
@@ -138,8 +139,8 @@ public final class Subjects {
         if (broken.isEmpty()) {
             return held(variants);
         }
-        return broken.get(0).stream()
-                .filter(name -> !broken(variants.get(0)).isEmpty()
+        return broken.getFirst().stream()
+                .filter(name -> !broken(variants.getFirst()).isEmpty()
                         || broken.stream().allMatch(names -> names.contains(name)))
                 .findFirst()
                 .map(name ->
@@ -149,7 +150,7 @@ public final class Subjects {
 
     private static List<Subject> broken(List<Expectation> expected) {
         return expected.stream()
-                .filter(one -> one.demand() instanceof Expectation.Violated)
+                .filter(expectation -> expectation.demand() instanceof Expectation.Violated)
                 .map(Subject::of)
                 .toList();
     }
@@ -157,7 +158,7 @@ public final class Subjects {
     /** If no promise should break, numbers distinguish the variants. */
     private static Subject held(List<List<Expectation>> variants) {
         return expectations(variants)
-                .filter(one -> one.demand().aboutNumber())
+                .filter(expectation -> expectation.demand().aboutNumber())
                 .findFirst()
                 .or(() -> expectations(variants).findFirst())
                 .map(Subject::of)

@@ -30,21 +30,21 @@ record SurvivingWrites(Judged judged) {
 
     /** None if a variant lost writes, if all expectations on losses were met, or if the question is another. */
     static Stream<Warning> of(List<Judged> runs) {
-        if (runs.stream().anyMatch(one -> !Losses.writes(one.dossier()).isEmpty())) {
+        if (runs.stream().anyMatch(run -> !Losses.writes(run.dossier()).isEmpty())) {
             return Stream.empty();
         }
-        boolean open = runs.stream().allMatch(one -> one.expectations().isEmpty());
+        boolean open = runs.stream().allMatch(run -> run.expectations().isEmpty());
         // The author of a power cut in any variant knows that fault already.
         boolean cutsPower = runs.stream()
-                .flatMap(one -> one.run().faults().stream())
+                .flatMap(run -> run.run().faults().stream())
                 .anyMatch(fault -> fault.type() == FaultType.POWER_CUT);
         return runs.stream()
-                .filter(one ->
-                        !one.dossier().clientsOnly() && one.variant().drawn().isNothing())
-                .filter(one -> open ? mayAskForLosses(one) : missesLosses(one))
-                .flatMap(one -> new SurvivingWrites(one)
+                .filter(run ->
+                        !run.dossier().clientsOnly() && run.variant().drawn().isNothing())
+                .filter(run -> open ? mayAskForLosses(run) : missesLosses(run))
+                .flatMap(run -> new SurvivingWrites(run)
                         .clues(cutsPower)
-                        .map(text -> new Warning(text, false).in(one)));
+                        .map(text -> new Warning(text, false).in(run)));
     }
 
     private static boolean mayAskForLosses(Judged judged) {
@@ -54,7 +54,7 @@ record SurvivingWrites(Judged judged) {
 
     private static boolean missesLosses(Judged judged) {
         return judged.expectations().stream()
-                .anyMatch(one -> one.refuted() && Subject.of(one.expectation()).showsLosses());
+                .anyMatch(met -> met.refuted() && Subject.of(met.expectation()).showsLosses());
     }
 
     private Stream<String> clues(boolean cutsPower) {
@@ -87,7 +87,8 @@ record SurvivingWrites(Judged judged) {
     /** The writes that had the least time to spread: the last one of the crashed node, and the last one of all. */
     private Stream<Operation> lastWrites(Crash crash) {
         return Stream.of(
-                        acknowledgedBefore(crash).filter(one -> crash.node.equals(one.servedBy())),
+                        acknowledgedBefore(crash)
+                                .filter(operation -> crash.node.equals(operation.servedBy())),
                         acknowledgedBefore(crash))
                 .flatMap(some ->
                         some.max(Comparator.comparingLong(Operation::invokedNanos)).stream());
@@ -104,9 +105,9 @@ record SurvivingWrites(Judged judged) {
 
     private Stream<Operation> acknowledgedBefore(Crash crash) {
         return judged.operations().stream()
-                .filter(one -> one.ok()
-                        && !one.command().readsOnly()
-                        && one.returnedNanos() <= crash.atNanos);
+                .filter(operation -> operation.ok()
+                        && !operation.command().readsOnly()
+                        && operation.returnedNanos() <= crash.atNanos);
     }
 
     /** Whether the last acknowledged write was not synced, and only nodes that were down can have had it. */
@@ -136,7 +137,7 @@ record SurvivingWrites(Judged judged) {
         List<NodeId> holders = judged.run()
                 .trace()
                 .of(TraceEvent.Saved.class)
-                .filter(one -> one.atNanos() >= writtenNanos && one.atNanos() < backNanos)
+                .filter(saved -> saved.atNanos() >= writtenNanos && saved.atNanos() < backNanos)
                 .map(TraceEvent.Saved::node)
                 .distinct()
                 .toList();
@@ -147,9 +148,9 @@ record SurvivingWrites(Judged judged) {
         return judged.run()
                 .trace()
                 .of(TraceEvent.ProcessChanged.class)
-                .filter(one -> one.node().equals(crash.node)
-                        && one.change() == TraceEvent.ProcessChanged.Change.RESTARTED
-                        && one.atNanos() >= crash.atNanos)
+                .filter(processChanged -> processChanged.node().equals(crash.node)
+                        && processChanged.change() == TraceEvent.ProcessChanged.Change.RESTARTED
+                        && processChanged.atNanos() >= crash.atNanos)
                 .map(TraceEvent.ProcessChanged::atNanos)
                 .findFirst()
                 .orElse(SimTime.NEVER);

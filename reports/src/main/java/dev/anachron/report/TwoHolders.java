@@ -22,7 +22,8 @@ public record TwoHolders(Operation earlier, Operation later, long heardNanos) {
     public static Optional<TwoHolders> of(Judged judged) {
         List<Operation> all = judged.operations();
         List<Operation> granted = all.stream()
-                .filter(one -> one.ok() && one.command() instanceof Command.Acquire)
+                .filter(operation ->
+                        operation.ok() && operation.command() instanceof Command.Acquire)
                 .sorted((one, other) -> Long.compare(one.returnedNanos(), other.returnedNanos()))
                 .toList();
         for (Noted noted : judged.run().trace().events().noted(Fact.Lease.class)) {
@@ -41,22 +42,22 @@ public record TwoHolders(Operation earlier, Operation later, long heardNanos) {
             Fact.Lease ended, long atNanos, List<Operation> granted, List<Operation> all) {
         Command release = new Command.Release(ended.lock(), ended.token());
         long heard = all.stream()
-                .filter(one ->
-                        one.client().equals(ended.client()) && one.command().equals(release))
+                .filter(operation -> operation.client().equals(ended.client())
+                        && operation.command().equals(release))
                 .mapToLong(Operation::invokedNanos)
                 .min()
                 .orElse(SimTime.NEVER);
         List<Operation> same = granted.stream()
-                .filter(one -> one.command().key().equals(ended.lock()))
+                .filter(operation -> operation.command().key().equals(ended.lock()))
                 .toList();
         return same.stream()
-                .filter(one ->
-                        one.client().equals(ended.client()) && one.returnedNanos() <= atNanos)
+                .filter(operation -> operation.client().equals(ended.client())
+                        && operation.returnedNanos() <= atNanos)
                 .reduce((before, last) -> last)
                 .flatMap(earlier -> same.stream()
-                        .filter(one -> !one.client().equals(ended.client()))
-                        .filter(one ->
-                                one.returnedNanos() >= atNanos && one.returnedNanos() < heard)
+                        .filter(operation -> !operation.client().equals(ended.client()))
+                        .filter(operation -> operation.returnedNanos() >= atNanos
+                                && operation.returnedNanos() < heard)
                         .findFirst()
                         .map(later -> new TwoHolders(earlier, later, heard)));
     }

@@ -65,10 +65,12 @@ final class UnintendedEffects {
         List<FaultReport> faults =
                 judged.variant().drawn().isNothing() ? judged.run().faults() : List.of();
         List<FaultReport> crashes = faults.stream()
-                .filter(one -> one.type() == FaultType.CRASH || one.type() == FaultType.POWER_CUT)
+                .filter(fault ->
+                        fault.type() == FaultType.CRASH || fault.type() == FaultType.POWER_CUT)
                 .toList();
-        for (FaultReport restart :
-                faults.stream().filter(one -> one.type() == FaultType.RESTART).toList()) {
+        for (FaultReport restart : faults.stream()
+                .filter(fault -> fault.type() == FaultType.RESTART)
+                .toList()) {
             List<NodeId> stayDown =
                     down(crashes, restart.atNanos(), judged.run().simulatedNanos());
             List<NodeId> wereDown = down(crashes, restart.atNanos(), restart.atNanos());
@@ -87,15 +89,15 @@ final class UnintendedEffects {
     /** The nodes that were down for this whole time. */
     private static List<NodeId> down(List<FaultReport> crashes, long fromNanos, long untilNanos) {
         return crashes.stream()
-                .filter(one -> one.atNanos() <= fromNanos && one.untilNanos() >= untilNanos)
-                .flatMap(one -> one.parties().stream())
+                .filter(fault -> fault.atNanos() <= fromNanos && fault.untilNanos() >= untilNanos)
+                .flatMap(fault -> fault.parties().stream())
                 .distinct()
                 .toList();
     }
 
     private static Optional<String> passedOnRead(Judged judged) {
         Setup setup = judged.setup();
-        Service service = setup.cluster().service(setup.cluster().shards().all().get(0));
+        Service service = setup.cluster().service(setup.cluster().shards().all().getFirst());
         Map<Integer, Operation> operations = Steps.operations(setup.script(), judged);
         for (int i = 0; i < setup.script().size(); i++) {
             ScriptStep step = setup.script().get(i);
@@ -187,7 +189,7 @@ final class UnintendedEffects {
                         && setup.cluster().settings().has("watchers")
                         && nodes.size() > 1
                         && setup.cluster().settings().number("watchers") == nodes.size() - 1
-                ? Optional.of("'nodes' includes the watchers, so only " + nodes.get(0)
+                ? Optional.of("'nodes' includes the watchers, so only " + nodes.getFirst()
                         + " holds data, and no replica can be promoted.")
                 : Optional.empty();
     }

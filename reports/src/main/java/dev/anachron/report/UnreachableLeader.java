@@ -40,9 +40,11 @@ record UnreachableLeader(Judged judged, Service service) {
         String reason = ": its '" + (sticky ? "routing" : "sees") + "' allows only "
                 + NodeId.list(allowed) + ".";
         return judged.dossier().byClient().getOrDefault(client.id(), List.of()).stream()
-                .filter(one -> one.isRead() ? strong : !sticky)
-                .filter(one -> !one.ok() && one.returnedNanos() != SimTime.NEVER && !isCutOff(one))
-                .flatMap(one -> leaderAtEnd(one).stream())
+                .filter(operation -> operation.isRead() ? strong : !sticky)
+                .filter(operation -> !operation.ok()
+                        && operation.returnedNanos() != SimTime.NEVER
+                        && !isCutOff(operation))
+                .flatMap(operation -> leaderAtEnd(operation).stream())
                 .filter(leader -> !allowed.contains(leader))
                 .reduce((earlier, later) -> later)
                 .map(leader -> new Warning(barred + " " + leader + reason, barred + reason, false));

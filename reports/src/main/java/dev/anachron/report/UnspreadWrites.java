@@ -26,7 +26,7 @@ public final class UnspreadWrites {
     private static boolean isMissing(Judged judged, Subject subject) {
         return subject.is(Known.NOTHING_LOST)
                 ? Findings.named(judged, subject)
-                        .filter(one -> one.status() == Verdict.Status.INVALID)
+                        .filter(finding -> finding.status() == Verdict.Status.INVALID)
                         .isPresent()
                 : COUNTS.contains(subject)
                         && (subject.is(Known.LOST_ITEMS)
@@ -40,8 +40,8 @@ public final class UnspreadWrites {
     static Optional<Warning> notice(Judged judged) {
         boolean asked = Stream.of(COUNTS, OF_ALL_REPLICAS, List.<Subject>of(Known.NOTHING_LOST))
                 .flatMap(List::stream)
-                .anyMatch(one -> judged.variant().expects(one.key())
-                        || Subject.askedIn(judged).equals(one));
+                .anyMatch(subject -> judged.variant().expects(subject.key())
+                        || Subject.askedIn(judged).equals(subject));
         return asked && Losses.onlyUnspread(judged.dossier())
                 ? Optional.of(
                         new Warning(

@@ -36,10 +36,11 @@ final class ViolationRanking {
         List<Harm> harm = Harm.of(judged);
         List<Subject> gravestFirst = harm.stream().map(Harm::promise).toList();
         return Stream.concat(judged.findings().stream().filter(Findings::isProven), limits.stream())
-                .sorted(Comparator.comparing((Finding one) -> reason(one, judged, subject, harm))
-                        .thenComparing(one -> !one.subject().equals(subject.toldBy()))
-                        .thenComparing(one -> !gravestFirst.contains(one.subject()))
-                        .thenComparingInt(one -> gravestFirst.indexOf(one.subject())))
+                .sorted(Comparator.comparing(
+                                (Finding finding) -> reason(finding, judged, subject, harm))
+                        .thenComparing(finding -> !finding.subject().equals(subject.toldBy()))
+                        .thenComparing(finding -> !gravestFirst.contains(finding.subject()))
+                        .thenComparingInt(finding -> gravestFirst.indexOf(finding.subject())))
                 .toList();
     }
 

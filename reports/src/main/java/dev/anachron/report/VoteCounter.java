@@ -145,7 +145,7 @@ final class VoteCounter {
                 ? tally.reached.contains(node) && !tally.refused.containsKey(node)
                 : tally.voted.contains(node));
         List<NodeId> refusing =
-                nodes(one -> tally.refused.containsKey(one) && !voters.contains(one));
+                nodes(node -> tally.refused.containsKey(node) && !voters.contains(node));
         var refusals = Grouping.by(refusing.stream(), node -> tally.refused.getOrDefault(node, ""));
         boolean undecided = tally.equals(open.get(tally.began.node()))
                 && run.timeline().stop(tally.began.node(), run.trace().events().endNanos()) == null

@@ -77,14 +77,15 @@ public record Warning(Kind kind, String variant, String text, String ofAnySeed, 
                 byName.values().stream().allMatch(own -> own.stream().anyMatch(Warning::onlyIfAll));
         Map<String, List<String>> byText = new LinkedHashMap<>();
         byName.forEach((name, own) -> own.stream()
-                .filter(one -> all || !one.onlyIfAll)
-                .forEach(one -> byText.computeIfAbsent(one.text, _ -> new ArrayList<>())
+                .filter(warning -> all || !warning.onlyIfAll)
+                .forEach(warning -> byText.computeIfAbsent(warning.text, _ -> new ArrayList<>())
                         .add("‘" + name + "’")));
         return byText.entrySet().stream()
-                .map(one -> (one.getValue().size() == byName.size()
+                .map(entry -> (entry.getValue().size() == byName.size()
                                 ? ""
-                                : "In " + Enumerations.first(NAMES_AT_MOST, one.getValue()) + ": ")
-                        + one.getKey())
+                                : "In " + Enumerations.first(NAMES_AT_MOST, entry.getValue())
+                                        + ": ")
+                        + entry.getKey())
                 .toList();
     }
 }

@@ -70,12 +70,12 @@ public final class WithstoodFaults {
      * @param selected whether a command chose them from the scenario's variants
      */
     public static List<Judged> mark(List<Judged> variants, boolean selected) {
-        if (variants.stream().noneMatch(one -> one.run().vacuous())) {
+        if (variants.stream().noneMatch(variant -> variant.run().vacuous())) {
             return variants;
         }
         List<Seen> all = variants.stream().map(Seen::of).toList();
         return variants.stream()
-                .map(one -> one.compared(Seen.of(one).among(all, selected)))
+                .map(variant -> variant.compared(Seen.of(variant).among(all, selected)))
                 .toList();
     }
 }

@@ -91,11 +91,11 @@ record FolderRule(Path target, WrittenFiles written, List<String> possible) {
 
     private Optional<Path> firstOfUser() throws IOException {
         return others(target).stream()
-                .filter(one ->
-                        (target.equals(one.getParent()) || pathOf(one).startsWith(UNFINISHED))
-                                && !StoredFolders.isSystemFile(one)
-                                && !StoredFolders.staysInMountPoint(one)
-                                && !holdsOnlyCopies(one))
+                .filter(path ->
+                        (target.equals(path.getParent()) || pathOf(path).startsWith(UNFINISHED))
+                                && !StoredFolders.isSystemFile(path)
+                                && !StoredFolders.staysInMountPoint(path)
+                                && !holdsOnlyCopies(path))
                 .findFirst();
     }
 
@@ -105,7 +105,7 @@ record FolderRule(Path target, WrittenFiles written, List<String> possible) {
         return files == null
                 ? EarlierCopies.isCopy(other)
                 : files.length > 0
-                        && Stream.of(files).allMatch(one -> EarlierCopies.isCopy(one.toPath()));
+                        && Stream.of(files).allMatch(file -> EarlierCopies.isCopy(file.toPath()));
     }
 
     /** The files and whole folders that Anachron did not write. */

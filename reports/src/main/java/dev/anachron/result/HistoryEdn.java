@@ -208,7 +208,7 @@ public final class HistoryEdn {
         }
         if (command instanceof LogRequest.AtOffsets at) {
             return at.offsets().entrySet().stream()
-                    .map(one -> Value.Text.quoted(one.getKey()) + " " + one.getValue())
+                    .map(entry -> Value.Text.quoted(entry.getKey()) + " " + entry.getValue())
                     .collect(Collectors.joining(", ", "{", "}"));
         }
         return command.argument().isEmpty() ? "nil" : command.argument();

@@ -39,7 +39,7 @@ public final class HistoryFolder {
             return List.of();
         }
         List<String> lines = WrittenFiles.namesOnly(folder);
-        if (lines.isEmpty() || !lines.get(0).equals("Anachron's report on " + name)) {
+        if (lines.isEmpty() || !lines.getFirst().equals("Anachron's report on " + name)) {
             throw new CannotWriteException(
                     folder + " is not empty and not " + kind(name) + "; choose another --out");
         }

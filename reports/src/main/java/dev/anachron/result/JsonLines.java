@@ -179,7 +179,7 @@ public final class JsonLines {
 
     private static void values(JsonGenerator json, Iterable<? extends Value> values) {
         json.writeStartArray();
-        values.forEach(one -> value(json, one));
+        values.forEach(value -> value(json, value));
         json.writeEndArray();
     }
 

@@ -86,7 +86,7 @@ public final class PairedLines {
 
         @Override
         public @Nullable TraceLine next() throws DamagedResultException {
-            return ahead.isEmpty() ? lines.next() : ahead.remove(0);
+            return ahead.isEmpty() ? lines.next() : ahead.removeFirst();
         }
 
         @Nullable
@@ -110,7 +110,7 @@ public final class PairedLines {
             int count = 0;
             for (TraceLine line = peek(0);
                     line != null
-                            && line.isWith(ahead.get(0))
+                            && line.isWith(ahead.getFirst())
                             && (line.text().startsWith("· apply ")
                                     || line.text().startsWith("· chosen "));
                     line = peek(count)) {

@@ -77,8 +77,8 @@ public final class RenderedFiles {
         Map<Slide, Supplier<Drawing>> slides = new LinkedHashMap<>();
         page.slides()
                 .of("")
-                .forEach(one -> common.put(
-                        one.name(), slides.computeIfAbsent(one.slide(), own -> own::drawing)));
+                .forEach(named -> common.put(
+                        named.name(), slides.computeIfAbsent(named.slide(), own -> own::drawing)));
         common.putAll(drawings(page.pictures(), scenario));
         rendered.add("", common);
         boolean several = page.variants().size() > 1;
@@ -90,7 +90,7 @@ public final class RenderedFiles {
             }
             page.slides()
                     .of(variant.row().name())
-                    .forEach(one -> own.put(one.name(), one.slide()::drawing));
+                    .forEach(named -> own.put(named.name(), named.slide()::drawing));
             rendered.add(folder, own);
             rendered.add(folder, variant.timeline());
         }
@@ -127,7 +127,7 @@ public final class RenderedFiles {
 
     private void add(String folder, Map<String, Supplier<Drawing>> drawings) {
         var chosen = drawings.entrySet().stream()
-                .filter(one -> rendering.has(one.getKey()))
+                .filter(entry -> rendering.has(entry.getKey()))
                 .toList();
         List<Supplier<Drawing>> distinct =
                 chosen.stream().map(Map.Entry::getValue).distinct().toList();

@@ -54,8 +54,8 @@ public final class ResultDraft implements AutoCloseable {
         }
         try {
             new FileQueue(last.get(), fresh).write();
-            started.forEach(one -> one.queue.drain());
-            started.forEach(one -> one.task.join());
+            started.forEach(started -> started.queue.drain());
+            started.forEach(started -> started.task.join());
             // Another run may have written the folder in the meantime.
             fresh.swap(FolderRule.of(folder, kind, ours));
         } catch (IOException e) {

@@ -95,7 +95,7 @@ public final class ResultFiles {
     }
 
     private static String only(Report report, ScenarioTexts texts) {
-        return texts.variant(report.variants().get(0).variant().name());
+        return texts.variant(report.variants().getFirst().variant().name());
     }
 
     /**

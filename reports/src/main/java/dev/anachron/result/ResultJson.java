@@ -178,25 +178,25 @@ public final class ResultJson {
         Outages.longest(judged.dossier())
                 .ifPresent(outage -> node.set("longestOutage", outage(outage)));
         Outages.measured(judged.dossier()).stream()
-                .filter(one -> one.kind() == Outage.Kind.WRITES
-                        && one.time().nanos() >= Outages.NOTABLE_NANOS)
-                .max(Comparator.comparingLong(one -> one.time().nanos()))
+                .filter(outage -> outage.kind() == Outage.Kind.WRITES
+                        && outage.time().nanos() >= Outages.NOTABLE_NANOS)
+                .max(Comparator.comparingLong(outage -> outage.time().nanos()))
                 .ifPresent(outage -> node.set("readOnly", outage(outage)));
         JsonObject measures = node.putObject("measures");
         judged.measures().stream()
-                .filter(one -> !Double.isNaN(one.value()))
-                .forEach(one ->
-                        measures.put(one.measure(), Digits.rounded(one.value(), SHARE_DECIMALS)));
+                .filter(measure -> !Double.isNaN(measure.value()))
+                .forEach(measure -> measures.put(
+                        measure.measure(), Digits.rounded(measure.value(), SHARE_DECIMALS)));
         JsonArray atLeast = node.putArray("atLeast");
         judged.measures().stream()
-                .filter(one -> one.result().atLeast())
-                .forEach(one -> atLeast.add(one.measure()));
+                .filter(measure -> measure.result().atLeast())
+                .forEach(measure -> atLeast.add(measure.measure()));
         JsonObject byClients = node.putObject("clients");
         LoadSummary.names(judged).forEach(name -> byClients.set(name, clients(judged, name)));
         JsonArray notices = node.putArray("notices");
         summary.warnings(judged)
-                .filter(one -> !one.kind().isOfFaults())
-                .forEach(one -> notices.add(one.text()));
+                .filter(warning -> !warning.kind().isOfFaults())
+                .forEach(warning -> notices.add(warning.text()));
         return node;
     }
 
@@ -311,7 +311,7 @@ public final class ResultJson {
     private static JsonObject odds(Odds odds) {
         JsonObject node = new JsonObject();
         node.put("promise", odds.promise());
-        node.put("futures", odds.points().get(0).violated().of());
+        node.put("futures", odds.points().getFirst().violated().of());
         JsonArray points = node.putArray("points");
         for (Odds.Point point : odds.points()) {
             JsonObject one = points.addObject();

@@ -127,8 +127,8 @@ public record StoredResult(
                         .path(variants.indexOf(variant))
                         .path("expectations")
                         .valueStream()
-                        .filter(one -> !one.path("met").asBoolean(true)
-                                && !one.path("vacuous").asBoolean(false))
+                        .filter(node -> !node.path("met").asBoolean(true)
+                                && !node.path("vacuous").asBoolean(false))
                         .map(StoredResult::subject)
                         .toList();
     }

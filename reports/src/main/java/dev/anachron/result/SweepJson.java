@@ -109,9 +109,9 @@ public final class SweepJson {
         if (!ran.caveats().isEmpty()) {
             JsonArray caveats = node.putArray("caveats");
             ran.caveats()
-                    .forEach(one -> caveats.addObject()
-                            .put("text", one.text())
-                            .put("onlyIfAll", one.onlyIfAll()));
+                    .forEach(warning -> caveats.addObject()
+                            .put("text", warning.text())
+                            .put("onlyIfAll", warning.onlyIfAll()));
         }
         put(node.putObject("table"), ran.table());
         if (ran.requests() != null) {
@@ -196,17 +196,17 @@ public final class SweepJson {
         }
         List<Warning> caveats = new ArrayList<>();
         node.path("caveats")
-                .forEach(one -> caveats.add(
-                        new Warning(text(one, "text"), one.path("onlyIfAll").asBoolean())));
+                .forEach(jsonNode -> caveats.add(new Warning(
+                        text(jsonNode, "text"), jsonNode.path("onlyIfAll").asBoolean())));
         SortedMap<String, FailureCount> failures = new TreeMap<>();
         node.path("failures")
                 .properties()
-                .forEach(one -> failures.put(
-                        one.getKey(),
+                .forEach(entry -> failures.put(
+                        entry.getKey(),
                         new FailureCount(
-                                SelectedMeasure.wholeOf(one.getKey()),
-                                one.getValue().required("failed").asLong(),
-                                one.getValue().required("of").asLong())));
+                                SelectedMeasure.wholeOf(entry.getKey()),
+                                entry.getValue().required("failed").asLong(),
+                                entry.getValue().required("of").asLong())));
         return new Ran(
                 text(node, "traceHash"),
                 node.required("events").asLong(),
@@ -242,7 +242,7 @@ public final class SweepJson {
 
     private static SortedMap<String, Double> numbers(JsonNode object) {
         SortedMap<String, Double> numbers = new TreeMap<>();
-        object.properties().forEach(one -> numbers.put(one.getKey(), number(one.getValue())));
+        object.properties().forEach(entry -> numbers.put(entry.getKey(), number(entry.getValue())));
         return numbers;
     }
 
@@ -324,12 +324,12 @@ public final class SweepJson {
         node.put("shared", legend.shared());
         legend.sets().forEach(node.putArray("sets")::add);
         JsonObject variants = node.putObject("variants");
-        legend.variants().forEach(one -> variants.put(one.variant(), one.words()));
+        legend.variants().forEach(entry -> variants.put(entry.variant(), entry.words()));
     }
 
     private static Legend legend(JsonNode node) {
         List<Legend.Entry> variants = node.path("variants").properties().stream()
-                .map(one -> new Legend.Entry(one.getKey(), one.getValue().asString()))
+                .map(entry -> new Legend.Entry(entry.getKey(), entry.getValue().asString()))
                 .toList();
         return new Legend(node.path("shared").asString(""), texts(node.path("sets")), variants);
     }

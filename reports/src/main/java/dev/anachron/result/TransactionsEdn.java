@@ -69,7 +69,7 @@ final class TransactionsEdn {
         this.ordered = recorded.ordered();
         this.attempts = recorded.attempts().stream()
                 .collect(Collectors.groupingBy(
-                        one -> one.operation().id(), TreeMap::new, Collectors.toList()));
+                        attempt -> attempt.operation().id(), TreeMap::new, Collectors.toList()));
         this.aborted = Recorded.aborted(run.history(), run.trace());
         this.process = 1
                 + run.history().operations().stream()
@@ -125,7 +125,7 @@ final class TransactionsEdn {
     private void completed(Operation operation, String outcome) throws IOException {
         boolean failed = aborted.remove(operation.id());
         line(
-                attempts(operation).get(0),
+                attempts(operation).getFirst(),
                 operation.process(),
                 failed ? "fail" : outcome,
                 outcome.equals("ok")

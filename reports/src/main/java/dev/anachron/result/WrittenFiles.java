@@ -74,7 +74,7 @@ final class WrittenFiles {
                 written.origin = line.substring(ORIGIN.length());
             }
         }
-        String other = lines.get(0).substring(HEADING.length());
+        String other = lines.getFirst().substring(HEADING.length());
         if (!other.equals(written.kind) && !written.paths().isEmpty()) {
             throw new CannotWriteException(
                     named + " holds " + other + ", not " + written.kind + "; choose another --out");
@@ -93,7 +93,7 @@ final class WrittenFiles {
     }
 
     private static boolean hasChecksums(List<String> lines) {
-        return !lines.isEmpty() && lines.get(0).startsWith(HEADING);
+        return !lines.isEmpty() && lines.getFirst().startsWith(HEADING);
     }
 
     private static List<String> lines(Path folder) throws IOException {

@@ -18,10 +18,10 @@ public record Curve(Variables variables, Quantity quantity, List<Estimate> estim
         Optional<Factor> axis = variables.axis();
         Map<String, List<Estimate>> lines = Grouping.by(
                 estimates.stream(),
-                one -> name(one.cell(), factor -> !axis.equals(Optional.of(factor))));
+                estimate -> name(estimate.cell(), factor -> !axis.equals(Optional.of(factor))));
         axis.ifPresent(factor -> lines.values()
-                .forEach(line ->
-                        line.sort(Comparator.comparingDouble(one -> factor.number(one.cell())))));
+                .forEach(line -> line.sort(
+                        Comparator.comparingDouble(estimate -> factor.number(estimate.cell())))));
         return lines;
     }
 

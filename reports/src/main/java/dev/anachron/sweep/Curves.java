@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 public record Curves(List<Curve> asked, Curve latency, Map<String, Curve> all) {
 
     public Curve answer() {
-        return asked.get(0);
+        return asked.getFirst();
     }
 
     static Curves of(Variables variables, List<Tally> tallies, Summary.Runs runs) {
@@ -47,7 +47,7 @@ public record Curves(List<Curve> asked, Curve latency, Map<String, Curve> all) {
                         Stream.of(Known.AVAILABILITY.key()),
                         tallies.stream()
                                 .filter(_ -> !pooled)
-                                .flatMap(one -> TableNumbers.ofClients(one.clients())))
+                                .flatMap(tally -> TableNumbers.ofClients(tally.clients())))
                 .forEach(name -> all.put(name, curve.apply(name)));
         Curves curves = new Curves(asked.stream().map(curve).toList(), curve.apply(latency), all);
 
@@ -64,11 +64,11 @@ public record Curves(List<Curve> asked, Curve latency, Map<String, Curve> all) {
     private static Optional<String> subject(List<Tally> tallies) {
         return Stream.concat(
                         tallies.stream()
-                                .flatMap(one -> one.cell().expectations().stream())
-                                .map(one -> one.written().subject()),
+                                .flatMap(tally -> tally.cell().expectations().stream())
+                                .map(expected -> expected.written().subject()),
                         tallies.stream()
-                                .flatMap(one ->
-                                        BrokenPromises.named(one.violated().keySet()).stream())
+                                .flatMap(tally ->
+                                        BrokenPromises.named(tally.violated().keySet()).stream())
                                 .sorted(BrokenPromises.gravestFirst()))
                 .findFirst()
                 .or(() -> Optional.of(Elections.NAME)

@@ -27,10 +27,10 @@ public record Latencies(long count, List<Double> millis) implements Serializable
         return new Latencies(
                 sent.count(),
                 PERCENTILES.stream()
-                        .map(one -> sent.at(one.perMille() / 10.0))
-                        .map(one -> one.over()
+                        .map(percentile -> sent.at(percentile.perMille() / 10.0))
+                        .map(sample -> sample.over()
                                 ? Double.POSITIVE_INFINITY
-                                : RunLine.Ran.asWritten(one.millis()))
+                                : RunLine.Ran.asWritten(sample.millis()))
                         .toList());
     }
 }

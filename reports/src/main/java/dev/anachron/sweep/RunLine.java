@@ -78,7 +78,7 @@ public record RunLine(String variant, List<String> sets, long seed, Ending endin
         public boolean leftUntested(String expect) {
             return vacuous
                     && !tested.contains(expect)
-                    && unmet.stream().noneMatch(one -> one.expect().equals(expect));
+                    && unmet.stream().noneMatch(unmet -> unmet.expect().equals(expect));
         }
 
         /** The value of a measure as tables show it; NaN if the run does not tell. */

@@ -34,7 +34,7 @@ public record RunMarks(List<String> atLeast, SortedMap<String, FailureCount> fai
                 });
         return new RunMarks(
                 measures.entrySet().stream()
-                        .filter(one -> one.getValue().atLeast())
+                        .filter(entry -> entry.getValue().atLeast())
                         .map(Map.Entry::getKey)
                         .toList(),
                 failures);

@@ -65,7 +65,7 @@ public record Summary(
         Curves curves = Curves.of(variables, tallies, runs);
         return new Summary(
                 design,
-                tallies.get(0).runs(),
+                tallies.getFirst().runs(),
                 tallies,
                 pairs,
                 steps,
@@ -124,9 +124,9 @@ public record Summary(
 
     /** A planned curve may have a point at which nothing happens, such as a loss of 0 %. */
     public Predicate<Tally> controls() {
-        Predicate<Tally> idle = one -> one.vacuous().count() == one.runs();
+        Predicate<Tally> idle = tally -> tally.vacuous().count() == tally.runs();
         boolean possible = variables().planned() && !tallies.stream().allMatch(idle);
-        return idle.and(one -> possible && one.expectations().isEmpty());
+        return idle.and(tally -> possible && tally.expectations().isEmpty());
     }
 
     /** Whether the runs of this setting had requests. */
@@ -139,8 +139,8 @@ public record Summary(
     public List<Long> deadlinesNanos() {
         return tallies.stream()
                 .filter(Summary::hasDeadline)
-                .map(one ->
-                        Math.round(one.tableMean(TableNumbers.LONGEST_DEADLINE) * SimTime.MILLI))
+                .map(tally ->
+                        Math.round(tally.tableMean(TableNumbers.LONGEST_DEADLINE) * SimTime.MILLI))
                 .distinct()
                 .toList();
     }

@@ -58,9 +58,10 @@ record SweepTables(List<Tally> tallies, Curves curves) {
         ComparisonTable requests = ComparisonTable.of(
                 factors.stream().map(Factor::words).toList(),
                 settings,
-                tallies.get(0).runs());
+                tallies.getFirst().runs());
         boolean isAsked = !curves.answer().variables().about().isEmpty()
-                || tallies.stream().anyMatch(one -> !one.cell().expectations().isEmpty());
+                || tallies.stream()
+                        .anyMatch(tally -> !tally.cell().expectations().isEmpty());
         List<Subject> asked = asked(isAsked);
         return new ResultTables(
                 tallies.stream().allMatch(Tally::isPooled)
@@ -77,17 +78,18 @@ record SweepTables(List<Tally> tallies, Curves curves) {
     /** As in a run, a question without a subject is about the gravest harm, or else about outages, or else about a cost. */
     private List<Subject> asked(boolean isAsked) {
         Stream<Subject> harms = tallies.stream()
-                .flatMap(one -> harms(one).stream().limit(1))
-                .sorted(Comparator.comparing(one -> one.is(Known.OUTAGE)));
+                .flatMap(tally -> harms(tally).stream().limit(1))
+                .sorted(Comparator.comparing(subject -> subject.is(Known.OUTAGE)));
         List<Subject> harm = harms.limit(isAsked ? 0 : 1).toList();
         boolean expectsAvailability = tallies.stream()
-                .flatMap(one -> one.cell().expectations().stream())
-                .anyMatch(one -> one.written().subject().equals(Known.AVAILABILITY.key()));
+                .flatMap(tally -> tally.cell().expectations().stream())
+                .anyMatch(
+                        expected -> expected.written().subject().equals(Known.AVAILABILITY.key()));
         return Stream.of(
                         harm.stream(),
                         curves.asked().stream()
                                 .skip(harm.size())
-                                .map(one -> one.quantity().subject()),
+                                .map(curve -> curve.quantity().subject()),
                         Stream.<Subject>of(Known.AVAILABILITY).filter(_ -> expectsAvailability))
                 .flatMap(some -> some)
                 .distinct()
@@ -97,7 +99,7 @@ record SweepTables(List<Tally> tallies, Curves curves) {
     private static List<Subject> harms(Tally tally) {
         Outcome.Unserved outage = tally.outage();
         return Harm.named(
-                ERRORS.stream().filter(one -> tally.mean(one.key()) > 0).toList(),
+                ERRORS.stream().filter(subject -> tally.mean(subject.key()) > 0).toList(),
                 tally.violated().keySet(),
                 outage != null && outage.length().value() >= SimTime.toMillis(SimTime.SECOND));
     }

@@ -102,7 +102,7 @@ public record TableNumbers(
                 .flatMap(part -> part.timeline().leaderships().stream())
                 .toList();
         List<NodeId> elected = leaderships.stream()
-                .filter(one -> one.fromNanos() >= faultNanos)
+                .filter(span -> span.fromNanos() >= faultNanos)
                 .map(RoleSpan::node)
                 .toList();
         if (elected.size() < leaderships.size()) {

@@ -122,8 +122,8 @@ public final class Tally {
                     .forEach((kind, one) -> failures.merge(kind, one, FailureCount::plus));
             ran.marks().atLeast().forEach(name -> lowerBounds.merge(name, 1L, Long::sum));
             ran.caveats().stream()
-                    .filter(one -> caveats.size() < EXAMPLES || caveats.containsKey(one))
-                    .forEach(one -> caveats.merge(one, 1L, Long::sum));
+                    .filter(warning -> caveats.size() < EXAMPLES || caveats.containsKey(warning))
+                    .forEach(warning -> caveats.merge(warning, 1L, Long::sum));
             reads |= ran.latencies().containsKey(Latencies.kind(true));
             if (ran.requests() != null) {
                 requests.add(ran.requests());

@@ -27,7 +27,7 @@ public record Variables(
     /** In the order of a table's columns: the setting on the axis changes from row to row. */
     public List<Factor> axisLast() {
         return factors.stream()
-                .sorted(Comparator.comparing(one -> axis().equals(Optional.of(one))))
+                .sorted(Comparator.comparing(factor -> axis().equals(Optional.of(factor))))
                 .toList();
     }
 

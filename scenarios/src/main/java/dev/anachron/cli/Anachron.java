@@ -140,10 +140,10 @@ final class Anachron {
     /** Whether the arguments begin with a command that says nothing about the others. */
     static boolean isOneCommand(List<String> args) {
         return !args.isEmpty()
-                && !args.get(0).equals("help")
+                && !args.getFirst().equals("help")
                 && COMMANDS.stream()
                         .anyMatch(type ->
-                                type.getAnnotation(Command.class).name().equals(args.get(0)));
+                                type.getAnnotation(Command.class).name().equals(args.getFirst()));
     }
 
     /**
@@ -226,8 +226,7 @@ final class Anachron {
 
     /** Runs the selected command with the user's protocols. */
     private int execute(ParseResult parsed) {
-        CommandLine last =
-                parsed.asCommandLineList().get(parsed.asCommandLineList().size() - 1);
+        CommandLine last = parsed.asCommandLineList().getLast();
         Safeguards safeguards = new Safeguards.None();
         if (last.getCommand() instanceof GradeCommand grade) {
             Integer helped = CommandLine.executeHelpRequest(parsed);

@@ -52,7 +52,7 @@ final class Failures implements IParameterExceptionHandler, IExecutionExceptionH
 
     private static String what(ParameterException e, CommandLine command) {
         if (e instanceof UnmatchedArgumentException unmatched) {
-            return unmatched(unmatched.getUnmatched().get(0), command.getCommandSpec());
+            return unmatched(unmatched.getUnmatched().getFirst(), command.getCommandSpec());
         }
         if (!command.getSubcommands().isEmpty()) {
             return "missing command" + System.lineSeparator() + Anachron.EXAMPLES.stripTrailing();

@@ -29,9 +29,9 @@ final class JavaOptions {
     }
 
     private static Set<String> words(List<String> arguments) {
-        Set<String> words = new HashSet<>(List.of("all", arguments.get(0)));
+        Set<String> words = new HashSet<>(List.of("all", arguments.getFirst()));
         if (Files.isDirectory(Path.of("/sys/kernel/mm/transparent_hugepage"))) {
-            words.add("hugepages-" + arguments.get(0));
+            words.add("hugepages-" + arguments.getFirst());
         }
         for (String argument : arguments) {
             if (argument.startsWith("--")) {

@@ -55,7 +55,7 @@ final class PastedArguments {
     }
 
     private String last() {
-        return meant.isEmpty() ? "" : meant.get(meant.size() - 1);
+        return meant.isEmpty() ? "" : meant.getLast();
     }
 
     /** The option whose value comes next; null for none. */
@@ -78,8 +78,8 @@ final class PastedArguments {
     private void note(String written, String word) {
         if (!written.equals(word)) {
             String cause = written.codePoints()
-                    .filter(one -> Lookalikes.meant(one) != one && word.indexOf(one) < 0)
-                    .mapToObj(one -> "; it has " + Lookalikes.name(one))
+                    .filter(point -> Lookalikes.meant(point) != point && word.indexOf(point) < 0)
+                    .mapToObj(point -> "; it has " + Lookalikes.name(point))
                     .findFirst()
                     .orElse("");
             notes.accept("read '" + written + "' as '" + word + "'" + cause);
@@ -143,7 +143,7 @@ final class PastedArguments {
         if (parts.size() == 1 || word.contains(" ")) {
             return false;
         }
-        boolean text = keepsCharacters(openOption()) || parts.get(0).contains("=");
+        boolean text = keepsCharacters(openOption()) || parts.getFirst().contains("=");
         if (text && !parts.contains("") && parts.stream().skip(1).noneMatch(this::isOption)) {
             return false;
         }

@@ -96,7 +96,7 @@ public enum Function {
 
     /** The name for messages. */
     public String text() {
-        return names.get(0);
+        return names.getFirst();
     }
 
     /** Whether the end of a successful operation repeats its argument. */

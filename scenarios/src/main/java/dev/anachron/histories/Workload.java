@@ -46,7 +46,7 @@ public enum Workload {
     /** The workload with this name; null for none. */
     public static @Nullable Workload of(String name) {
         return Stream.of(values())
-                .filter(one -> one.text.equals(name))
+                .filter(workload -> workload.text.equals(name))
                 .findFirst()
                 .orElse(null);
     }

@@ -126,7 +126,7 @@ final class FieldCopy {
             if (keys.isEmpty()) {
                 throw new NoSuchFieldException("Java hides the enum of an empty EnumMap");
             }
-            copy = new EnumMap<>(((Enum) keys.get(0)).getDeclaringClass());
+            copy = new EnumMap<>(((Enum) keys.getFirst()).getDeclaringClass());
         } else {
             copy = (Map) emptyLike(map, new LinkedHashMap<>());
         }

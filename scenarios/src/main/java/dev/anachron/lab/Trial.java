@@ -114,7 +114,7 @@ public final class Trial {
     public void assertSurvivesHunt(long runs, String... promises) {
         Loaded loaded = load(firstSeed);
         EditableScenario draft = EditableScenario.of(
-                loaded.variantYaml(loaded.scenario().variants().get(0).name()),
+                loaded.variantYaml(loaded.scenario().variants().getFirst().name()),
                 own == null ? Catalogues.standard() : Catalogues.with(own));
         new TrialHunt(draft, List.of(promises)).assertNoFinding(firstSeed, runs);
     }

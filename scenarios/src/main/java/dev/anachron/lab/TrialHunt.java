@@ -37,7 +37,7 @@ record TrialHunt(EditableScenario draft, List<String> promises) {
                     null,
                     new Hunt.Watcher() {});
             if (result.outcome() == SearchOutcome.NOT_MET) {
-                throw new AssertionError(told(hunt, result.failedRuns().get(0), seed));
+                throw new AssertionError(told(hunt, result.failedRuns().getFirst(), seed));
             }
             if (result.outcome() == SearchOutcome.UNDECIDED) {
                 throw new AssertionError("The hunt of " + runs + " runs is undecided: "

@@ -75,7 +75,7 @@ final class TrialRunner {
     void judge(Loaded loaded) {
         Assessment assessed = assessed(loaded);
         IdleFaults faults = new IdleFaults(
-                assessed.run(), loaded.scenario().variants().get(0).setup());
+                assessed.run(), loaded.scenario().variants().getFirst().setup());
         assessed.verdicts().forEach((promise, verdict) -> {
             if (verdict.status() != Status.VALID) {
                 throw new AssertionError(told(loaded, promise));
@@ -98,14 +98,15 @@ final class TrialRunner {
     void allTested() {
         if (!untested.isEmpty()) {
             throw new AssertionError(untested.entrySet().stream()
-                    .map(one -> one.getKey() + " was never put to the test: " + one.getValue())
+                    .map(entry ->
+                            entry.getKey() + " was never put to the test: " + entry.getValue())
                     .collect(Collectors.joining("\n")));
         }
     }
 
     /** Fails if the run does not end, or ends in a storm that the test is not about. */
     private Assessment assessed(Loaded loaded) {
-        Variant variant = loaded.scenario().variants().get(0);
+        Variant variant = loaded.scenario().variants().getFirst();
         for (String promise : promises) {
             if (variant.setup().usesLogs() && !Checkers.appliesToLogs(promise)) {
                 throw new IllegalArgumentException(ExpectReader.notOfLogs(promise));
@@ -150,7 +151,7 @@ final class TrialRunner {
                     Progress.NONE,
                     judged -> judged,
                     new Runs.Maker("", "a test")));
-            Judged judged = report.variants().get(0);
+            Judged judged = report.variants().getFirst();
             Finding finding = judged.findings().stream()
                     .filter(one -> one.checker().equals(promise))
                     .findFirst()

@@ -65,13 +65,13 @@ public final class CatalogueSearch {
                 stems.stream().mapToDouble(stem -> rarity(stem, all)).toArray();
         List<Match> ranked = IntStream.range(0, all.size())
                 .mapToObj(i -> match(among.get(i), all.get(i), stems, rarities))
-                .filter(one -> one.score > 0)
+                .filter(match -> match.score > 0)
                 .sorted(Comparator.comparingDouble(Match::score).reversed())
                 .toList();
         return IntStream.range(0, ranked.size())
                 .filter(i -> ranked.get(i).whole
                         || (i < FILLED_TO
-                                && ranked.get(i).score >= LEAST_SHARE * ranked.get(0).score))
+                                && ranked.get(i).score >= LEAST_SHARE * ranked.getFirst().score))
                 .mapToObj(i -> ranked.get(i).scenario)
                 .toList();
     }
@@ -81,7 +81,7 @@ public final class CatalogueSearch {
         List<Words> all = among.stream().map(Words::of).toList();
         return words(query).stream()
                 .distinct()
-                .filter(word -> all.stream().allMatch(one -> one.weight(stem(word)) == 0))
+                .filter(word -> all.stream().allMatch(words -> words.weight(stem(word)) == 0))
                 .toList();
     }
 
@@ -96,7 +96,7 @@ public final class CatalogueSearch {
     }
 
     private static double rarity(Pattern stem, List<Words> all) {
-        long having = all.stream().filter(one -> one.weight(stem) > 0).count();
+        long having = all.stream().filter(words -> words.weight(stem) > 0).count();
         return StrictMath.log((all.size() + 1.0) / Math.max(1, having));
     }
 

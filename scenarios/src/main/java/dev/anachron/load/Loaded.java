@@ -42,7 +42,7 @@ public record Loaded(
 
     /** The drawn YAML of the scenario as written, or of the first variant. */
     public String drawnYaml() {
-        String first = scenario.variants().get(0).name();
+        String first = scenario.variants().getFirst().name();
         return Objects.requireNonNull(drawnYamls.get(first));
     }
 }

@@ -31,8 +31,8 @@ final class ProblemTopics {
                         .findFirst()
                         .orElse(""),
                 problems.stream()
-                        .filter(one -> one.line() > 0)
-                        .flatMap(one -> inside(root, List.of(), one.place()).stream())
+                        .filter(problem -> problem.line() > 0)
+                        .flatMap(problem -> inside(root, List.of(), problem.place()).stream())
                         .toList());
     }
 

@@ -311,7 +311,7 @@ public final class ScenarioLoader {
     private Problems problemsOf(Mapping root) {
         Problems problems = new Problems();
         ScenarioReader head = new ScenarioReader(ScenarioReader.top(root, problems));
-        Plan plan = head.selected(head.plans(), overrides.variants()).get(0);
+        Plan plan = head.selected(head.plans(), overrides.variants()).getFirst();
         Mapping tree = ResolvedYaml.variant(root, plan, problems);
         VariantContent.of(
                 tree.without("expect").without("published"), head.seed(), catalogues, problems);
@@ -608,7 +608,7 @@ public final class ScenarioLoader {
         return plan.changes().stream()
                 .map(entry -> DroppedSettings.withoutNulls(root, entry))
                 .filter(entry ->
-                        !EXPLAINED_ELSEWHERE.contains(Changes.split(entry.key()).get(0)))
+                        !EXPLAINED_ELSEWHERE.contains(Changes.split(entry.key()).getFirst()))
                 .filter(entry -> !entry.key().endsWith(".note"))
                 .map(entry -> entry.key() + ": " + shown(withoutNotes(entry.value())))
                 .toList();

@@ -99,7 +99,9 @@ public final class SingleClients {
                 rest = replaced(
                         rest,
                         draft.text(path + ".name"),
-                        members.stream().map(one -> one.settings().id().name()).toList());
+                        members.stream()
+                                .map(client -> client.settings().id().name())
+                                .toList());
                 for (Setup.ClientPlan member : members) {
                     Tree.Mapping own = entry.without("count")
                             .with(TREES.entry("name", member.settings().id().name()));
@@ -107,7 +109,7 @@ public final class SingleClients {
                             spread
                                     ? own.with(TREES.entry(
                                             "sees",
-                                            member.settings().sees().get(0).name()))
+                                            member.settings().sees().getFirst().name()))
                                     : own);
                 }
             } else {

@@ -66,14 +66,14 @@ public final class SweepLoader {
         if (varied.isEmpty()) {
             return;
         }
-        for (Plan plan : read(combinations.get(0), only).selected()) {
+        for (Plan plan : read(combinations.getFirst(), only).selected()) {
             varied.forEach((path, place) -> {
                 for (Tree.Entry section : plan.changes()) {
                     String target = AllClients.narrowed(path, section.key());
                     Repeated one = new Repeated(plan.name(), path, target);
                     boolean own = plan.changes().stream()
                                     .anyMatch(change -> isIn(change.key(), target))
-                            || combinations.get(0).stream()
+                            || combinations.getFirst().stream()
                                     .anyMatch(set -> isIn(SetOption.path(set), one.within()));
                     if (!own && isIn(target, section.key()) && !repeated.contains(one)) {
                         repeatIfValid(one, place, combinations);
@@ -119,9 +119,10 @@ public final class SweepLoader {
 
     private Stream<String> repetitions(String set, List<String> only) {
         return repeated.stream()
-                .filter(one -> one.path().equals(SetOption.path(set))
-                        && (only.isEmpty() || only.contains(one.variant())))
-                .map(one -> one.within() + set.substring(set.indexOf('=')).stripTrailing());
+                .filter(repeated -> repeated.path().equals(SetOption.path(set))
+                        && (only.isEmpty() || only.contains(repeated.variant())))
+                .map(repeated ->
+                        repeated.within() + set.substring(set.indexOf('=')).stripTrailing());
     }
 
     public Loaded load(List<String> combination, List<String> only)
@@ -162,11 +163,11 @@ public final class SweepLoader {
                     combination.stream().filter(set -> !values.contains(set)).toList(), only);
             String with = " (when the sweep sets " + String.join(", ", values) + ")";
             throw new InvalidScenarioException(e.problems().stream()
-                    .map(one -> new Problem(
-                            shown(one.place()),
-                            one.text()
-                                    + (anyway.contains(one)
-                                                    || shown(one.place()).line() == 0
+                    .map(problem -> new Problem(
+                            shown(problem.place()),
+                            problem.text()
+                                    + (anyway.contains(problem)
+                                                    || shown(problem.place()).line() == 0
                                             ? ""
                                             : with)))
                     .toList());

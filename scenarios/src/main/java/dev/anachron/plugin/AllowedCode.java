@@ -137,7 +137,8 @@ final class AllowedCode {
     private static boolean isImplemented(ClassNode type, String name, String descriptor) {
         return (type.access & Opcodes.ACC_INTERFACE) == 0
                 && type.methods.stream()
-                        .anyMatch(one -> one.name.equals(name) && one.desc.equals(descriptor));
+                        .anyMatch(method ->
+                                method.name.equals(name) && method.desc.equals(descriptor));
     }
 
     private static int firstLine(List<MethodNode> methods) {
@@ -145,7 +146,7 @@ final class AllowedCode {
         methods.forEach(method -> method.instructions.forEach(all::add));
         return all.stream()
                 .filter(LineNumberNode.class::isInstance)
-                .mapToInt(one -> ((LineNumberNode) one).line)
+                .mapToInt(node -> ((LineNumberNode) node).line)
                 .min()
                 .orElse(1);
     }

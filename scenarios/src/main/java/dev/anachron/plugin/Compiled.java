@@ -94,10 +94,12 @@ final class Compiled implements AutoCloseable {
                     source,
                     "it does not compile:"
                             + found.getDiagnostics().stream()
-                                    .filter(one -> one.getKind() == Diagnostic.Kind.ERROR)
-                                    .map(one -> "\n  " + source + ":" + one.getLineNumber() + ":"
-                                            + one.getColumnNumber() + ": "
-                                            + one.getMessage(Locale.ROOT))
+                                    .filter(diagnostic ->
+                                            diagnostic.getKind() == Diagnostic.Kind.ERROR)
+                                    .map(diagnostic ->
+                                            "\n  " + source + ":" + diagnostic.getLineNumber() + ":"
+                                                    + diagnostic.getColumnNumber() + ": "
+                                                    + diagnostic.getMessage(Locale.ROOT))
                                     .collect(Collectors.joining()));
         }
     }

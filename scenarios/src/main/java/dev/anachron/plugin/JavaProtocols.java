@@ -49,10 +49,11 @@ final class JavaProtocols implements AutoCloseable {
         for (Found first : byRelease.values().iterator().next()) {
             Map<String, Protocol> protocols = new LinkedHashMap<>();
             byRelease.forEach((release, all) -> all.stream()
-                    .filter(one -> one.protocol().name().equals(first.protocol().name()))
-                    .forEach(one -> protocols.put(release, one.protocol())));
+                    .filter(found ->
+                            found.protocol().name().equals(first.protocol().name()))
+                    .forEach(found -> protocols.put(release, found.protocol())));
             boolean ownSetting = first.protocol().settings().stream()
-                    .anyMatch(one -> one.name().equals(Releases.SETTING));
+                    .anyMatch(setting -> setting.name().equals(Releases.SETTING));
             joined.add(ownSetting ? first : new Found(first.place(), new Releases(protocols)));
         }
         return joined;
@@ -88,9 +89,9 @@ final class JavaProtocols implements AutoCloseable {
         places.stream()
                 .map(CodeLocation::versioned)
                 .filter(Objects::nonNull)
-                .forEach(one -> ofLibrary
-                        .computeIfAbsent(one.library(), library -> new LinkedHashSet<>())
-                        .add(one.release()));
+                .forEach(versioned -> ofLibrary
+                        .computeIfAbsent(versioned.library(), library -> new LinkedHashSet<>())
+                        .add(versioned.release()));
         ofLibrary.values().removeIf(releases -> releases.size() == 1);
         Set<String> names = ofLibrary.values().stream().findFirst().orElse(Set.of(""));
         Map<String, List<CodeLocation>> releases = new LinkedHashMap<>();
@@ -115,7 +116,7 @@ final class JavaProtocols implements AutoCloseable {
     /** That of the first library; empty if its name has none. */
     private static String onlyRelease(List<CodeLocation> libraries) {
         CodeLocation.Versioned name =
-                libraries.isEmpty() ? null : libraries.get(0).versioned();
+                libraries.isEmpty() ? null : libraries.getFirst().versioned();
         return name == null ? "" : name.release();
     }
 

@@ -145,7 +145,7 @@ public final class OwnProtocols implements AutoCloseable {
         }
         own.asserts = true;
         List<Protocol> ofJava = own.added.stream()
-                .filter(one -> !(one instanceof ProgramProtocol))
+                .filter(protocol -> !(protocol instanceof ProgramProtocol))
                 .toList();
         ofJava.forEach(Protocols::remove);
         own.added.removeAll(ofJava);

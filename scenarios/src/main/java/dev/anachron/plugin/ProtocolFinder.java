@@ -38,7 +38,7 @@ final class ProtocolFinder {
             names.addAll(add(place));
         }
         if (added.isEmpty()) {
-            add(places.get(0)); // says what is wrong
+            add(places.getFirst()); // says what is wrong
         }
     }
 
@@ -105,7 +105,7 @@ final class ProtocolFinder {
     /** The source file of a protocol; null if there is none. */
     private static @Nullable Path sourceIn(Path folder) throws UnusableProtocolException {
         try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.filter(one -> one.toString().endsWith(SOURCE))
+            for (Path file : files.filter(path -> path.toString().endsWith(SOURCE))
                     .sorted()
                     .toList()) {
                 if (IMPLEMENTS

@@ -48,7 +48,7 @@ final class Releases implements Protocol {
         List<String> names = List.copyOf(byRelease.keySet());
         Setting release = Setting.choice(
                 SETTING,
-                names.get(0),
+                names.getFirst(),
                 names,
                 "The release of the library, among those given with --with.");
         return Stream.concat(first.settings().stream(), Stream.of(release)).toList();

@@ -23,7 +23,7 @@ final class SourceZip {
             return place;
         }
         try (ZipFile zip = new ZipFile(file.toFile(), StandardCharsets.ISO_8859_1)) {
-            boolean hasClasses = zip.stream().anyMatch(one -> one.getName().endsWith(".class"));
+            boolean hasClasses = zip.stream().anyMatch(entry -> entry.getName().endsWith(".class"));
             return hasClasses && !evenWithClasses ? place : unpack(zip);
         } catch (IOException | IllegalArgumentException e) {
             throw new UnusableProtocolException(place, "it cannot be unpacked: " + e.getMessage());

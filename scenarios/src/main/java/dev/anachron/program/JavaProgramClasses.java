@@ -65,7 +65,7 @@ public final class JavaProgramClasses implements Sandbox.Opened {
                     "expected one class that extends JavaProgram and is not abstract, but there are "
                             + programs.size());
         }
-        found.main = programs.get(0);
+        found.main = programs.getFirst();
         return found;
     }
 

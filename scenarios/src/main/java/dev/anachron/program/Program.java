@@ -121,7 +121,7 @@ public record Program(Path file, List<String> command, List<String> arguments) {
                             .toList());
         }
         if (words.size() > 1) {
-            words.set(0, Interpreters.offeredTo(launcher, words.get(0)).toString());
+            words.set(0, Interpreters.offeredTo(launcher, words.getFirst()).toString());
         }
         return words;
     }
@@ -133,7 +133,8 @@ public record Program(Path file, List<String> command, List<String> arguments) {
 
     /** The interpreter, the script and its arguments; empty unless it is a script for plain {@code python3}. */
     List<String> asPython() {
-        if (command.isEmpty() || command.get(0).matches("(.*[/\\\\])?python[3.\\d]*(\\.exe)?")) {
+        if (command.isEmpty()
+                || command.getFirst().matches("(.*[/\\\\])?python[3.\\d]*(\\.exe)?")) {
             return Collections.unmodifiableList(command);
         }
         String line = firstLine(file);
@@ -208,7 +209,7 @@ public record Program(Path file, List<String> command, List<String> arguments) {
     boolean isStepped() {
         return (isGo() ? GoPackage.files(file) : List.of(file))
                 .stream()
-                        .anyMatch(one ->
-                                FileStart.head(one, CODE_AT_MOST).contains(SteppedProcess.STEP));
+                        .anyMatch(path ->
+                                FileStart.head(path, CODE_AT_MOST).contains(SteppedProcess.STEP));
     }
 }

@@ -346,7 +346,7 @@ public final class ProgramProtocol implements Protocol {
         }
         List<String> python = program.asPython();
         if (!python.isEmpty()) {
-            return Interpreters.isPython(python.get(0))
+            return Interpreters.isPython(python.getFirst())
                     ? Optional.empty()
                     : Optional.of(
                             "Python 3 cannot be started as python3, py or python; install it, or add it to the PATH");

@@ -98,9 +98,9 @@ public final class ClientJudgement {
             Dossier dossier = Dossier.ofClients(history);
             return Judgement.findings(
                     Checkers.TRANSACTIONS.stream()
-                            .filter(one -> one.concerns(history))
+                            .filter(checker -> checker.concerns(history))
                             .toList(),
-                    one -> one.judge(dossier));
+                    checker -> checker.judge(dossier));
         }
         List<Finding> findings = new ArrayList<>(HistoryJudgement.of(history, List.of(), null));
         NothingLost kept = history.circumstances().finalReadsNanos() == SimTime.NEVER
@@ -126,7 +126,7 @@ public final class ClientJudgement {
             boolean ordered,
             boolean timed) {
         History sent = history.with(history.operations().stream()
-                .filter(one -> one.process() != Operation.BEFORE_ALL)
+                .filter(operation -> operation.process() != Operation.BEFORE_ALL)
                 .toList());
         Dossier ofSent = Dossier.ofClients(sent);
         Dossier withInitial = Dossier.ofClients(history);
@@ -153,11 +153,11 @@ public final class ClientJudgement {
     private static Stream<Measured> measures(
             List<Measure> measures, Dossier dossier, boolean known) {
         return measures.stream()
-                .map(one -> new Measured(
-                        one.name(),
-                        SUMMARIES.getOrDefault(one.name(), one.summary()),
-                        one.unit(),
-                        known ? one.measurement(dossier) : Measurement.ABSENT));
+                .map(measure -> new Measured(
+                        measure.name(),
+                        SUMMARIES.getOrDefault(measure.name(), measure.summary()),
+                        measure.unit(),
+                        known ? measure.measurement(dossier) : Measurement.ABSENT));
     }
 
     static Scenario.Variant variant(String name, List<NodeId> nodes, long durationNanos) {

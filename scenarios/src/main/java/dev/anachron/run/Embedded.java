@@ -83,7 +83,7 @@ public final class Embedded {
             Setup setup = ScenarioLoader.load(source, overrides)
                     .scenario()
                     .variants()
-                    .get(0)
+                    .getFirst()
                     .setup();
             request.set("exercises", exercises(lesson.exercises(), setup));
             request.set("questions", questions(lesson));

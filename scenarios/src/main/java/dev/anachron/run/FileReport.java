@@ -86,7 +86,7 @@ public final class FileReport {
                         List.of(),
                         read.records().timed(),
                         read::line,
-                        one -> words(read, one)));
+                        operation -> words(read, operation)));
     }
 
     private static Operation operation(
@@ -143,9 +143,9 @@ public final class FileReport {
             String version,
             String command) {
         long firstNanos = sent().mapToLong(Operation::invokedNanos).min().orElse(0);
-        long lastNanos = sent().mapToLong(one -> one.returnedNanos() == SimTime.NEVER
-                        ? one.invokedNanos()
-                        : one.returnedNanos())
+        long lastNanos = sent().mapToLong(operation -> operation.returnedNanos() == SimTime.NEVER
+                        ? operation.invokedNanos()
+                        : operation.returnedNanos())
                 .max()
                 .orElse(0);
         // A clock that started long before the history would leave the charts nearly empty.
@@ -169,7 +169,7 @@ public final class FileReport {
         LongUnaryOperator shown =
                 source.timed() && !timed ? eventNumbers() : nanos -> nanos - originNanos;
         long endNanos = Math.max(1, shown.applyAsLong(lastNanos));
-        List<NodeId> nodes = sent().flatMap(one -> Stream.ofNullable(one.servedBy()))
+        List<NodeId> nodes = sent().flatMap(operation -> Stream.ofNullable(operation.servedBy()))
                 .distinct()
                 .sorted()
                 .toList();
@@ -195,19 +195,21 @@ public final class FileReport {
 
     private boolean isTooFast() {
         return 2
-                        * sent().filter(one -> one.ok() && one.latencyNanos() < SimTime.MICRO)
+                        * sent().filter(operation ->
+                                        operation.ok() && operation.latencyNanos() < SimTime.MICRO)
                                 .count()
                 > sent().filter(Operation::ok).count();
     }
 
     private Stream<Operation> sent() {
-        return history.operations().stream().filter(one -> one.process() != Operation.BEFORE_ALL);
+        return history.operations().stream()
+                .filter(operation -> operation.process() != Operation.BEFORE_ALL);
     }
 
     /** Without invocations, times show no latencies, so the events are a millisecond apart. */
     private LongUnaryOperator eventNumbers() {
-        long[] times = sent().flatMapToLong(
-                        one -> LongStream.of(one.invokedNanos(), one.returnedNanos()))
+        long[] times = sent().flatMapToLong(operation ->
+                        LongStream.of(operation.invokedNanos(), operation.returnedNanos()))
                 .sorted()
                 .toArray();
         return nanos -> {
@@ -220,9 +222,9 @@ public final class FileReport {
         LongUnaryOperator time = nanos -> nanos == SimTime.NEVER ? nanos : shown.applyAsLong(nanos);
         return new History(
                 history.operations().stream()
-                        .map(one -> one.at(
-                                time.applyAsLong(one.invokedNanos()),
-                                time.applyAsLong(one.returnedNanos())))
+                        .map(operation -> operation.at(
+                                time.applyAsLong(operation.invokedNanos()),
+                                time.applyAsLong(operation.returnedNanos())))
                         .toList(),
                 new History.Circumstances(
                         false,

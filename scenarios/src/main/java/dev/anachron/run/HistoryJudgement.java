@@ -119,7 +119,7 @@ public final class HistoryJudgement {
         Map<String, Verdict> verdicts =
                 weakerMayDecide ? verdicts(history, _ -> true, budget) : asked;
         return Judgement.findings(
-                checkers(levels), one -> Objects.requireNonNull(verdicts.get(one.name())));
+                checkers(levels), checker -> Objects.requireNonNull(verdicts.get(checker.name())));
     }
 
     /** Judges a history that lacks real time or processes. A model that needs them can only be violated. */
@@ -135,7 +135,8 @@ public final class HistoryJudgement {
                 .forEach(
                         name -> judged.putIfAbsent(name, Verdict.unknown(KnownOrder.NO_PROCESSES)));
         Map<String, Verdict> verdicts = CheckerRunner.closed(judged);
-        return Judgement.findings(checkers(levels), one -> certain(one.name(), verdicts, order));
+        return Judgement.findings(
+                checkers(levels), checker -> certain(checker.name(), verdicts, order));
     }
 
     /** Whether a model is about the order of each process, and not about real time. */

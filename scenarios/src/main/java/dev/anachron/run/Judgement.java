@@ -175,8 +175,8 @@ public final class Judgement {
         List<Checker> own = Checkers.OF_WORKLOADS.stream().filter(applies).toList();
         // The question alone adds its promise, and takes none away.
         boolean instead = own.stream()
-                .anyMatch(one -> simulated.variant().expects(one.name())
-                        || one.concerns(simulated.run().history()));
+                .anyMatch(checker -> simulated.variant().expects(checker.name())
+                        || checker.concerns(simulated.run().history()));
         boolean logs = simulated.variant().setup().usesLogs();
         return Stream.concat(own.stream(), models.stream().filter(isAsked.or(model -> !instead)))
                 .filter(checker -> !logs || Checkers.appliesToLogs(checker.name()))
@@ -258,7 +258,8 @@ public final class Judgement {
 
     static List<Finding> findings(List<Checker> checkers, Function<Checker, Verdict> verdict) {
         return checkers.stream()
-                .map(one -> new Finding(one.name(), one.promise(), verdict.apply(one)))
+                .map(checker ->
+                        new Finding(checker.name(), checker.promise(), verdict.apply(checker)))
                 .toList();
     }
 

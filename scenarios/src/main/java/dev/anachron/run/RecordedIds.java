@@ -54,12 +54,13 @@ final class RecordedIds {
         List<String> broken = Findings.names(
                 HistoryJudgement.of(duplicate, List.of(), null), Verdict.Status.INVALID);
         return findings.stream()
-                .map(one -> one.status() == Verdict.Status.VALID && broken.contains(one.checker())
+                .map(finding -> finding.status() == Verdict.Status.VALID
+                                && broken.contains(finding.checker())
                         ? new Finding(
-                                one.checker(),
-                                one.promise(),
+                                finding.checker(),
+                                finding.promise(),
                                 Verdict.valid("No id was given twice."))
-                        : one)
+                        : finding)
                 .toList();
     }
 

@@ -50,8 +50,8 @@ public final class ResultWriter {
 
     /** Begins with traces and histories, which another processor can write while the runs are judged. */
     public static void start(List<Simulated> runs, ResultDraft draft) {
-        runs.forEach(one ->
-                draft.start(ResultFiles.ofRun(one.run(), one.variant().name(), runs.size() > 1)));
+        runs.forEach(simulated -> draft.start(
+                ResultFiles.ofRun(simulated.run(), simulated.variant().name(), runs.size() > 1)));
     }
 
     static ScenarioTexts texts(Loaded loaded) {

@@ -140,7 +140,7 @@ public final class Runs {
             RunSummary summary = RunSummary.of(scenario, checked);
             progress.blames();
             List<Judged> judged = summary.applyTo(checked).parallelStream()
-                    .map(one -> StoryCauses.of(one, scenario))
+                    .map(variant -> StoryCauses.of(variant, scenario))
                     .toList();
             return compose(scenario, judged.stream().map(further).toList(), summary, made);
         } finally {

@@ -16,11 +16,11 @@ public final class VariantDescription {
     /** An entry for each variant; none for a single one. */
     public static List<Legend.Entry> ofAll(List<Variant> all, Predicate<String> fits) {
         return all.stream()
-                .filter(one -> all.size() > 1)
-                .map(one -> {
-                    String words = of(one, all, fits);
+                .filter(variant -> all.size() > 1)
+                .map(variant -> {
+                    String words = of(variant, all, fits);
                     return new Legend.Entry(
-                            one.name(), words.isEmpty() ? "the scenario itself" : words);
+                            variant.name(), words.isEmpty() ? "the scenario itself" : words);
                 })
                 .toList();
     }
@@ -42,7 +42,7 @@ public final class VariantDescription {
 
     /** Its own settings, unless its changes to the first variant say them. */
     public static String besidesChanges(Variant one, List<Variant> all) {
-        boolean said = !one.changes().isEmpty() && all.get(0).changes().isEmpty();
+        boolean said = !one.changes().isEmpty() && all.getFirst().changes().isEmpty();
         return said
                 ? ""
                 : ControlCharacters.escaped(SetUpLine.inLegend(one, all).text());

@@ -35,7 +35,7 @@ public record Interval(long fromNanos, long toNanos) {
         sorted.sort(Comparator.comparingLong(Interval::fromNanos));
         List<Interval> union = new ArrayList<>();
         for (Interval next : sorted) {
-            Interval last = union.isEmpty() ? null : union.get(union.size() - 1);
+            Interval last = union.isEmpty() ? null : union.getLast();
             if (last == null || last.toNanos <= next.fromNanos) {
                 union.add(next);
             } else if (last.toNanos < next.toNanos) {
@@ -47,7 +47,7 @@ public record Interval(long fromNanos, long toNanos) {
 
     /** Whether it overlaps any part of a {@link #union}. */
     public boolean overlaps(List<Interval> union) {
-        int first = firstIndex(union, one -> one.toNanos > fromNanos);
+        int first = firstIndex(union, interval -> interval.toNanos > fromNanos);
         return first < union.size() && union.get(first).fromNanos < toNanos;
     }
 }

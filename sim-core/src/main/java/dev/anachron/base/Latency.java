@@ -68,7 +68,7 @@ public record Latency(Distribution nanos, String text) {
                 .sorted(Comparator.comparingDouble(part -> percentile90(part.of())))
                 .toList();
         int last = 0;
-        double share = parts.get(0).weight();
+        double share = parts.getFirst().weight();
         while (share < 0.9 - 1e-9 && last < parts.size() - 1) {
             share += parts.get(++last).weight();
         }
@@ -149,7 +149,7 @@ public record Latency(Distribution nanos, String text) {
         return new Latency(
                 values,
                 "one of " + nanos.size() + " values from "
-                        + SimTime.span(values.values().get(0).longValue()) + " to "
+                        + SimTime.span(values.values().getFirst().longValue()) + " to "
                         + SimTime.span(values.values().get(nanos.size() - 1).longValue()));
     }
 

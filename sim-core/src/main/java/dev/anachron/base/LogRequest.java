@@ -59,7 +59,7 @@ public sealed interface LogRequest extends Command {
         @Override
         default String argument() {
             return offsets().entrySet().stream()
-                    .map(one -> one.getKey() + ": " + one.getValue())
+                    .map(entry -> entry.getKey() + ": " + entry.getValue())
                     .collect(Collectors.joining(", ", "{ ", " }"));
         }
 

@@ -31,7 +31,7 @@ public record LogicalTime(List<Long> counts) implements Described {
     @Override
     public String toString() {
         return counts.size() == 1
-                ? counts.get(0).toString()
+                ? counts.getFirst().toString()
                 : counts.stream()
                         .map(count -> Long.toString(count))
                         .collect(Collectors.joining(" ", "[", "]"));

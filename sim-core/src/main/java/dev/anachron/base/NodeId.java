@@ -95,7 +95,7 @@ public final class NodeId implements Comparable<NodeId> {
         return parties.isEmpty()
                 ? "no node"
                 : Enumerations.all(parties.stream()
-                        .map(one -> one.owner().name())
+                        .map(party -> party.owner().name())
                         .distinct()
                         .toList());
     }

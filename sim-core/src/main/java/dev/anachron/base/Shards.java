@@ -89,7 +89,7 @@ public final class Shards {
     /** The shard that keeps an object. Of several, as transactions name them, the first one counts. */
     public Shard of(String key) {
         if (!divided()) {
-            return all.get(0);
+            return all.getFirst();
         }
         if (!prefixed) {
             return onRing(key);
@@ -117,7 +117,7 @@ public final class Shards {
             return new Shard("", List.of(node));
         }
         if (!divided()) {
-            return all.get(0);
+            return all.getFirst();
         }
         Shard shard = byNode.get(node);
         if (shard == null) {

@@ -53,7 +53,7 @@ public sealed interface Value extends Described {
     /** Whether a text or a list, or one of its siblings, has what was appended to it. */
     static boolean hasAppended(Value held, Value item) {
         if (held instanceof Siblings siblings) {
-            return siblings.values.stream().anyMatch(one -> hasAppended(one, item));
+            return siblings.values.stream().anyMatch(value -> hasAppended(value, item));
         }
         return (item instanceof Text text && !(held instanceof Listing))
                 ? Text.of(held).content.contains(text.content)
@@ -274,7 +274,7 @@ public sealed interface Value extends Described {
 
         /** The first item; no value if there is none. */
         public Value first() {
-            return values.isEmpty() ? NIL : values.get(0);
+            return values.isEmpty() ? NIL : values.getFirst();
         }
 
         /** The list without its first item; no value if it is empty. */
@@ -325,7 +325,7 @@ public sealed interface Value extends Described {
             sorted.sort(ORDER);
             List<Value> distinct = new ArrayList<>(sorted.size());
             for (Value item : sorted) {
-                if (distinct.isEmpty() || compare(distinct.get(distinct.size() - 1), item) != 0) {
+                if (distinct.isEmpty() || compare(distinct.getLast(), item) != 0) {
                     distinct.add(item);
                 }
             }
@@ -373,7 +373,7 @@ public sealed interface Value extends Described {
         /** The items of either set. */
         public Items union(Items other) {
             if (other.items.size() < 2) {
-                return other.items.isEmpty() ? this : with(other.items.get(0));
+                return other.items.isEmpty() ? this : with(other.items.getFirst());
             }
             List<Value> both = new ArrayList<>(Math.max(items.size(), other.items.size()) + 1);
             int own = 0;
@@ -415,7 +415,7 @@ public sealed interface Value extends Described {
 
         @Override
         public Value forged(RandomStream random) {
-            return values.get(0).forged(random);
+            return values.getFirst().forged(random);
         }
 
         /** {@code 2 | 1}, which is no sum, set or list. */
@@ -436,7 +436,7 @@ public sealed interface Value extends Described {
         /** The spelling of hashes and of {@link StoredText}. */
         @Override
         public void describe(Description to) {
-            to.value(values.get(0));
+            to.value(values.getFirst());
             values.stream().skip(1).forEach(value -> to.word("+").value(value));
         }
     }

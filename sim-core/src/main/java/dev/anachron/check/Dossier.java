@@ -66,7 +66,7 @@ public final class Dossier {
 
     /** The input for a run. */
     public Dossier(History history, Trace trace) {
-        this(trace.shards().all().get(0), history, trace, false, null);
+        this(trace.shards().all().getFirst(), history, trace, false, null);
     }
 
     private Dossier(
@@ -89,7 +89,7 @@ public final class Dossier {
 
     /** The input for measures that may use only the values and times that clients saw. */
     public static Dossier ofClients(History history) {
-        return new Dossier(Trace.NONE.shards().all().get(0), history, Trace.NONE, true, null);
+        return new Dossier(Trace.NONE.shards().all().getFirst(), history, Trace.NONE, true, null);
     }
 
     /** Whether nothing is known about the inside of the nodes. */
@@ -127,14 +127,15 @@ public final class Dossier {
 
     /** The data type of one of {@link #byObject}. */
     public ObjectKind kind(History object) {
-        return kind(object.operations().get(0));
+        return kind(object.operations().getFirst());
     }
 
     private Map<String, ObjectKind> kinds() {
         Map<String, ObjectKind> kinds = new LinkedHashMap<>();
         for (History object : byObject()) {
             kinds.put(
-                    object.operations().get(0).command().key(), ObjectKind.of(object.operations()));
+                    object.operations().getFirst().command().key(),
+                    ObjectKind.of(object.operations()));
         }
         return kinds;
     }
@@ -235,16 +236,16 @@ public final class Dossier {
 
     private List<Dossier> divided() {
         Map<String, List<Operation>> operations = new LinkedHashMap<>();
-        trace.shards().all().forEach(one -> operations.put(one.name(), new ArrayList<>()));
+        trace.shards().all().forEach(shard -> operations.put(shard.name(), new ArrayList<>()));
         for (Operation operation : history.operations()) {
             String home = trace.shards().of(operation.command().key()).name();
             operations.getOrDefault(home, new ArrayList<>()).add(operation);
         }
         return trace.shards().all().stream()
-                .map(one -> new Dossier(
-                        one,
-                        history.with(operations.getOrDefault(one.name(), List.of())),
-                        trace.of(one),
+                .map(shard -> new Dossier(
+                        shard,
+                        history.with(operations.getOrDefault(shard.name(), List.of())),
+                        trace.of(shard),
                         clientsOnly,
                         this))
                 .toList();
@@ -260,7 +261,7 @@ public final class Dossier {
         return parts().stream()
                 .filter(part -> verdict.evidence().stream().anyMatch(part::concerns))
                 .findFirst()
-                .orElse(parts().get(0));
+                .orElse(parts().getFirst());
     }
 
     /** The part with the object of an operation. */

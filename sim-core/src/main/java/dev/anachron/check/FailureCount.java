@@ -24,8 +24,8 @@ public record FailureCount(String noun, long failed, long all) implements Serial
         RequestAccount account = reads || plain.sent().count() > 0
                 ? plain
                 : RequestAccount.of(run, clients).stream()
-                        .filter(one -> one.kind() == OperationKind.LOCK
-                                && one.answered().isEmpty())
+                        .filter(requestAccount -> requestAccount.kind() == OperationKind.LOCK
+                                && requestAccount.answered().isEmpty())
                         .findFirst()
                         .orElse(plain);
         long all = account.sent().count();

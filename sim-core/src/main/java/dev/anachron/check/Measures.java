@@ -124,7 +124,7 @@ public final class Measures {
     /** The measure that a scenario means by this name. */
     public static Optional<Measure> named(String name) {
         return with(ALL, Stream.of(name)).stream()
-                .filter(one -> one.name().equals(name))
+                .filter(measure -> measure.name().equals(name))
                 .findFirst();
     }
 
@@ -138,7 +138,8 @@ public final class Measures {
         return names.distinct()
                 .<Measure>flatMap(name -> name.equals(BehindFor.NAME)
                         ? Stream.of(new BehindFor())
-                        : OF_MAELSTROM.stream().anyMatch(one -> one.name().equals(name))
+                        : OF_MAELSTROM.stream()
+                                        .anyMatch(measure -> measure.name().equals(name))
                                 ? OF_MAELSTROM.stream()
                                 : Stream.concat(FreshReads.named(name).stream(), ofClients(name)))
                 .distinct()

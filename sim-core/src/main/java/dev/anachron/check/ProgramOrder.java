@@ -44,7 +44,7 @@ public final class ProgramOrder {
 
     private ProgramOrder(List<Operation> operations) {
         this.operations = operations;
-        this.beginNanos = operations.isEmpty() ? 0 : operations.get(0).invokedNanos();
+        this.beginNanos = operations.isEmpty() ? 0 : operations.getFirst().invokedNanos();
     }
 
     /**

@@ -44,7 +44,7 @@ public record SerialOrder(boolean realTime, List<Operation> operations) {
                 && history.operations().stream().filter(SerialOrder::isOfClient).count()
                         <= OPERATIONS_AT_MOST
                 && history.operations().stream()
-                        .noneMatch(one -> one.command() instanceof Command.Transaction);
+                        .noneMatch(operation -> operation.command() instanceof Command.Transaction);
     }
 
     public static boolean isOfClient(Operation operation) {

@@ -28,8 +28,9 @@ final class SerialOrderSearch {
 
     SerialOrderSearch(List<Operation> all, boolean realTime) {
         this.run = Dossier.of(new History(all));
-        this.operations =
-                all.stream().filter(one -> one.ok() || one.mayChange()).toList();
+        this.operations = all.stream()
+                .filter(operation -> operation.ok() || operation.mayChange())
+                .toList();
         this.realTime = realTime;
     }
 
@@ -66,7 +67,7 @@ final class SerialOrderSearch {
             if (extend(new State(state.done | 1L << i, copy))) {
                 return true;
             }
-            order.remove(order.size() - 1);
+            order.removeLast();
             if (next.isRead()) {
                 return false; // a read that fits now changes nothing, so it need not wait
             }

@@ -164,7 +164,7 @@ public sealed interface Violation {
         @Override
         public Optional<Operation> counterpart() {
             return operations.stream()
-                    .filter(one -> kind == Kind.DOUBLE_CLAIM && !one.isRead())
+                    .filter(operation -> kind == Kind.DOUBLE_CLAIM && !operation.isRead())
                     .findFirst();
         }
     }

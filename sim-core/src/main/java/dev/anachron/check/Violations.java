@@ -56,9 +56,9 @@ public final class Violations {
         return Waits.isAbout(name)
                 ? Waits.violation(name, run)
                 : Measures.with(Measures.ALL, Stream.of(whole)).stream()
-                        .filter(one -> one.name().equals(whole))
+                        .filter(measure -> measure.name().equals(whole))
                         .findFirst()
-                        .map(one -> one.violation(run, SelectedMeasure.clientsOf(name)))
+                        .map(measure -> measure.violation(run, SelectedMeasure.clientsOf(name)))
                         .orElse(Plain.NONE);
     }
 
@@ -69,7 +69,7 @@ public final class Violations {
 
     /** The violation that one wrong read shows. */
     public static Violation ofRead(Optional<Operation> read, Dossier run) {
-        return read.map(one -> among(List.of(one), run)).orElse(Plain.NONE);
+        return read.map(operation -> among(List.of(operation), run)).orElse(Plain.NONE);
     }
 
     /** The stale read of these clients that missed most. */
@@ -124,13 +124,13 @@ public final class Violations {
         if (IsolationChecker.judges(run.history())) {
             return new Conflict(Conflict.Kind.CYCLE, proof);
         }
-        Operation last = proof.get(proof.size() - 1);
+        Operation last = proof.getLast();
         if (last.ok() && last.isRead() && last.servedBy() == null && Wakings.possible(run)) {
             // Every copy is old for a moment, so the one that stayed old longest says most.
             return new Conflict(
                     Conflict.Kind.OLD_COPY,
                     List.of(Staleness.of(run).stream()
-                            .filter(one -> one.stale() && one.read().servedBy() == null)
+                            .filter(read -> read.stale() && read.read().servedBy() == null)
                             .max(Comparator.comparingLong(ReadStaleness::staleNanos))
                             .map(ReadStaleness::read)
                             .orElse(last)));
@@ -145,11 +145,11 @@ public final class Violations {
             return WrongAnswers.of(read.get(), proof, run.part(read.get()));
         }
         List<Operation> changes = proof.stream()
-                .filter(one -> one.ok() && !one.isRead())
+                .filter(operation -> operation.ok() && !operation.isRead())
                 .sorted(Comparator.comparingLong(Operation::invokedNanos))
                 .toList();
         boolean answerIsWrong = changes.size() > 1
-                && changes.stream().anyMatch(one -> one.command().answers());
+                && changes.stream().anyMatch(change -> change.command().answers());
         return Losses.forGood(run)
                 .filter(loss -> !answerIsWrong && changes.contains(loss.write()))
                 .<Violation>map(loss -> loss)
@@ -162,15 +162,18 @@ public final class Violations {
      * nothing is right if its client's next change is in the proof, too: the store put that change in the wrong place.
      */
     private static Optional<Operation> wrongRead(List<Operation> proof, Dossier run) {
-        Predicate<Operation> missed = read -> (!read.version().equals(Version.NONE)
-                        || read.value().equals(Value.NIL))
-                && proof.stream()
-                        .anyMatch(one -> one.ok()
-                                && one.precedes(read)
-                                && one.command().key().equals(read.command().key())
-                                && read.version().precedes(one.version()));
+        Predicate<Operation> missed =
+                read -> (!read.version().equals(Version.NONE) || read.value().equals(Value.NIL))
+                        && proof.stream()
+                                .anyMatch(operation -> operation.ok()
+                                        && operation.precedes(read)
+                                        && operation
+                                                .command()
+                                                .key()
+                                                .equals(read.command().key())
+                                        && read.version().precedes(operation.version()));
         return proof.stream()
-                .filter(one -> one.ok() && one.isRead())
+                .filter(operation -> operation.ok() && operation.isRead())
                 .max(Comparator.comparing(missed::test)
                         .thenComparingLong(Operation::invokedNanos)
                         .thenComparingInt(Operation::id))
@@ -178,11 +181,12 @@ public final class Violations {
                         || !CommitTimes.of(run.part(read)).missed(read).isEmpty()
                         || ObservedStaleness.firstMissed(read, run.part(read)).isPresent()
                         || proof.stream()
-                                .noneMatch(one -> one.ok()
-                                        && !one.isRead()
-                                        && one.client()
+                                .noneMatch(operation -> operation.ok()
+                                        && !operation.isRead()
+                                        && operation
+                                                .client()
                                                 .owner()
                                                 .equals(read.client().owner())
-                                        && read.precedes(one)));
+                                        && read.precedes(operation)));
     }
 }

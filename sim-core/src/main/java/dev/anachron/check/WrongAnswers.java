@@ -44,12 +44,12 @@ public final class WrongAnswers {
                         || answer.version().compareTo(commit.entry()) < 0)
                 .toList();
         Optional<Operation> observed = ObservedStaleness.firstMissed(answer, part)
-                .filter(one ->
-                        !(one.command() instanceof Command.Add) || Operations.sum(answer) == 0);
+                .filter(operation -> !(operation.command() instanceof Command.Add)
+                        || Operations.sum(answer) == 0);
         List<Operation> earlier = blamed.stream()
-                .filter(one -> one.ok()
-                        && one.precedes(answer)
-                        && one.command().key().equals(answer.command().key()))
+                .filter(operation -> operation.ok()
+                        && operation.precedes(answer)
+                        && operation.command().key().equals(answer.command().key()))
                 .toList();
         Operation before = earlier.stream()
                 .filter(Operation::isRead)
@@ -67,10 +67,10 @@ public final class WrongAnswers {
                         || answer.value().equals(Value.NIL))
                 && lacking.stream().anyMatch(commit -> commit.command() instanceof Command.Add);
         Optional<Operation> named = earlier.stream()
-                .filter(one -> !one.isRead()
-                        && !one.version().equals(Version.NONE)
-                        && lacks(answer, one, missed, earlier, part)
-                        && (!answer.isRead() || one.returnedNanos() >= sinceNanos))
+                .filter(operation -> !operation.isRead()
+                        && !operation.version().equals(Version.NONE)
+                        && lacks(answer, operation, missed, earlier, part)
+                        && (!answer.isRead() || operation.returnedNanos() >= sinceNanos))
                 .findFirst();
         if (named.isEmpty()
                 && before != null
@@ -92,7 +92,7 @@ public final class WrongAnswers {
                         missed.stream()
                                 .flatMap(commit ->
                                         writer(commit.entry(), commit.command(), history).stream())
-                                .filter(one -> one.precedes(answer))
+                                .filter(operation -> operation.precedes(answer))
                                 .findFirst()
                                 .stream(),
                         observed.stream())
@@ -113,7 +113,7 @@ public final class WrongAnswers {
                     blamed);
         }
         if (!missed.isEmpty()) {
-            CommitTimes.Commit commit = missed.get(0);
+            CommitTimes.Commit commit = missed.getFirst();
             Change change = new Change(commit.entry(), commit.command(), null);
             return new WrongAnswer(
                     answer,
@@ -125,7 +125,7 @@ public final class WrongAnswers {
                     blamed);
         }
         Value item = blamed.stream()
-                .map(one -> Operations.setItem(one.command()))
+                .map(operation -> Operations.setItem(operation.command()))
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElse(null);
@@ -135,8 +135,8 @@ public final class WrongAnswers {
     /** The moment to which the measured staleness of a read reaches back. A story must not claim more. */
     private static long staleSinceNanos(Operation read, Dossier part) {
         return Staleness.of(part).stream()
-                .filter(one -> one.read().id() == read.id() && one.stale())
-                .mapToLong(one -> read.invokedNanos() - one.staleNanos())
+                .filter(staleness -> staleness.read().id() == read.id() && staleness.stale())
+                .mapToLong(staleness -> read.invokedNanos() - staleness.staleNanos())
                 .min()
                 .orElse(SimTime.NEVER);
     }
@@ -164,8 +164,8 @@ public final class WrongAnswers {
         // began.
         boolean overwrote = command instanceof Command.Write
                 && earlier.stream()
-                        .anyMatch(one ->
-                                one.version().equals(answer.version()) && one.precedes(change));
+                        .anyMatch(operation -> operation.version().equals(answer.version())
+                                && operation.precedes(change));
         WriteOrder order = WriteOrder.of(part);
         return overwrote
                 || missed.stream().anyMatch(commit -> commit.entry().equals(change.version()))
@@ -177,8 +177,8 @@ public final class WrongAnswers {
     private static boolean wasRemoved(Value item, Operation read, History history) {
         Command removal = new Command.Remove(read.command().key(), item);
         return history.operations().stream()
-                .anyMatch(one ->
-                        one.command().equals(removal) && one.invokedNanos() < read.returnedNanos());
+                .anyMatch(operation -> operation.command().equals(removal)
+                        && operation.invokedNanos() < read.returnedNanos());
     }
 
     /** An item that an earlier read had and a later one lacks, although nobody removed it. */
@@ -194,15 +194,16 @@ public final class WrongAnswers {
     private static @Nullable Change shownBy(
             Operation read, @Nullable Value item, History history, WriteOrder order) {
         Optional<Operation> inserted = history.operations().stream()
-                .filter(one -> one.ok()
+                .filter(operation -> operation.ok()
                         && item != null
-                        && item.equals(Operations.setItem(one.command()))
-                        && one.command().key().equals(read.command().key()))
+                        && item.equals(Operations.setItem(operation.command()))
+                        && operation.command().key().equals(read.command().key()))
                 .findFirst();
         WriteOrder.Write write = order.find(read.version());
         Command command = write == null ? null : write.command();
         return inserted.or(() -> writer(read.version(), command, history)
-                        .filter(one -> one.command().key().equals(read.command().key())))
+                        .filter(operation ->
+                                operation.command().key().equals(read.command().key())))
                 .map(Change::of)
                 .orElse(
                         read.version().equals(Version.NONE)
@@ -213,12 +214,12 @@ public final class WrongAnswers {
     private static Optional<Operation> writer(
             Version version, @Nullable Command command, History history) {
         return history.operations().stream()
-                .filter(one -> one.ok()
-                        && !one.isRead()
-                        && one.version().equals(version)
+                .filter(operation -> operation.ok()
+                        && !operation.isRead()
+                        && operation.version().equals(version)
                         && !version.equals(Version.NONE)
-                        && !one.value().equals(Value.of(false)))
-                .filter(one -> command == null || one.command().equals(command))
+                        && !operation.value().equals(Value.of(false)))
+                .filter(operation -> command == null || operation.command().equals(command))
                 .findFirst();
     }
 

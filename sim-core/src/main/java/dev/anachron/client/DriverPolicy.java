@@ -20,7 +20,7 @@ record DriverPolicy(String name, String summary, boolean byDistance, boolean spr
 
     @Override
     public NodeId among(List<NodeId> nodes, Session session, RandomStream random) {
-        return spreads ? random.pick(session.reach().besideFirst(nodes)) : nodes.get(0);
+        return spreads ? random.pick(session.reach().besideFirst(nodes)) : nodes.getFirst();
     }
 
     @Override

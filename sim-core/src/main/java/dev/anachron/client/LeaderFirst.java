@@ -22,7 +22,7 @@ record LeaderFirst() implements ReadPolicy {
     @Override
     public NodeId first(Session session, RandomStream random) {
         NodeId leader = session.leader();
-        return leader != null ? leader : session.reachable().get(0);
+        return leader != null ? leader : session.reachable().getFirst();
     }
 
     @Override

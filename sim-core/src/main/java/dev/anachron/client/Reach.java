@@ -57,7 +57,7 @@ public final class Reach {
 
     /** Those of some nodes that are in the region of the first one. */
     List<NodeId> besideFirst(List<NodeId> nodes) {
-        Distance first = distance(nodes.get(0));
+        Distance first = distance(nodes.getFirst());
         return allAlike
                 ? nodes
                 : nodes.stream().filter(node -> distance(node).isBeside(first)).toList();

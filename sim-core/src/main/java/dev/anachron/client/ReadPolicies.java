@@ -90,7 +90,7 @@ public final class ReadPolicies {
             if (leader != null) {
                 return leader;
             }
-            return last != null ? last : session.reachable().get(0);
+            return last != null ? last : session.reachable().getFirst();
         }
 
         @Override
@@ -113,7 +113,7 @@ public final class ReadPolicies {
 
         @Override
         public NodeId first(Session session, RandomStream random) {
-            return session.reachable().get(0);
+            return session.reachable().getFirst();
         }
 
         @Override

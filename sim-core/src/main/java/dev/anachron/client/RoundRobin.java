@@ -26,7 +26,7 @@ public final class RoundRobin {
 
     /** Returns the number of earlier clients that have the same nearest nodes. */
     int take(List<NodeId> nodes, Reach reach) {
-        return taken.merge(byDistance(nodes, reach).get(0), 1, Integer::sum) - 1;
+        return taken.merge(byDistance(nodes, reach).getFirst(), 1, Integer::sum) - 1;
     }
 
     /** The order in which the client with this turn prefers these nodes. */

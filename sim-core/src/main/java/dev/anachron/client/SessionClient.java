@@ -117,7 +117,7 @@ public final class SessionClient implements Node {
 
     /** Clients that see all servers are spread over them; others begin with the first one that they name. */
     private boolean seesAll() {
-        return settings.sees().equals(context.shards().all().get(0).nodes());
+        return settings.sees().equals(context.shards().all().getFirst().nodes());
     }
 
     @Override

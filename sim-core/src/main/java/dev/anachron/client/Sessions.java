@@ -31,7 +31,7 @@ final class Sessions {
         this.clock = clock;
         this.common = new Marker(rule);
         if (!shards.divided()) {
-            begin(shards.all().get(0));
+            begin(shards.all().getFirst());
         }
     }
 

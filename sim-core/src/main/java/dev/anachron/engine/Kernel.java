@@ -183,7 +183,7 @@ final class Kernel implements ProcessContext.Supervisor {
                         .filter(party -> processes.get(party).clock.wallWasRead)
                         .toList(),
                 run.faults().stream()
-                        .filter(one -> !one.hadEffect())
+                        .filter(fault -> !fault.hadEffect())
                         .map(FaultReport::number)
                         .collect(Collectors.toCollection(TreeSet::new)),
                 List.copyOf(recorder.prefixHashes),
@@ -198,7 +198,7 @@ final class Kernel implements ProcessContext.Supervisor {
 
     private boolean isLeaderless() {
         Setup.Cluster cluster = setup.cluster();
-        return cluster.service(cluster.shards().all().get(0)).leaderless();
+        return cluster.service(cluster.shards().all().getFirst()).leaderless();
     }
 
     @Override

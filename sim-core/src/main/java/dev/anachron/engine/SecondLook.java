@@ -54,8 +54,9 @@ public final class SecondLook {
             @Nullable Observer observer) {
         TraceStore store = stores.get();
         // Without a leader, the order of writes depends on their calls.
-        boolean withCalls =
-                setup.cluster().service(setup.cluster().shards().all().get(0)).writesAnywhere();
+        boolean withCalls = setup.cluster()
+                .service(setup.cluster().shards().all().getFirst())
+                .writesAnywhere();
         Kernel kernel = new Kernel(setup, seed, observer == null, new TraceSink() {
             @Override
             public void take(TraceEvent event) {

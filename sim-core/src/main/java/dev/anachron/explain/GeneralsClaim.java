@@ -62,7 +62,8 @@ public sealed interface GeneralsClaim extends Claim {
             List<Described> plans =
                     reports.stream().map(report -> plan(report.message())).toList();
             return plans.stream()
-                    .filter(one -> 2 * plans.stream().filter(one::equals).count() > voices())
+                    .filter(described ->
+                            2 * plans.stream().filter(described::equals).count() > voices())
                     .findFirst();
         }
 

@@ -196,11 +196,11 @@ public final class ShortAnswer {
                 .filter(ShortAnswer::concludes)
                 .reduce((one, later) -> later)
                 .or(() -> story.stream()
-                        .filter(one -> one instanceof Conclusion.Stormed
-                                || one instanceof NodeClaim.Threw
-                                || one instanceof NodeClaim.Traffic
-                                || one instanceof NodeClaim.Refusal
-                                || (one instanceof TransactionClaim.TransactionStepClaim took
+                        .filter(claim -> claim instanceof Conclusion.Stormed
+                                || claim instanceof NodeClaim.Threw
+                                || claim instanceof NodeClaim.Traffic
+                                || claim instanceof NodeClaim.Refusal
+                                || (claim instanceof TransactionClaim.TransactionStepClaim took
                                         && took.entry().is(TransactionStep.Aborted.class)))
                         .findFirst());
     }
@@ -212,18 +212,19 @@ public final class ShortAnswer {
 
     /** The faults, the decisive claims and the outcome, in the order of the story. */
     public static List<Claim> brief(List<Claim> story) {
-        List<Claim> steps = story.stream().filter(one -> !one.isBesideStory()).toList();
+        List<Claim> steps =
+                story.stream().filter(claim -> !claim.isBesideStory()).toList();
         Claim outcome = outcome(story).orElse(null);
         List<Claim> told = new ArrayList<>(decisive(new Claims(steps), outcome));
         // The length of an outage says when its fault ended.
         steps.stream()
-                .filter(one -> beginsFault(one)
-                        || (one instanceof Step.Fault && !(outcome instanceof OutageClaim)))
+                .filter(claim -> beginsFault(claim)
+                        || (claim instanceof Step.Fault && !(outcome instanceof OutageClaim)))
                 .forEach(told::add);
         return story.stream()
-                .filter(one -> told.contains(one)
-                        || one.equals(outcome)
-                        || one instanceof OutageClaim.Outlasted)
+                .filter(claim -> told.contains(claim)
+                        || claim.equals(outcome)
+                        || claim instanceof OutageClaim.Outlasted)
                 .map(ShortAnswer::withoutEntry)
                 .toList();
     }
@@ -245,8 +246,8 @@ public final class ShortAnswer {
         } else if (outcome instanceof TransactionClaim) {
             // The commits say whose the transactions are, and in which order they ended.
             steps.all(TransactionClaim.TransactionStepClaim.class)
-                    .filter(one -> outcome instanceof TransactionClaim.NoSerialOrder
-                            && one.entry().is(TransactionStep.Committed.class))
+                    .filter(claim -> outcome instanceof TransactionClaim.NoSerialOrder
+                            && claim.entry().is(TransactionStep.Committed.class))
                     .forEach(reasons::add);
         } else if (reasons.isEmpty()) {
             int end = outcome == null ? steps.list().size() : steps.list().indexOf(outcome);
@@ -256,7 +257,8 @@ public final class ShortAnswer {
         steps.all(Step.Disturbed.class).filter(woken -> woken.next() != null).forEach(reasons::add);
         // The fault implies the messages that it lost or delayed.
         reasons.subList(Math.min(1, reasons.size()), reasons.size())
-                .removeIf(one -> one instanceof Path.Messages messages && messages.fault() != null);
+                .removeIf(claim ->
+                        claim instanceof Path.Messages messages && messages.fault() != null);
         return Collections.unmodifiableList(reasons);
     }
 
@@ -286,7 +288,7 @@ public final class ShortAnswer {
         List<Claim> rest = new ArrayList<>(story);
         outcome(story).ifPresent(rest::remove);
         // Of the plain facts, only the end of a lease and a change of the ring show a mechanism.
-        rest.removeIf(one -> one instanceof Step.Stated told
+        rest.removeIf(claim -> claim instanceof Step.Stated told
                 && !(told.noted().fact() instanceof Fact.Ring)
                 && !(told.noted().fact() instanceof Fact.Lease lease
                         && lease.change() == Fact.Lease.Change.EXPIRED));
@@ -296,7 +298,7 @@ public final class ShortAnswer {
         Claims steps = new Claims(rest);
         List<Claim> selected = new ArrayList<>();
         for (Class<?> kind : MECHANISMS.stream()
-                .filter(kinds -> steps.has(kinds.get(0)))
+                .filter(kinds -> steps.has(kinds.getFirst()))
                 .findFirst()
                 .orElse(List.of())) {
             steps.last(kind).map(Claim.class::cast).filter(rest::remove).ifPresent(selected::add);
@@ -304,7 +306,7 @@ public final class ShortAnswer {
         outcome(story)
                 .filter(end -> selected.isEmpty()
                         || (end instanceof OutageClaim
-                                && !(selected.get(0) instanceof CoordinationClaim)))
+                                && !(selected.getFirst() instanceof CoordinationClaim)))
                 .ifPresent(end -> {
                     selected.clear();
                     selected.addAll(ofWait(end, steps));
@@ -316,12 +318,12 @@ public final class ShortAnswer {
         List<Stretch> stretches = end instanceof OutageClaim.Elections all
                 ? all.stretches()
                 : end instanceof OutageClaim.Outage outage ? outage.stretches() : List.of();
-        List<Claim> own = stretches.isEmpty() ? List.of() : stretches.get(0).claims();
+        List<Claim> own = stretches.isEmpty() ? List.of() : stretches.getFirst().claims();
         if (end instanceof OutageClaim.Elections) {
             return own;
         } else if (own.isEmpty()) {
             return steps.all(OutageClaim.TimeSpent.class).map(Claim.class::cast).toList();
-        } else if (own.get(0) instanceof RollCall call && call.tooFew()) {
+        } else if (own.getFirst() instanceof RollCall call && call.tooFew()) {
             return List.of(call);
         }
         if (steps.has(OutageClaim.Candidacies.class) && steps.has(Path.Refused.class)) {
@@ -329,9 +331,11 @@ public final class ShortAnswer {
             return Stream.<Claim>concat(steps.all(OutageClaim.Candidacies.class), votes)
                     .toList();
         }
-        Interval time = stretches.get(0).time();
+        Interval time = stretches.getFirst().time();
         Stream<OutageClaim.TimedOut> late = steps.all(OutageClaim.TimedOut.class)
-                .filter(one -> time.overlapNanos(one.atNanos() - one.nanos(), one.atNanos()) > 0);
+                .filter(timedOut ->
+                        time.overlapNanos(timedOut.atNanos() - timedOut.nanos(), timedOut.atNanos())
+                                > 0);
         return Stream.concat(own.stream().limit(2), late).toList();
     }
 }

@@ -77,7 +77,7 @@ public final class Targets {
     /** One group, without repetition. */
     public static List<NodeId> resolve(World world, List<String> words) {
         if (words.contains(OTHERS)) {
-            return resolveGroups(world, List.of(words)).get(0);
+            return resolveGroups(world, List.of(words)).getFirst();
         }
         Set<NodeId> named = new LinkedHashSet<>();
         words.forEach(word -> named.addAll(world.resolve(word)));

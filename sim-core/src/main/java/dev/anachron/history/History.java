@@ -139,13 +139,15 @@ public record History(
     /** The last operation of a write's client on the same object whose version this context of the write covers, and such ones that overlap it. */
     public List<Operation> sourcesOf(VersionVector context, Operation write) {
         List<Operation> all = operations().subList(0, write.id()).stream()
-                .filter(one -> one.ok()
-                        && one.client().owner().equals(write.client().owner())
-                        && one.command().key().equals(write.command().key())
-                        && one.returnedNanos() <= write.invokedNanos()
-                        && !one.version().equals(Version.NONE)
-                        && context.covers(one.version()))
+                .filter(operation -> operation.ok()
+                        && operation.client().owner().equals(write.client().owner())
+                        && operation.command().key().equals(write.command().key())
+                        && operation.returnedNanos() <= write.invokedNanos()
+                        && !operation.version().equals(Version.NONE)
+                        && context.covers(operation.version()))
                 .toList();
-        return all.stream().filter(one -> !one.precedes(all.getLast())).toList();
+        return all.stream()
+                .filter(operation -> !operation.precedes(all.getLast()))
+                .toList();
     }
 }

@@ -46,7 +46,9 @@ public final class Overlaps {
     /** Without the operations that overlap one which is earlier in the list and stays. */
     public static List<Operation> apart(List<Operation> operations) {
         Map<Integer, Integer> rows = rows(operations, 1);
-        return operations.stream().filter(one -> rows.containsKey(one.id())).toList();
+        return operations.stream()
+                .filter(operation -> rows.containsKey(operation.id()))
+                .toList();
     }
 
     /**

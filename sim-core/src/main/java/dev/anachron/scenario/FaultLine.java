@@ -57,7 +57,7 @@ public final class FaultLine {
 
     /** Controls that run alone are still cut at the faults of the whole scenario, so their heading must deny these. */
     public static String ofControls(List<Variant> running, List<Variant> whole) {
-        Predicate<Variant> spared = one -> faults(one).isEmpty();
+        Predicate<Variant> spared = variant -> faults(variant).isEmpty();
         return running.stream().allMatch(spared) && !whole.stream().allMatch(spared) ? NONE : "";
     }
 
@@ -68,7 +68,7 @@ public final class FaultLine {
             long spared = all.stream().filter(its -> faults(its).isEmpty()).count();
             boolean notable = spared < all.size()
                     && (spared == 1
-                            || !faults(all.get(0)).isEmpty()
+                            || !faults(all.getFirst()).isEmpty()
                             || !shared(all).isEmpty());
             return notable ? NONE : "";
         }
@@ -77,9 +77,9 @@ public final class FaultLine {
 
     /** The same for a legend, whose later lines say only what they change in the first. */
     public static String inLegend(Variant one, List<Variant> all) {
-        List<Words> ofFirst = own(all.get(0), all);
+        List<Words> ofFirst = own(all.getFirst(), all);
         List<Words> own = own(one, all);
-        if (one.name().equals(all.get(0).name())
+        if (one.name().equals(all.getFirst().name())
                 || ofFirst.isEmpty()
                 || faults(one).isEmpty()) {
             return of(one, all);
@@ -95,11 +95,11 @@ public final class FaultLine {
     /** A control takes nothing from what several other variants share. */
     private static List<Words> shared(List<Variant> all) {
         List<Variant> struck =
-                all.stream().filter(one -> !faults(one).isEmpty()).toList();
+                all.stream().filter(variant -> !faults(variant).isEmpty()).toList();
         List<Variant> sharing = struck.size() > 1 ? struck : all;
         List<Words> shared =
                 new ArrayList<>(sharing.isEmpty() ? List.of() : faults(sharing.getFirst()));
-        sharing.forEach(one -> shared.retainAll(faults(one)));
+        sharing.forEach(variant -> shared.retainAll(faults(variant)));
         return shared;
     }
 
@@ -145,7 +145,7 @@ public final class FaultLine {
                     (earlier, later) -> earlier + " and " + later);
         }
         return times.entrySet().stream()
-                .map(one -> (one.getKey() + " " + one.getValue()).strip())
+                .map(entry -> (entry.getKey() + " " + entry.getValue()).strip())
                 .collect(Collectors.joining(" · "));
     }
 

@@ -89,7 +89,8 @@ public record Scenario(
 
         /** Whether an expectation is about this promise or measure. */
         public boolean expects(String subject) {
-            return expectations.stream().anyMatch(one -> one.subject().equals(subject));
+            return expectations.stream()
+                    .anyMatch(expectation -> expectation.subject().equals(subject));
         }
     }
 }

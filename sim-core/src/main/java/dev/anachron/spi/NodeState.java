@@ -135,7 +135,7 @@ public record NodeState(
                     : put(
                             name,
                             named.stream()
-                                    .map(one -> one.owner().name())
+                                    .map(node -> node.owner().name())
                                     .collect(Collectors.joining(" ")));
         }
 

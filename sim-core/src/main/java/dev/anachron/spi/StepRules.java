@@ -56,7 +56,9 @@ public record StepRules(List<StepRule> rules, int electionQuorum, int commitQuor
 
     public StepRules without(StepRule rule) {
         return new StepRules(
-                rules.stream().filter(one -> one != rule).toList(), electionQuorum, commitQuorum);
+                rules.stream().filter(stepRule -> stepRule != rule).toList(),
+                electionQuorum,
+                commitQuorum);
     }
 
     /** With other quorums than majorities, as in Flexible Paxos. */

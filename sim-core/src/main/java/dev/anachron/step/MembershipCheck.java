@@ -43,8 +43,8 @@ final class MembershipCheck {
         } else if (before.size() > 1 || after.size() > 1) {
             return null;
         }
-        List<NodeId> old = before.get(0);
-        List<NodeId> next = after.get(0);
+        List<NodeId> old = before.getFirst();
+        List<NodeId> next = after.getFirst();
         if (group.ids.stream()
                         .filter(id -> old.contains(id) != next.contains(id))
                         .count()

@@ -131,8 +131,10 @@ public final class NodeSteps {
         votersChanged = !state.voters().equals(before);
         if (votersChanged) {
             reportedVoters = state.voters().stream().map(List::copyOf).toList();
-            if (log.leads() && facts.size() == 1 && facts.get(0).fact() instanceof Fact.Append) {
-                group.membership.changed(this, facts.get(0), before, reportedVoters);
+            if (log.leads()
+                    && facts.size() == 1
+                    && facts.getFirst().fact() instanceof Fact.Append) {
+                group.membership.changed(this, facts.getFirst(), before, reportedVoters);
             }
         }
     }

@@ -89,7 +89,7 @@ final class ReadCheck implements StepCheck {
         String few = group.belowQuorum(
                 leader.voters(),
                 group.rules.commitQuorum(),
-                one -> one == leader || heard[leader.index][one.index] > read.number());
+                steps -> steps == leader || heard[leader.index][steps.index] > read.number());
         if (few != null) {
             group.report(
                     StepRule.READS_CONFIRMED_BY_QUORUM,

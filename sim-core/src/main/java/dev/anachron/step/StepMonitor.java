@@ -28,8 +28,8 @@ public final class StepMonitor {
         boolean wrongClocks = cluster.clocks().values().stream()
                         .anyMatch(clock -> clock.driftPpb() != 0)
                 || setup.faults().stream()
-                        .anyMatch(one ->
-                                one.fault().failureModes().contains(FailureMode.WRONG_CLOCKS));
+                        .anyMatch(fault ->
+                                fault.fault().failureModes().contains(FailureMode.WRONG_CLOCKS));
         for (Shards.Shard shard : cluster.shards().all()) {
             StepRules rules = wrongClocks
                     ? rules(cluster, shard).without(StepRule.READS_SEE_COMMITS)

@@ -119,7 +119,7 @@ final class VoteCheck implements StepCheck {
         String few = group.belowQuorum(
                 node.voters(),
                 group.rules.electionQuorum(),
-                one -> one == node || grants.contains(one.id));
+                steps -> steps == node || grants.contains(steps.id));
         if (few != null) {
             group.report(
                     StepRule.ELECTED_BY_QUORUM,

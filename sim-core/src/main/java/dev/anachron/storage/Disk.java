@@ -168,7 +168,7 @@ public final class Disk<T> {
                 int last = facts.size() - 1;
                 remove(place -> place == last);
             }
-            toll.count(tornBy.get(tornBy.size() - 1), "writesTorn");
+            toll.count(tornBy.getLast(), "writesTorn");
         }
         drop("writesLost", this::lostBy);
         return unsafe;
@@ -333,7 +333,7 @@ public final class Disk<T> {
 
     /** Ends this fault's effect on later writes. */
     public void mend(int fault) {
-        losing.removeIf(one -> one.by() == fault);
+        losing.removeIf(losing -> losing.by() == fault);
         tornBy.removeIf(by -> by == fault);
     }
 }

@@ -87,7 +87,9 @@ public record Aftermath(
                 liars.stream().filter(concerned).collect(Collectors.toCollection(TreeSet::new)),
                 finalState,
                 underWay,
-                exceptions.stream().filter(one -> concerned.test(one.node())).toList(),
+                exceptions.stream()
+                        .filter(exception -> concerned.test(exception.node()))
+                        .toList(),
                 localMessages,
                 endNanos,
                 storm,

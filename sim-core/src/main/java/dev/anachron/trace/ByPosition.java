@@ -84,8 +84,8 @@ public final class ByPosition<T> {
     }
 
     private void dropEmptyEnd() {
-        while (!items.isEmpty() && items.get(items.size() - 1) == null) {
-            items.remove(items.size() - 1);
+        while (!items.isEmpty() && items.getLast() == null) {
+            items.removeLast();
         }
     }
 

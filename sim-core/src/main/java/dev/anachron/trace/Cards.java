@@ -49,7 +49,7 @@ public final class Cards {
     /** The field with this meaning, if the node has one. */
     public Optional<Change> find(Kind kind, NodeId node, long nanos) {
         return at(node, nanos).stream()
-                .filter(one -> one.meaning().kind() == kind)
+                .filter(change -> change.meaning().kind() == kind)
                 .findFirst();
     }
 

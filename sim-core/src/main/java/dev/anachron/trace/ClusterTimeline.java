@@ -122,7 +122,7 @@ public final class ClusterTimeline {
 
     private static void end(@Nullable List<? extends Span<?>> spans, Insight event) {
         if (spans != null) {
-            spans.get(spans.size() - 1).end(event);
+            spans.getLast().end(event);
         }
     }
 

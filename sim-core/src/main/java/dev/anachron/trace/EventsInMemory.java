@@ -90,7 +90,7 @@ final class EventsInMemory implements Events {
     @Override
     public long endNanos() {
         List<? extends TraceEvent> events = all();
-        return events.isEmpty() ? 0 : events.get(events.size() - 1).atNanos();
+        return events.isEmpty() ? 0 : events.getLast().atNanos();
     }
 
     @Override

@@ -35,12 +35,12 @@ public record JournalEntry(
     /** The statement's read of an object. */
     public Optional<Action> read(String key) {
         return actions().stream()
-                .filter(one -> !one.kind().writes() && one.key().equals(key))
+                .filter(action -> !action.kind().writes() && action.key().equals(key))
                 .findFirst();
     }
 
     /** A statement writes at most one object. */
     public Optional<Action> write() {
-        return actions().stream().filter(one -> one.kind().writes()).findFirst();
+        return actions().stream().filter(action -> action.kind().writes()).findFirst();
     }
 }

@@ -112,7 +112,7 @@ public record Trace(
         if (shards.divided()) {
             ShardEvents.deal(events, shards, readers);
         } else {
-            events.forEach(readers.apply(shards.all().get(0)));
+            events.forEach(readers.apply(shards.all().getFirst()));
         }
     }
 
@@ -129,7 +129,7 @@ public record Trace(
     /** The time of the last start or end of a fault that had an effect; empty if there was none. */
     public OptionalLong lastEffectiveFaultNanos() {
         return of(FaultChanged.class)
-                .filter(one -> aftermath().hadEffect(one.fault()))
+                .filter(faultChanged -> aftermath().hadEffect(faultChanged.fault()))
                 .mapToLong(FaultChanged::atNanos)
                 .max();
     }

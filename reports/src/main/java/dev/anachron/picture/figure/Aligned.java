@@ -34,7 +34,8 @@ public final class Aligned {
         double from = numbers(axes).mapToDouble(Axis.Numbers::from).min().orElseThrow();
         double to = numbers(axes).mapToDouble(Axis.Numbers::to).max().orElseThrow();
         return numbers(axes)
-                .<Axis>map(one -> new Axis.Numbers(one.label(), one.unit(), one.scale(), from, to))
+                .<Axis>map(number ->
+                        new Axis.Numbers(number.label(), number.unit(), number.scale(), from, to))
                 .toList();
     }
 

@@ -62,7 +62,7 @@ record FaultLanes(Figure figure, double width) {
                     .map(band -> place.band(band.from(), band.to()))
                     .toList();
             double x = Math.min(
-                    bands.get(0).x(),
+                    bands.getFirst().x(),
                     plot.right()
                             - lines(label).stream()
                                     .mapToDouble(LOOK::width)

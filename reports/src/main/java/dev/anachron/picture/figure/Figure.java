@@ -100,8 +100,8 @@ public record Figure(
     public List<Series> legend() {
         Map<List<Object>, Series> keys = new LinkedHashMap<>();
         series.stream()
-                .filter(one -> !one.name().isEmpty())
-                .forEach(one -> keys.putIfAbsent(List.of(one.name(), one.role()), one));
+                .filter(series -> !series.name().isEmpty())
+                .forEach(series -> keys.putIfAbsent(List.of(series.name(), series.role()), series));
         return List.copyOf(keys.values());
     }
 
@@ -115,13 +115,13 @@ public record Figure(
     /** The series with these names, and unnamed ones in their colours; all if no name matches. */
     public Figure only(List<String> names) {
         List<Role> roles = series.stream()
-                .filter(one -> names.contains(one.name()))
+                .filter(series -> names.contains(series.name()))
                 .map(Series::role)
                 .toList();
         List<Series> kept = series.stream()
-                .filter(one -> one.name().isEmpty()
-                        ? roles.contains(one.role())
-                        : names.contains(one.name()))
+                .filter(series -> series.name().isEmpty()
+                        ? roles.contains(series.role())
+                        : names.contains(series.name()))
                 .toList();
         return kept.isEmpty() ? this : new Figure(heading, x, y, kept, bands, guides);
     }

@@ -23,12 +23,12 @@ public record Overview(
     public record Column(String name, String settings, List<Figure> figures) {
         /** The broken promises and the lost writes, which the first figure has as its notice. */
         public String harm() {
-            return figures.get(0).heading().notice();
+            return figures.getFirst().heading().notice();
         }
 
         /** The verdict on the promises that did not break, which the first figure has as its subtitle. */
         public String verdict() {
-            return figures.get(0).subtitle();
+            return figures.getFirst().subtitle();
         }
     }
 

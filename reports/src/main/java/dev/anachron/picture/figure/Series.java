@@ -18,7 +18,7 @@ public sealed interface Series {
 
     /** Those with marks, so that a legend names nothing that the picture lacks. */
     static List<Series> withMarks(Series... all) {
-        return Stream.of(all).filter(one -> !isEmpty(one)).toList();
+        return Stream.of(all).filter(series -> !isEmpty(series)).toList();
     }
 
     private static boolean isEmpty(Series one) {

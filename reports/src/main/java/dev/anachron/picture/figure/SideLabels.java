@@ -34,7 +34,8 @@ final class SideLabels {
         for (Series series : figure.series()) {
             if (series instanceof Series.Labels some) {
                 some.labels()
-                        .forEach(one -> labels.add(new Label(some.role(), one.y(), one.words())));
+                        .forEach(label ->
+                                labels.add(new Label(some.role(), label.y(), label.words())));
             }
         }
         size = labels.isEmpty() ? SIZE : Math.min(SIZE, Math.max(1, room - GAP) / widest());

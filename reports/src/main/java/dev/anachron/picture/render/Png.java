@@ -95,7 +95,7 @@ public final class Png {
             if (mark instanceof Mark.Plot plot) {
                 PlotPainter.paint(drawing, plot, graphics);
             } else {
-                Mark.simple(List.of(mark)).forEach(one -> MarkPainter.paint(graphics, one));
+                Mark.simple(List.of(mark)).forEach(simple -> MarkPainter.paint(graphics, simple));
             }
         }
         pin(graphics);

@@ -116,7 +116,7 @@ public final class Svg {
                 && mark.style() instanceof Style.Classes) {
             out.append("<rect");
             style(mark.style());
-            box(boxes.boxes().get(0));
+            box(boxes.boxes().getFirst());
             close("rect", title);
             return;
         }

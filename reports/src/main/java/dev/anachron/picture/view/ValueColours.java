@@ -64,11 +64,12 @@ public final class ValueColours {
         Map<List<Object>, List<String>> byPlace = new LinkedHashMap<>();
         judged.run().states().values().stream()
                 .limit(OfferedLoad.hasWorkload(judged) ? 0 : OF_SCRIPT)
-                .forEach(one -> Stream.ofNullable(one.value())
+                .forEach(localValue -> Stream.ofNullable(localValue.value())
                         .filter(value -> !Value.isEmpty(value))
                         .forEach(value -> byPlace.computeIfAbsent(
-                                        List.of(one.node(), one.key()), first -> new ArrayList<>())
-                                .add(text(one.key(), value))));
+                                        List.of(localValue.node(), localValue.key()),
+                                        first -> new ArrayList<>())
+                                .add(text(localValue.key(), value))));
         return byPlace.values().stream();
     }
 

@@ -31,8 +31,8 @@ public record Carried(MessageDiagram diagram) {
     private Version demanded(Operation request) {
         boolean decides = LaneNotes.isSlow(request)
                 || sent(request, Response.class)
-                        .anyMatch(one ->
-                                one instanceof Response.Behind || one instanceof Response.Lost);
+                        .anyMatch(response -> response instanceof Response.Behind
+                                || response instanceof Response.Lost);
         return sent(request, Request.class)
                 .filter(_ -> decides)
                 .map(Request::atLeast)
@@ -47,7 +47,7 @@ public record Carried(MessageDiagram diagram) {
                         .anyMatch(other -> other.id() != request.id()
                                 && other.command() instanceof Command.Write rival
                                 && rival.key().equals(write.key()))
-                && diagram.arrows().stream().anyMatch(one -> switch (one.message()) {
+                && diagram.arrows().stream().anyMatch(arrow -> switch (arrow.message()) {
                     case Request asked -> !asked.context().isNone();
                     case Response.Done done -> !done.context().isNone();
                     default -> false;
@@ -84,8 +84,8 @@ public record Carried(MessageDiagram diagram) {
 
     private <M> Stream<M> sent(Operation request, Class<M> kind) {
         return diagram.exchanges().stream()
-                .filter(one -> one.request().equals(Optional.of(request)))
-                .flatMap(one -> one.arrows().stream().map(Arrow::message))
+                .filter(exchange -> exchange.request().equals(Optional.of(request)))
+                .flatMap(exchange -> exchange.arrows().stream().map(Arrow::message))
                 .filter(kind::isInstance)
                 .map(kind::cast);
     }

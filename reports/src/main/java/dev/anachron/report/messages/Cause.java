@@ -32,7 +32,7 @@ public sealed interface Cause {
     record OfElection(List<RoleSpan> attempts) implements Cause {
         @Override
         public long fromNanos() {
-            return attempts.get(0).fromNanos();
+            return attempts.getFirst().fromNanos();
         }
 
         /** A candidate that is cut off may never learn the outcome. */
@@ -61,15 +61,15 @@ public sealed interface Cause {
     /** The election that is under way at this time, or else the next one. */
     static Optional<OfElection> election(Judged judged, long atNanos) {
         List<RoleSpan> attempts = judged.dossier().timeline().roles().stream()
-                .filter(one -> one.role().stands())
+                .filter(role -> role.role().stands())
                 .toList();
         return attempts.stream()
-                .filter(one -> one.toNanos() > atNanos)
+                .filter(span -> span.toNanos() > atNanos)
                 .findFirst()
                 .map(first -> new OfElection(attempts.stream()
-                        .filter(one -> one.role().equals(first.role())
-                                && one.fromNanos() >= first.fromNanos()
-                                && one.fromNanos() <= first.toNanos())
+                        .filter(span -> span.role().equals(first.role())
+                                && span.fromNanos() >= first.fromNanos()
+                                && span.fromNanos() <= first.toNanos())
                         .toList()));
     }
 }

@@ -21,16 +21,18 @@ public final class CauseNames {
             return Cause.election(judged, at).map(Cause.class::cast);
         }
         return own.stream()
-                .filter(one -> one.invokedNanos() == at
-                        || (one.invokedNanos() < at && at < one.returnedNanos()))
+                .filter(operation -> operation.invokedNanos() == at
+                        || (operation.invokedNanos() < at && at < operation.returnedNanos()))
                 .reduce((earlier, later) -> later)
-                .or(() -> own.stream().filter(one -> one.invokedNanos() > at).findFirst())
+                .or(() -> own.stream()
+                        .filter(operation -> operation.invokedNanos() > at)
+                        .findFirst())
                 .map(Cause.OfRequest::new);
     }
 
     static List<Operation> requests(Judged judged, String client) {
         return judged.run().history().operations().stream()
-                .filter(one -> one.client().owner().name().equals(client))
+                .filter(operation -> operation.client().owner().name().equals(client))
                 .toList();
     }
 

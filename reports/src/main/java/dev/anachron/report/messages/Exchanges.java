@@ -46,8 +46,9 @@ record Exchanges(
         }
         long lastNanos = causes.stream().mapToLong(Cause::toNanos).max().orElse(0);
         return own.stream()
-                .map(one -> one.with(Stream.concat(
-                        one.arrows().stream(), lateCopies(one, lastNanos).filter(taken::add))))
+                .map(exchange -> exchange.with(Stream.concat(
+                        exchange.arrows().stream(),
+                        lateCopies(exchange, lastNanos).filter(taken::add))))
                 .toList();
     }
 
@@ -69,26 +70,29 @@ record Exchanges(
         List<Arrow> meanwhile =
                 log.sentBetween(cause.fromNanos(), cause.toNanos()).toList();
         DescriptionParts.Request name = name(request, meanwhile);
-        Predicate<Arrow> mayBelong = one -> isBetweenNodes(one)
-                || ((one.sent().from().equals(client) || one.sent().to().equals(client))
-                        && serial(one.message()).orElse(name.serial()) == name.serial());
-        Predicate<Arrow> belongs = mayBelong.and(
-                one -> names(one).isEmpty() || names(one).contains(name) || followsRequest(one));
+        Predicate<Arrow> mayBelong = arrow -> isBetweenNodes(arrow)
+                || ((arrow.sent().from().equals(client) || arrow.sent().to().equals(client))
+                        && serial(arrow.message()).orElse(name.serial()) == name.serial());
+        Predicate<Arrow> belongs = mayBelong.and(arrow ->
+                names(arrow).isEmpty() || names(arrow).contains(name) || followsRequest(arrow));
         List<Arrow> chain = chain(log.completions.getOrDefault(request.id(), 0), cause, mayBelong);
         List<Arrow> seeds = new ArrayList<>(chain);
         // A heartbeat that carries the same entry again is not caused by the request.
         Set<List<Object>> carriers = new LinkedHashSet<>();
         meanwhile.stream()
-                .filter(mayBelong.and(one -> one.sent().from().equals(client)
-                        || (names(one).contains(name)
+                .filter(mayBelong.and(arrow -> arrow.sent().from().equals(client)
+                        || (names(arrow).contains(name)
                                 && carriers.add(List.of(
-                                        one.from(), one.to(), one.message().type(), one.fate())))))
+                                        arrow.from(),
+                                        arrow.to(),
+                                        arrow.message().type(),
+                                        arrow.fate())))))
                 .forEach(seeds::add);
         if (!request.ok()) {
             seeds.addAll(lostBySilentNodes(client, seeds, meanwhile));
         }
         seeds.addAll(laterRounds(seeds, chain, meanwhile.stream().filter(belongs)));
-        long decidedNanos = chain.isEmpty() ? cause.toNanos() : chain.get(0).sentNanos();
+        long decidedNanos = chain.isEmpty() ? cause.toNanos() : chain.getFirst().sentNanos();
         // After the answer, a further message of the same type on a link serves later requests.
         Set<List<Object>> used = new LinkedHashSet<>();
         return followed(
@@ -97,27 +101,31 @@ record Exchanges(
                 chain,
                 decidedNanos,
                 belongs,
-                one -> used.add(List.of(one.from(), one.to(), one.message().type()))
-                        || one.sentNanos() < decidedNanos
-                        || !isBetweenNodes(one));
+                arrow -> used.add(List.of(
+                                arrow.from(), arrow.to(), arrow.message().type()))
+                        || arrow.sentNanos() < decidedNanos
+                        || !isBetweenNodes(arrow));
     }
 
     /** What the asked nodes sent by a timer: the round that decided, and the wanted messages that say something new. */
     private List<Arrow> laterRounds(List<Arrow> seeds, List<Arrow> chain, Stream<Arrow> meanwhile) {
         Set<List<Object>> said = new LinkedHashSet<>();
         return meanwhile
-                .filter(one -> isBetweenNodes(one) && log.handledAs(one.sent().cause()) == null)
-                .filter(one -> seeds.stream()
+                .filter(arrow ->
+                        isBetweenNodes(arrow) && log.handledAs(arrow.sent().cause()) == null)
+                .filter(arrow -> seeds.stream()
                         .anyMatch(asked -> asked.message() instanceof Request
                                 && asked.fate() == Arrow.Fate.DELIVERED
-                                && asked.to().equals(one.from())
-                                && asked.endNanos() <= one.sentNanos()))
-                .filter(one -> (wanted.test(one)
+                                && asked.to().equals(arrow.from())
+                                && asked.endNanos() <= arrow.sentNanos()))
+                .filter(arrow -> (wanted.test(arrow)
                                 && said.add(List.of(
-                                        one.from(), one.to(), labels.label(one.message(), false))))
+                                        arrow.from(),
+                                        arrow.to(),
+                                        labels.label(arrow.message(), false))))
                         || chain.stream()
                                 .anyMatch(link ->
-                                        link.sent().cause() == one.sent().cause()))
+                                        link.sent().cause() == arrow.sent().cause()))
                 .toList();
     }
 
@@ -127,16 +135,16 @@ record Exchanges(
         long decidedNanos = cause.toNanos();
         for (RoleSpan attempt : cause.attempts()) {
             log.sentBetween(attempt.fromNanos(), attempt.fromNanos())
-                    .filter(one -> one.from().equals(attempt.node()) && isBetweenNodes(one))
+                    .filter(arrow -> arrow.from().equals(attempt.node()) && isBetweenNodes(arrow))
                     .forEach(seeds::add);
             // The winner of pre-votes, or of votes in Zab, leads only after further rounds.
             RoleSpan next = roles.stream()
-                    .filter(one -> one.node().equals(attempt.node())
-                            && one.fromNanos() >= attempt.toNanos()
-                            && !one.equals(attempt)
-                            && (one.leads() || one.role().kind() != RoleKind.LEADER))
-                    .dropWhile(one -> attempt.role().kind() == RoleKind.PRE_CANDIDATE
-                            && one.role().kind() == RoleKind.CANDIDATE)
+                    .filter(role -> role.node().equals(attempt.node())
+                            && role.fromNanos() >= attempt.toNanos()
+                            && !role.equals(attempt)
+                            && (role.leads() || role.role().kind() != RoleKind.LEADER))
+                    .dropWhile(role -> attempt.role().kind() == RoleKind.PRE_CANDIDATE
+                            && role.role().kind() == RoleKind.CANDIDATE)
                     .findFirst()
                     .orElse(null);
             if (next != null && next.leads()) {
@@ -152,7 +160,8 @@ record Exchanges(
                 chain,
                 decidedNanos,
                 this::isBetweenNodes,
-                one -> used.add(List.of(one.from(), one.to(), one.message().text())));
+                arrow -> used.add(
+                        List.of(arrow.from(), arrow.to(), arrow.message().text())));
     }
 
     /** The seeds and all that they caused, in the order of sending. */
@@ -164,7 +173,7 @@ record Exchanges(
             Predicate<Arrow> belongs,
             Predicate<Arrow> isNew) {
         PriorityQueue<Arrow> open = new PriorityQueue<>(
-                Comparator.comparingLong((Arrow one) -> one.sent().id())
+                Comparator.comparingLong((Arrow arrow) -> arrow.sent().id())
                         .thenComparingLong(Arrow::endNanos));
         open.addAll(seeds);
         Set<Arrow> seen = new LinkedHashSet<>();
@@ -179,7 +188,7 @@ record Exchanges(
         return new Exchange(
                 cause,
                 found,
-                new TreeSet<>(chain.stream().map(one -> one.sent().id()).toList()),
+                new TreeSet<>(chain.stream().map(arrow -> arrow.sent().id()).toList()),
                 decidedNanos);
     }
 
@@ -202,11 +211,12 @@ record Exchanges(
                     && asked.fate() == Arrow.Fate.DELIVERED
                     && log.causedBy(asked.input()).isEmpty()) {
                 meanwhile.stream()
-                        .filter(one -> one.from().equals(asked.to())
-                                && one.sentNanos() >= asked.endNanos()
-                                && one.fate() == Arrow.Fate.LOST
-                                && isBetweenNodes(one))
-                        .forEach(one -> byLink.putIfAbsent(List.of(one.from(), one.to()), one));
+                        .filter(arrow -> arrow.from().equals(asked.to())
+                                && arrow.sentNanos() >= asked.endNanos()
+                                && arrow.fate() == Arrow.Fate.LOST
+                                && isBetweenNodes(arrow))
+                        .forEach(arrow ->
+                                byLink.putIfAbsent(List.of(arrow.from(), arrow.to()), arrow));
             }
         }
         return List.copyOf(byLink.values());
@@ -214,22 +224,23 @@ record Exchanges(
 
     /** The first message that brought a write to each node that its own messages had missed: by gossip, a hint or a later batch. */
     private Stream<Arrow> lateCopies(Exchange exchange, long untilNanos) {
-        Operation write = exchange.request().filter(one -> !one.isRead()).orElse(null);
+        Operation write =
+                exchange.request().filter(operation -> !operation.isRead()).orElse(null);
         if (write == null) {
             return Stream.empty();
         }
         DescriptionParts.Request name = name(write, exchange.arrows());
         Set<NodeId> reached = new TreeSet<>();
         exchange.arrows().stream()
-                .filter(one -> one.fate() == Arrow.Fate.DELIVERED)
-                .forEach(one -> reached.add(one.to()));
+                .filter(arrow -> arrow.fate() == Arrow.Fate.DELIVERED)
+                .forEach(arrow -> reached.add(arrow.to()));
         return log.sentBetween(write.invokedNanos(), SimTime.NEVER)
-                .filter(one -> (one.sentNanos() <= untilNanos || wanted.test(one))
-                        && isBetweenNodes(one)
-                        && one.fate() == Arrow.Fate.DELIVERED
-                        && !reached.contains(one.to())
-                        && (names(one).contains(name) || stores(one, write.version()))
-                        && reached.add(one.to()));
+                .filter(arrow -> (arrow.sentNanos() <= untilNanos || wanted.test(arrow))
+                        && isBetweenNodes(arrow)
+                        && arrow.fate() == Arrow.Fate.DELIVERED
+                        && !reached.contains(arrow.to())
+                        && (names(arrow).contains(name) || stores(arrow, write.version()))
+                        && reached.add(arrow.to()));
     }
 
     private boolean stores(Arrow arrow, Version version) {
@@ -252,8 +263,8 @@ record Exchanges(
     /** The client and serial number by which messages and log entries name an operation. */
     static DescriptionParts.Request name(Operation request, List<Arrow> among) {
         long serial = among.stream()
-                .filter(one -> one.sent().from().equals(request.client()))
-                .flatMap(one -> serial(one.message()).stream())
+                .filter(arrow -> arrow.sent().from().equals(request.client()))
+                .flatMap(arrow -> serial(arrow.message()).stream())
                 .findFirst()
                 .orElse(0L);
         return new DescriptionParts.Request(request.client(), serial);

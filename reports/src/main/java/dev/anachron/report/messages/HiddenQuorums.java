@@ -47,26 +47,27 @@ record HiddenQuorums(MessageDiagram diagram, MessageLog log) {
     /** What its sender had got for a request: it names the request, repeats what decided, or confirms a copy. */
     private List<Arrow> replies(Arrow answer, Operation request, Exchange exchange) {
         DescriptionParts.Request name = Exchanges.name(request, exchange.arrows());
-        Predicate<Arrow> names = one -> Exchanges.names(one).contains(name);
+        Predicate<Arrow> names = arrow -> Exchanges.names(arrow).contains(name);
         Cards learners = new Cards(
                 diagram.judged().run().states(),
                 answer.sentNanos(),
-                one -> one.meaning().kind() == Kind.NO_VOTE);
+                change -> change.meaning().kind() == Kind.NO_VOTE);
         List<Arrow> got = received(
                         answer.from(), request.invokedNanos(), answer.sent().cause())
-                .filter(one -> causes(one).noneMatch(cause -> cause.message() instanceof Request))
-                .filter(one ->
-                        learners.find(Kind.NO_VOTE, one.from(), one.sentNanos()).isEmpty())
+                .filter(arrow ->
+                        causes(arrow).noneMatch(cause -> cause.message() instanceof Request))
+                .filter(arrow -> learners.find(Kind.NO_VOTE, arrow.from(), arrow.sentNanos())
+                        .isEmpty())
                 .toList();
         String deciding = got.reversed().stream()
                 .filter(exchange::isDecisive)
                 .findFirst()
-                .filter(names.or(one -> Exchanges.names(one).isEmpty()))
-                .map(one -> one.message().text())
+                .filter(names.or(arrow -> Exchanges.names(arrow).isEmpty()))
+                .map(arrow -> arrow.message().text())
                 .orElse("");
         return got.stream()
-                .filter(names.or(one -> one.message().text().equals(deciding))
-                        .or(one -> causes(one)
+                .filter(names.or(arrow -> arrow.message().text().equals(deciding))
+                        .or(arrow -> causes(arrow)
                                 .filter(names.and(log::changes))
                                 .anyMatch(copy -> copy.from().equals(answer.from()))))
                 .toList();
@@ -94,23 +95,23 @@ record HiddenQuorums(MessageDiagram diagram, MessageLog log) {
 
     /** If it made a leader, the earlier ones with the same answer and the same first field, which is the epoch. */
     private List<Arrow> otherVotes(Arrow vote) {
-        Function<Arrow, List<?>> said = one -> List.of(
-                one.message().gist(),
-                DescriptionParts.of(one.message()).stream().limit(2).toList());
+        Function<Arrow, List<?>> said = arrow -> List.of(
+                arrow.message().gist(),
+                DescriptionParts.of(arrow.message()).stream().limit(2).toList());
         return diagram.judged().dossier().timeline().leaderships().stream()
                         .noneMatch(won -> won.began().cause() == vote.input())
                 ? List.of()
                 : received(vote.to(), 0, vote.input())
-                        .filter(one -> !one.from().equals(vote.from())
-                                && said.apply(one).equals(said.apply(vote)))
+                        .filter(arrow -> !arrow.from().equals(vote.from())
+                                && said.apply(arrow).equals(said.apply(vote)))
                         .toList();
     }
 
     /** What nodes sent from a moment on, in the order in which this one handled it, up to an input. */
     private Stream<Arrow> received(NodeId node, long fromNanos, int input) {
         return log.sentBetween(fromNanos, SimTime.NEVER)
-                .filter(one -> one.to().equals(node) && diagram.isNode(one.from()))
-                .filter(one -> one.fate() == Arrow.Fate.DELIVERED && one.input() <= input)
+                .filter(arrow -> arrow.to().equals(node) && diagram.isNode(arrow.from()))
+                .filter(arrow -> arrow.fate() == Arrow.Fate.DELIVERED && arrow.input() <= input)
                 .sorted(Comparator.comparingInt(Arrow::input));
     }
 
@@ -119,8 +120,8 @@ record HiddenQuorums(MessageDiagram diagram, MessageLog log) {
         List<NodeId> senders =
                 round(among, like).map(Arrow::from).distinct().sorted().toList();
         Stream<Arrow> drawn = round(among, like)
-                .filter(one -> diagram.arrows().stream()
-                        .anyMatch(same -> same.sent().id() == one.sent().id()));
+                .filter(arrow -> diagram.arrows().stream()
+                        .anyMatch(same -> same.sent().id() == arrow.sent().id()));
         return drawn.map(Arrow::from).toList().containsAll(senders) ? List.of() : senders;
     }
 
@@ -137,7 +138,7 @@ record HiddenQuorums(MessageDiagram diagram, MessageLog log) {
         for (Noted chosen : diagram.judged().run().trace().events().noted(Fact.Chosen.class)) {
             if (chosen.cause() == last.input()) {
                 return causes(last).noneMatch(log::changes)
-                        && round(replies, last).allMatch(one -> one.from().equals(last.from()));
+                        && round(replies, last).allMatch(arrow -> arrow.from().equals(last.from()));
             }
         }
         return false;
@@ -145,7 +146,7 @@ record HiddenQuorums(MessageDiagram diagram, MessageLog log) {
 
     private static Stream<Arrow> round(List<Arrow> among, Arrow like) {
         return among.stream()
-                .filter(one -> one.message().type().equals(like.message().type()));
+                .filter(arrow -> arrow.message().type().equals(like.message().type()));
     }
 
     private boolean isFromLeader(Arrow arrow) {

@@ -40,40 +40,41 @@ public final class LaneNotes {
     public List<List<Reason>> reasons() {
         Set<Integer> inputs = new TreeSet<>();
         diagram.arrows()
-                .forEach(one -> inputs.addAll(List.of(one.input(), one.sent().cause())));
+                .forEach(arrow ->
+                        inputs.addAll(List.of(arrow.input(), arrow.sent().cause())));
         inputs.remove(TraceEvent.NO_INPUT);
         Interval time = diagram.time();
         Map<String, List<Reason>> byWords = new LinkedHashMap<>();
         diagram.judged().run().trace().reasons().stream()
-                .filter(one ->
-                        one.atNanos() >= time.fromNanos() && diagram.nodes().contains(one.node()))
-                .filter(one -> one.kind() == Reason.Kind.WAITS
-                        ? isLongWait(one)
-                        : inputs.contains(one.cause()))
+                .filter(reason -> reason.atNanos() >= time.fromNanos()
+                        && diagram.nodes().contains(reason.node()))
+                .filter(reason -> reason.kind() == Reason.Kind.WAITS
+                        ? isLongWait(reason)
+                        : inputs.contains(reason.cause()))
                 .sorted(Comparator.comparing(Reason::kind))
-                .forEach(one -> {
+                .forEach(reason -> {
                     List<Reason> same =
-                            byWords.computeIfAbsent(one.why(), first -> new ArrayList<>());
+                            byWords.computeIfAbsent(reason.why(), first -> new ArrayList<>());
                     // A wait is marked where it begins, and a rule where it decided last.
-                    same.removeIf(other ->
-                            one.kind() != Reason.Kind.WAITS && other.node().equals(one.node()));
-                    if (same.stream().noneMatch(other -> other.node().equals(one.node()))) {
-                        same.add(one);
+                    same.removeIf(other -> reason.kind() != Reason.Kind.WAITS
+                            && other.node().equals(reason.node()));
+                    if (same.stream().noneMatch(other -> other.node().equals(reason.node()))) {
+                        same.add(reason);
                     }
                 });
         return byWords.values().stream()
                 .limit(REASONS_AT_MOST)
-                .sorted(Comparator.comparingLong(same -> same.get(0).atNanos()))
+                .sorted(Comparator.comparingLong(same -> same.getFirst().atNanos()))
                 .toList();
     }
 
     /** The wait of a single request is what its diagram is about, however short it is. */
     private boolean isLongWait(Reason reason) {
         return diagram.requests().stream()
-                .anyMatch(one -> one.client().equals(reason.party())
-                        && one.invokedNanos() <= reason.atNanos()
-                        && reason.atNanos() < one.returnedNanos()
-                        && (diagram.requests().size() == 1 || isSlow(one)));
+                .anyMatch(request -> request.client().equals(reason.party())
+                        && request.invokedNanos() <= reason.atNanos()
+                        && reason.atNanos() < request.returnedNanos()
+                        && (diagram.requests().size() == 1 || isSlow(request)));
     }
 
     /** Whether a request took so long that a diagram without a scale must say so. */
@@ -83,13 +84,14 @@ public final class LaneNotes {
 
     /** {@code n2 waited for a majority}. */
     public static String sentence(List<Reason> same) {
-        Reason first = same.get(0);
+        Reason first = same.getFirst();
         List<NodeId> who = same.stream().map(Reason::node).sorted().toList();
         if (first.kind() == Reason.Kind.WAITS) {
             return NodeId.list(who) + " waited for " + first.why() + ".";
         }
         // These reasons are worded for a single node.
-        return who.get(0) + (first.kind() == Reason.Kind.REFUSES ? ": " : " ") + first.why() + "."
+        return who.getFirst() + (first.kind() == Reason.Kind.REFUSES ? ": " : " ") + first.why()
+                + "."
                 + (who.size() > 1
                         ? " The same for " + NodeId.list(who.subList(1, who.size())) + "."
                         : "");
@@ -102,7 +104,7 @@ public final class LaneNotes {
             long leastNanos = Math.max(
                     SimTime.MILLI,
                     exchange.request()
-                            .map(one -> one.latencyNanos() / FIFTH)
+                            .map(operation -> operation.latencyNanos() / FIFTH)
                             .orElse(SimTime.NEVER));
             for (Arrow arrow : exchange.arrows()) {
                 log.effects.getOrDefault(arrow.input(), List.of()).stream()

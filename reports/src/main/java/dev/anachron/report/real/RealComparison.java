@@ -43,9 +43,9 @@ public record RealComparison(
             long lateNanos) {
         boolean leftUntested(String promise) {
             return report.judged().findings().stream()
-                    .anyMatch(one -> one.checker().equals(promise)
-                            && !one.verdict().tested()
-                            && !report.deciding().contains(one));
+                    .anyMatch(finding -> finding.checker().equals(promise)
+                            && !finding.verdict().tested()
+                            && !report.deciding().contains(finding));
         }
     }
 
@@ -53,22 +53,23 @@ public record RealComparison(
     public record Promise(String name, List<Verdict.Status> real, List<Verdict.Status> simulated) {
         public boolean isDecided() {
             return Stream.of(real, simulated)
-                    .allMatch(side -> side.stream().anyMatch(one -> one != Verdict.Status.UNKNOWN));
+                    .allMatch(side ->
+                            side.stream().anyMatch(status -> status != Verdict.Status.UNKNOWN));
         }
 
         /** Whether a real run got a verdict that no seed gets. */
         public boolean disagrees() {
             return isDecided()
                     && real.stream()
-                            .anyMatch(one ->
-                                    one != Verdict.Status.UNKNOWN && !simulated.contains(one));
+                            .anyMatch(status -> status != Verdict.Status.UNKNOWN
+                                    && !simulated.contains(status));
         }
     }
 
     /** The values of some runs, in ascending order; at least one. */
     public record Range(List<Double> values) {
         public double least() {
-            return values.get(0);
+            return values.getFirst();
         }
 
         public double most() {
@@ -101,7 +102,7 @@ public record RealComparison(
         /** One for some seeds only cannot be refuted by a few runs. */
         public boolean isRefuted() {
             return expectation.sense() == Expectation.Sense.ALWAYS
-                    && results.stream().anyMatch(one -> !one.met());
+                    && results.stream().anyMatch(met -> !met.met());
         }
     }
 
@@ -151,8 +152,8 @@ public record RealComparison(
                             (quantity, real, seeds) ->
                                     new Measurement(quantity, range(real), range(seeds)))
                     .stream()
-                    .filter(one -> Double.isFinite(
-                            Math.min(one.real().least(), one.simulated().least())))
+                    .filter(measurement -> Double.isFinite(Math.min(
+                            measurement.real().least(), measurement.simulated().least())))
                     .toList();
         }
 
@@ -182,9 +183,9 @@ public record RealComparison(
                             promises().stream().filter(Promise::disagrees).map(Promise::name),
                             script().stream().filter(Transaction::disagrees).map(Transaction::name),
                             measurements().stream()
-                                    .filter(one ->
-                                            one.disagrees() && !one.quantity().dependsOnMachine())
-                                    .map(one -> one.quantity().words()))
+                                    .filter(measurement -> measurement.disagrees()
+                                            && !measurement.quantity().dependsOnMachine())
+                                    .map(measurement -> measurement.quantity().words()))
                     .flatMap(names -> names)
                     .toList();
         }
@@ -197,10 +198,10 @@ public record RealComparison(
         private <K, V, R> List<R> paired(
                 Function<RunSample, Map<K, V>> part, Pairing<K, V, R> row) {
             BiFunction<List<RunSample>, K, List<V>> values = (side, key) -> side.stream()
-                    .flatMap(one -> Stream.ofNullable(part.apply(one).get(key)))
+                    .flatMap(sample -> Stream.ofNullable(part.apply(sample).get(key)))
                     .toList();
             return real().stream()
-                    .flatMap(one -> part.apply(one).keySet().stream())
+                    .flatMap(sample -> part.apply(sample).keySet().stream())
                     .distinct()
                     .filter(key -> !values.apply(simulated, key).isEmpty())
                     .map(key ->

@@ -44,7 +44,8 @@ public record Benchmark(String name, String what, Setup setup, long seed) {
         try {
             Scenario scenario = ScenarioLoader.load(new Library().find(name), SweepTiming.FULL_LOAD)
                     .scenario();
-            return new Benchmark(name, what, scenario.variants().get(0).setup(), scenario.seed());
+            return new Benchmark(
+                    name, what, scenario.variants().getFirst().setup(), scenario.seed());
         } catch (UnknownScenarioException | InvalidScenarioException e) {
             throw new IllegalStateException("the catalogue has no good " + name, e);
         }

@@ -129,7 +129,7 @@ public final class SweepTiming {
         long runs = 0;
         for (int i = 0; i < seeds; i++) {
             runs += crew.run(List.of(new Task(0, nextSeed.getAndIncrement())))
-                    .get(0)
+                    .getFirst()
                     .size();
         }
         return runs;

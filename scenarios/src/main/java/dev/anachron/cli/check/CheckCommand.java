@@ -220,11 +220,11 @@ public final class CheckCommand extends Subcommand {
     /** A store that never answers breaks no model, but must not pass a build. */
     private static List<Finding> undecidedWithout(long successes, List<Finding> findings) {
         return findings.stream()
-                .map(one -> successes > 0 || one.status() == Verdict.Status.INVALID
-                        ? one
+                .map(finding -> successes > 0 || finding.status() == Verdict.Status.INVALID
+                        ? finding
                         : new Finding(
-                                one.checker(),
-                                one.promise(),
+                                finding.checker(),
+                                finding.promise(),
                                 Verdict.unknown("No operation succeeded.")))
                 .toList();
     }
@@ -233,7 +233,7 @@ public final class CheckCommand extends Subcommand {
     private int conclude(JudgedFile judged, Terminal terminal) throws CannotWriteException {
         List<String> unjudged = brokenInRun.stream()
                 .filter(name -> judged.findings().stream()
-                        .noneMatch(one -> one.checker().equals(name)))
+                        .noneMatch(finding -> finding.checker().equals(name)))
                 .toList();
         if (levels.isEmpty() && !unjudged.isEmpty()) {
             notes.add("Not judged here, but violated in the run: " + String.join(", ", unjudged)
@@ -384,7 +384,7 @@ public final class CheckCommand extends Subcommand {
                         .findFirst()
                         .orElseThrow(),
                 Stream.of(ObjectType.values())
-                        .filter(one -> one.text().equals(model))
+                        .filter(objectType -> objectType.text().equals(model))
                         .findFirst()
                         .orElse(ObjectType.AUTO),
                 initial,
@@ -402,7 +402,7 @@ public final class CheckCommand extends Subcommand {
                 .filter(name -> !name.equals(judged))
                 .toList();
         notes.add("Only variant " + judged + " was judged. Not judged: " + String.join(", ", others)
-                + "; add --variant " + others.get(0)
+                + "; add --variant " + others.getFirst()
                 + (others.size() == 1 ? " to judge it." : " or another name to judge one."));
     }
 

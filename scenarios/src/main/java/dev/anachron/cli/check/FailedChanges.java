@@ -22,10 +22,11 @@ final class FailedChanges {
             return List.of();
         }
         List<Operation> changes = history.operations().stream()
-                .filter(one -> one.command().key().equals(seer.command().key()))
-                .filter(one -> !one.isRead() && !seer.precedes(one))
+                .filter(operation ->
+                        operation.command().key().equals(seer.command().key()))
+                .filter(operation -> !operation.isRead() && !seer.precedes(operation))
                 .toList();
-        return changes.stream().allMatch(one -> one.command() instanceof Command.Add)
+        return changes.stream().allMatch(change -> change.command() instanceof Command.Add)
                 ? ofCounter(seer, changes)
                 : ofValues(seer, changes);
     }
@@ -38,10 +39,10 @@ final class FailedChanges {
         unexplained.add(found);
         unexplained.remove(Value.NIL);
         changes.stream()
-                .filter(one -> !failed(one))
-                .forEach(one -> unexplained.remove(made(one.command())));
+                .filter(change -> !failed(change))
+                .forEach(change -> unexplained.remove(made(change.command())));
         return changes.stream()
-                .filter(one -> unexplained.contains(made(one.command())))
+                .filter(change -> unexplained.contains(made(change.command())))
                 .limit(1)
                 .toList();
     }

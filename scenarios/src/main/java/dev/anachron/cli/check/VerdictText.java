@@ -135,9 +135,9 @@ final class VerdictText {
         Stream.ofNullable(history).forEach(all -> order(all, verdicts));
         // Only its reason tells what it means that this promise was kept.
         findings.stream()
-                .filter(one ->
-                        one.checker().equals(NothingLost.NAME) && one.status() == Status.VALID)
-                .forEach(one -> reasons(List.of(one)));
+                .filter(finding -> finding.checker().equals(NothingLost.NAME)
+                        && finding.status() == Status.VALID)
+                .forEach(finding -> reasons(List.of(finding)));
         Map<String, List<Finding>> byReason = new LinkedHashMap<>();
         findings.stream()
                 .filter(finding -> finding.verdict().status() != Status.VALID)
@@ -314,7 +314,7 @@ final class VerdictText {
 
     /** Prints each reason once, with all models to which it applies. */
     private void reasons(List<Finding> alike) {
-        Verdict verdict = alike.get(0).verdict();
+        Verdict verdict = alike.getFirst().verdict();
         line("");
         line(alike.stream()
                         .map(Finding::checker)

@@ -69,7 +69,7 @@ final class ViolationHints {
                 // A compare-and-set fails every day, so an initial value that explains all is
                 // likelier.
                 .filter(some -> option.isEmpty()
-                        || !(some.get(0).command() instanceof Command.CompareAndSet))
+                        || !(some.getFirst().command() instanceof Command.CompareAndSet))
                 .findFirst()
                 .orElse(List.of());
         String advice = failed.isEmpty() ? option : failure(failed);
@@ -84,9 +84,9 @@ final class ViolationHints {
                         ? ""
                         : " The listed operations are an excerpt: the proof needs others, too.");
         Stream<Evidence> cited = failed.stream()
-                .filter(one -> !shown.contains(one))
+                .filter(operation -> !shown.contains(operation))
                 .limit(FAILED_AT_MOST)
-                .map(one -> TimedEvidence.of(one, read.history().words()));
+                .map(operation -> TimedEvidence.of(operation, read.history().words()));
         return hint.isEmpty()
                 ? finding
                 : new Finding(
@@ -112,9 +112,10 @@ final class ViolationHints {
         return Lattice.MAP
                 .allBrokenBelow(verdicts, model)
                 .map(name -> Objects.requireNonNull(findings.get(name)))
-                .filter(one -> isProof(one.checker(), shown(one.verdict())))
+                .filter(finding -> isProof(finding.checker(), shown(finding.verdict())))
                 .findFirst()
-                .map(one -> LevelMap.includesBroken(one.checker(), addedTo(one).verdict()));
+                .map(finding -> LevelMap.includesBroken(
+                        finding.checker(), addedTo(finding).verdict()));
     }
 
     /** Whether these operations alone violate the model. */
@@ -145,12 +146,12 @@ final class ViolationHints {
                                         ? HistoryJudgement.kept(excerpt, read.kept())
                                         : HistoryJudgement.of(
                                                         excerpt, List.of(model), EXCERPT_BUDGET)
-                                                .get(0))
+                                                .getFirst())
                                 .status();
     }
 
     private String failure(List<Operation> failed) {
-        Operation first = failed.get(0);
+        Operation first = failed.getFirst();
         return " (The answer fits "
                 + (failed.size() == 1
                         ? first.client().owner() + "'s "
@@ -195,7 +196,8 @@ final class ViolationHints {
     private boolean helps(String initial, String checker) {
         List<Finding> then = byInitial.computeIfAbsent(initial, judgeWithInitial);
         return then.stream()
-                .anyMatch(one -> one.checker().equals(checker) && one.status() != Status.INVALID);
+                .anyMatch(finding ->
+                        finding.checker().equals(checker) && finding.status() != Status.INVALID);
     }
 
     private List<Operation> shown(Verdict verdict) {

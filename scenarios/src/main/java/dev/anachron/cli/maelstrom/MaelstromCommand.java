@@ -196,7 +196,7 @@ public final class MaelstromCommand extends Subcommand {
             throws CannotWriteException, IOException, InvalidScenarioException {
         Loaded loaded = load(test, one, readyNanos);
         ProgramProtocol program = (ProgramProtocol)
-                loaded.scenario().variants().get(0).setup().cluster().protocol();
+                loaded.scenario().variants().getFirst().setup().cluster().protocol();
         String name = loaded.scenario().name();
         Path folder = out != null
                 ? out
@@ -209,7 +209,7 @@ public final class MaelstromCommand extends Subcommand {
             List<Simulated> runs =
                     Runs.simulate(loaded.scenario(), Runs.Simulator.watching(stores, 1), headline);
             Judged judged = WorkLine.during(terminal(), "judging", () -> Judgement.check(runs))
-                    .get(0);
+                    .getFirst();
             if (readyNanos == 0 && program.readyNanos() > SimTime.MILLI) {
                 return run(
                         test,

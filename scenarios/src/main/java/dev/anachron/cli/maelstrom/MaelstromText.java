@@ -73,8 +73,8 @@ final class MaelstromText {
             rows.add(List.of(
                     "stable-latencies",
                     StableLatency.ALL.stream()
-                            .map(one -> Digits.text(one.percent() / 100.0, 2) + ": "
-                                    + number(one.name()) + " ms")
+                            .map(latency -> Digits.text(latency.percent() / 100.0, 2) + ": "
+                                    + number(latency.name()) + " ms")
                             .collect(Collectors.joining(", "))));
         }
         layout.line("");
@@ -136,7 +136,7 @@ final class MaelstromText {
     /** A test without requests lacks some. */
     private double measure(String name) {
         return judged.measures().stream()
-                .filter(one -> one.measure().equals(name))
+                .filter(measure -> measure.measure().equals(name))
                 .mapToDouble(Judged.Measured::value)
                 .findFirst()
                 .orElse(Double.NaN);

@@ -79,8 +79,8 @@ public final class OutputFolder {
             return List.of();
         }
         try (Stream<Path> all = Files.list(parent)) {
-            return all.filter(
-                            one -> one.equals(usual) || one.toString().startsWith(usual + CHANGED))
+            return all.filter(path ->
+                            path.equals(usual) || path.toString().startsWith(usual + CHANGED))
                     .sorted()
                     .toList();
         }

@@ -48,7 +48,8 @@ public final class PromiseArgument {
                 arguments.headline(terminal, true));
         List<Judged> variants = WorkLine.during(terminal, "judging", () -> Judgement.check(runs));
         List<Broken> broken = RunSummary.of(loaded.scenario(), variants).applyTo(variants).stream()
-                .flatMap(judged -> broken(judged).map(one -> new Broken(judged, one)).stream())
+                .flatMap(judged ->
+                        broken(judged).map(finding -> new Broken(judged, finding)).stream())
                 .toList();
         if (broken.isEmpty()) {
             throw nothing(arguments, loaded.scenario().seed());

@@ -87,7 +87,7 @@ public final class CompareCommand extends Subcommand {
                 line("");
             }
             comparisons.add(Comparison.of(pair));
-            print(comparisons.get(comparisons.size() - 1));
+            print(comparisons.getLast());
             if (stored.size() > 1) {
                 printTable(new TreeMap<>(Map.of("A", pair.first(), "B", pair.second())));
             }
@@ -95,7 +95,7 @@ public final class CompareCommand extends Subcommand {
         if (stored.size() == 1) {
             Map<String, Comparison.Side> variants = new LinkedHashMap<>();
             comparisons.stream()
-                    .flatMap(one -> Stream.of(one.first(), one.second()))
+                    .flatMap(comparison -> Stream.of(comparison.first(), comparison.second()))
                     .forEach(side -> variants.put(side.variant().name(), side));
             printTable(variants);
         }

@@ -73,7 +73,7 @@ public final class ExportCommand extends Subcommand {
             Scenario scenario = Replay.load(stored, List.of(wanted.name())).scenario();
             Headline progress = new Headline(terminal, false);
             Run run = Runs.simulate(scenario, Runs.Simulator.keeping(stores), progress)
-                    .get(0)
+                    .getFirst()
                     .run();
             if (!run.trace().hash().equals(wanted.traceHash())) {
                 terminal.err()
@@ -94,7 +94,7 @@ public final class ExportCommand extends Subcommand {
     private Export export() {
         List<String> names = Exports.ALL.stream().map(Export::name).toList();
         return Exports.ALL.stream()
-                .filter(one -> one.name().equals(format))
+                .filter(export -> export.name().equals(format))
                 .findFirst()
                 .orElseThrow(() -> usage(
                         format.isEmpty()

@@ -43,7 +43,7 @@ final class Partings {
                         "    " + terminal.bold(who) + "  ",
                         lines.isEmpty()
                                 ? "(the trace ends here)"
-                                : lines.get(0).toString().strip());
+                                : lines.getFirst().toString().strip());
     }
 
     private void lines(String who, List<TraceLine> lines) {

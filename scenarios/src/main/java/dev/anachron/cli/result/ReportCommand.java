@@ -65,7 +65,7 @@ public final class ReportCommand extends Subcommand {
         for (Path result : results) {
             stored.add(ResultSearch.read(result, "report"));
         }
-        Path page = stored.size() == 1 ? one(stored.get(0)) : several(stored);
+        Path page = stored.size() == 1 ? one(stored.getFirst()) : several(stored);
         SideBySide.present(page, open, terminal());
         return Exit.OK;
     }
@@ -76,7 +76,7 @@ public final class ReportCommand extends Subcommand {
         if (out == null) {
             charts.tellMissing(
                     stored.folder(),
-                    stored.variants().stream().map(one -> one.name()).toList());
+                    stored.variants().stream().map(variant -> variant.name()).toList());
             charts.tellMissingLetters(
                     stored.folder(), page.page().question() + page.page().bareAnswer());
             return stored.folder().resolve("report.html");

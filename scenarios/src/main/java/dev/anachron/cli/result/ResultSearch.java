@@ -82,7 +82,7 @@ public final class ResultSearch {
         List<Path> results = resultsIn(catalogued || isName(given) ? Path.of("out", name) : given);
         if (!results.isEmpty()) {
             return "is no result folder; type for example: anachron " + command + " "
-                    + Shell.quoted(results.get(0).toString());
+                    + Shell.quoted(results.getFirst().toString());
         }
         Path scenario = Files.isDirectory(given) && !catalogued
                 ? given.resolve(ResultFiles.SCENARIO)

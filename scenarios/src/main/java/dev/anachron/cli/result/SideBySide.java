@@ -54,8 +54,8 @@ final class SideBySide {
                 name(comparison.first()),
                 name(comparison.second()),
                 comparison.settings(),
-                parting.map(one -> one.atNanos() / 1e9).orElse(Double.NaN),
-                parting.map(one -> told(one, comparison))
+                parting.map(divergence -> divergence.atNanos() / 1e9).orElse(Double.NaN),
+                parting.map(divergence -> told(divergence, comparison))
                         .orElse(List.of(
                                 comparison.same()
                                         ? "They are the same."

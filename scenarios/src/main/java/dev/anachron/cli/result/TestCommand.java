@@ -84,7 +84,7 @@ public final class TestCommand extends Subcommand {
         List<TestResult> all = new ArrayList<>();
         for (Path test : tests) {
             all.add(results(test));
-            text.print(all.get(all.size() - 1));
+            text.print(all.getLast());
         }
         text.sum(all);
         if (file != null) {

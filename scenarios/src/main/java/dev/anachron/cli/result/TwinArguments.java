@@ -106,7 +106,7 @@ final class TwinArguments {
         Source source = new Library().find(String.valueOf(scenario));
         List<String> variants = variant == null ? List.of() : List.of(variant);
         Loaded loaded = ScenarioLoader.load(source, new Overrides(changes, seed, variants));
-        String first = loaded.scenario().variants().get(0).name();
+        String first = loaded.scenario().variants().getFirst().name();
         return ScenarioLoader.load(source, new Overrides(changes, seed, List.of(first)));
     }
 

@@ -27,8 +27,8 @@ final class ChartPaths {
         // An author may compare any two variants, and a shorter outage may have its price.
         Told told = report.scenario().told();
         boolean cure = told.slides().stream()
-                .filter(one -> one.hasTwoDiagrams()
-                        && one.variants().stream().noneMatch(told.changed()::contains))
+                .filter(slide -> slide.hasTwoDiagrams()
+                        && slide.variants().stream().noneMatch(told.changed()::contains))
                 .findFirst()
                 .map(aimed -> Rivals.ofViolation(report)
                         .anyMatch(two -> aimed.variants()
@@ -58,7 +58,9 @@ final class ChartPaths {
 
     /** In a slide, the scenario as written has an empty name. */
     private static String name(Report report, Judged judged) {
-        return judged.variant().name().equals(report.variants().get(0).variant().name())
+        return judged.variant()
+                        .name()
+                        .equals(report.variants().getFirst().variant().name())
                 ? ""
                 : judged.variant().name();
     }
@@ -83,7 +85,7 @@ final class ChartPaths {
                         : Answer.of(report).text())
                 + report.main().run().history().operations().stream()
                         .limit(COMMANDS_AT_MOST)
-                        .map(one -> CommandWords.of(one.command()))
+                        .map(operation -> CommandWords.of(operation.command()))
                         .collect(Collectors.joining());
     }
 

@@ -267,7 +267,9 @@ public final class RunCommand extends Subcommand {
         }
         charts.tellMissing(
                 folder,
-                report.variants().stream().map(one -> one.variant().name()).toList());
+                report.variants().stream()
+                        .map(variant -> variant.variant().name())
+                        .toList());
         charts.tellMissingLetters(folder, ChartPaths.textOfUser(report));
         present(folder);
         return switch (Judgement.outcome(report)) {

@@ -40,20 +40,21 @@ public final class ShortTranscript {
         if (report.variants().size() > 1 && !inHeading) {
             layout.line("");
             layout.table(VariantDescription.ofAll(report.scenario().variants(), this::fits).stream()
-                    .map(one -> List.of(terminal.bold(one.variant()), one.words()))
+                    .map(entry -> List.of(terminal.bold(entry.variant()), entry.words()))
                     .toList());
         }
         List<Judged> remarked = report.variants().stream()
-                .filter(one -> !(told && isMain(one)) && hasRemarks(one))
+                .filter(variant -> !(told && isMain(variant)) && hasRemarks(variant))
                 .toList();
         if (told || !remarked.isEmpty()) {
             layout.line("");
         }
         if (told) {
             remarks(main, inHeading ? bothVariants(main) : "");
-            story.ifPresentOrElse(one -> parts.story(main, one), () -> parts.fewSteps(main));
+            story.ifPresentOrElse(
+                    shortStory -> parts.story(main, shortStory), () -> parts.fewSteps(main));
         }
-        remarked.forEach(one -> remarks(one, ""));
+        remarked.forEach(judged -> remarks(judged, ""));
         FittedTable.printBriefly(RunTable.of(report, FittedTable.room(terminal, false)), terminal);
         new ClosingAnswer(terminal, report).print(() -> {});
         layout.line("");
@@ -63,9 +64,9 @@ public final class ShortTranscript {
         // A reader who changes a setting is usually trying a remedy.
         if (report.sets().isEmpty()
                 && report.variants().stream()
-                        .flatMap(one -> one.expectations().stream())
-                        .anyMatch(one -> one.refuted()
-                                && one.expectation().demand() instanceof Expectation.Violated)) {
+                        .flatMap(variant -> variant.expectations().stream())
+                        .anyMatch(met -> met.refuted()
+                                && met.expectation().demand() instanceof Expectation.Violated)) {
             layout.line("For the usual reasons, see 'My violation did not happen' in the manual.");
         }
     }
@@ -75,7 +76,7 @@ public final class ShortTranscript {
     }
 
     private String bothVariants(Judged main) {
-        Judged other = report.variants().get(isMain(report.variants().get(0)) ? 1 : 0);
+        Judged other = report.variants().get(isMain(report.variants().getFirst()) ? 1 : 0);
         String both = Stream.of(
                         description(main),
                         description(other).isEmpty()
@@ -102,7 +103,7 @@ public final class ShortTranscript {
         return judged.refuted()
                 || report.summary()
                         .warnings(judged)
-                        .anyMatch(one -> !one.kind().label().isEmpty())
+                        .anyMatch(warning -> !warning.kind().label().isEmpty())
                 || judged.blame() != null
                 || judged.odds().known();
     }

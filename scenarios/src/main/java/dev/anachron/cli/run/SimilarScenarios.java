@@ -37,7 +37,8 @@ final class SimilarScenarios {
                         .strip())
                 .filter(hint -> !hint.isEmpty())
                 .filter(hint -> catalogue.stream()
-                        .noneMatch(one -> one.name().equals(report.scenario().name())));
+                        .noneMatch(heading ->
+                                heading.name().equals(report.scenario().name())));
     }
 
     /** An author who names a subject or an expectation has a result to read, and a notable outage is a result, too. */
@@ -52,7 +53,7 @@ final class SimilarScenarios {
     /** A pause at a fixed time rarely comes between a client's check of its lease and its write. */
     private static String missedHolder(Judged judged) {
         boolean missed = judged.run().history().operations().stream()
-                        .anyMatch(one -> one.command().locks())
+                        .anyMatch(operation -> operation.command().locks())
                 && judged.variant().setup().faults().stream()
                         .map(PlannedFault::fault)
                         .anyMatch(fault -> fault instanceof Pause pause && !pause.withinHandler());
@@ -77,24 +78,24 @@ final class SimilarScenarios {
                 ? ""
                 : "These defaults matter only in ‘" + first.variant().name() + "’:"
                         + own.stream()
-                                .map(one -> System.lineSeparator() + "  " + one.key() + ": "
-                                        + one.value())
+                                .map(value -> System.lineSeparator() + "  " + value.key() + ": "
+                                        + value.value())
                                 .collect(Collectors.joining())
                         + System.lineSeparator();
     }
 
     /** A setting in which the variants differ, if it is a tag of this protocol's scenarios; else the protocol, and an outage. */
     private static String words(List<Judged> runs, List<Heading> catalogue) {
-        String protocol = protocol(runs.get(0));
+        String protocol = protocol(runs.getFirst());
         List<String> tags = catalogue.stream()
-                .filter(one -> one.tags().contains(protocol))
-                .flatMap(one -> one.tags().stream())
+                .filter(heading -> heading.tags().contains(protocol))
+                .flatMap(heading -> heading.tags().stream())
                 .toList();
-        boolean outage = runs.stream().anyMatch(one -> LongestOutage.of(one).isPresent());
-        boolean oneProtocol = runs.stream().allMatch(one -> protocol(one).equals(protocol));
+        boolean outage = runs.stream().anyMatch(run -> LongestOutage.of(run).isPresent());
+        boolean oneProtocol = runs.stream().allMatch(run -> protocol(run).equals(protocol));
         return runs.stream()
-                .filter(one -> oneProtocol)
-                .flatMap(one -> SetUpLine.of(one, runs).own().values().stream())
+                .filter(run -> oneProtocol)
+                .flatMap(run -> SetUpLine.of(run, runs).own().values().stream())
                 .flatMap(value -> Stream.of(value.value(), value.key()))
                 .filter(tags::contains)
                 .findFirst()

@@ -36,7 +36,7 @@ final class SlideLines {
                     .toList();
             if (!json && slide.drawn() && !files.isEmpty()) {
                 terminal.out().println(slide.title() + ": " + String.join(", ", files));
-                slide.found().forEach(one -> terminal.out().println("  " + line(slide, one)));
+                slide.found().forEach(found -> terminal.out().println("  " + line(slide, found)));
                 remarks(slide, folder).forEach(line -> terminal.out().println("  " + line));
                 terminal.out().flush();
             }

@@ -95,24 +95,25 @@ public final class Transcript {
         field("trace", judged.run().trace().hash());
         Set<List<StepResult>> stories = reasons(judged);
         Story.ofFinding(judged, summary)
-                .filter(one -> !stories.contains(told(one.steps())))
-                .ifPresent(one -> {
-                    layout.line("  ", one.heading());
-                    steps(told(one.steps()));
+                .filter(story -> !stories.contains(told(story.steps())))
+                .ifPresent(story -> {
+                    layout.line("  ", story.heading());
+                    steps(told(story.steps()));
                 });
     }
 
     /** Prints the warnings about a run, and the results of {@code --blame} and {@code --odds}. */
     public void remarks(Judged judged, RunSummary summary) {
         summary.warnings(judged)
-                .filter(one -> !one.kind().label().isEmpty())
-                .forEach(one -> field(one.kind().label(), terminal.doubtful(one.text())));
+                .filter(warning -> !warning.kind().label().isEmpty())
+                .forEach(warning ->
+                        field(warning.kind().label(), terminal.doubtful(warning.text())));
         if (judged.blame() != null) {
             field("to blame", judged.blame().promise() + ": " + BlameText.of(judged.blame()));
         }
         Odds odds = judged.odds();
         if (odds.known()) {
-            Share first = odds.points().get(0).violated();
+            Share first = odds.points().getFirst().violated();
             field(
                     "chance",
                     odds.promise() + ": it happened in " + first.count() + " of "
@@ -168,9 +169,10 @@ public final class Transcript {
     /** Prints why the first expected promise that is undecided could not be decided. */
     void undecided(Judged judged) {
         judged.findings().stream()
-                .filter(one -> one.verdict().status() == Status.UNKNOWN && judged.isUnmet(one))
+                .filter(finding ->
+                        finding.verdict().status() == Status.UNKNOWN && judged.isUnmet(finding))
                 .limit(1)
-                .forEach(one -> reason(List.of(one)));
+                .forEach(finding -> reason(List.of(finding)));
     }
 
     /** Of promises that were broken in the same way, finds the promise with a story. */
@@ -262,7 +264,7 @@ public final class Transcript {
 
     /** Prints a reason once, with all promises to which it applies. */
     private void reason(List<Finding> alike) {
-        Verdict verdict = alike.get(0).verdict();
+        Verdict verdict = alike.getFirst().verdict();
         String word = terminal.coloured(verdict.status(), Judgement.word(verdict.status()));
         String names = alike.stream().map(Finding::checker).collect(Collectors.joining(", "));
         layout.line("  ", names + " " + word + ": " + verdict.reason());
@@ -356,8 +358,8 @@ public final class Transcript {
 
     private void expectations(Judged judged) {
         String met = judged.expectations().stream()
-                .filter(one -> one.met() && !judged.vacuity().idle(one))
-                .map(one -> asExpected(judged, one))
+                .filter(expectation -> expectation.met() && !judged.vacuity().idle(expectation))
+                .map(expectation -> asExpected(judged, expectation))
                 .collect(Collectors.joining(", "));
         if (!met.isEmpty()) {
             field("as expected", met);

@@ -37,7 +37,7 @@ public final class ExampleSheet {
                 .flatMap(file -> file.topics().stream()
                         .flatMap(topic -> choose(
                                 all.stream()
-                                        .filter(one -> one.fits(file.protocol()))
+                                        .filter(sample -> sample.fits(file.protocol()))
                                         .toList(),
                                 topic)))
                 .toList();
@@ -82,8 +82,8 @@ public final class ExampleSheet {
     /** A mistake in a variant gets a variant, and a sample for the section that it changes. */
     private static Stream<Sample> choose(List<Sample> samples, Topic topic) {
         List<String> path = topic.path();
-        Stream<Sample> chosen = best(samples, path.get(0), topic);
-        if (path.get(0).equals(VARIANTS) && path.size() > 2) {
+        Stream<Sample> chosen = best(samples, path.getFirst(), topic);
+        if (path.getFirst().equals(VARIANTS) && path.size() > 2) {
             chosen = Stream.concat(chosen.limit(1), best(samples, path.get(2), topic));
         }
         return chosen.distinct().limit(PER_PROBLEM);
@@ -94,17 +94,19 @@ public final class ExampleSheet {
         List<String> words = Stream.concat(topic.path().stream(), Stream.of(topic.value()))
                 .map(word -> word.replace('_', '-'))
                 .toList();
-        String key = topic.path().get(topic.path().size() - 1);
+        String key = topic.path().getLast();
         // The keys that lead to a mistake say more than those around it.
-        ToLongFunction<Sample> likeness = one -> 4 * one.count(words) + one.count(topic.nearby());
+        ToLongFunction<Sample> likeness =
+                sample -> 4 * sample.count(words) + sample.count(topic.nearby());
         Comparator<Sample> likest = Comparator.comparingLong(likeness).reversed();
         List<Sample> correcting = samples.stream()
-                .filter(one -> one.corrects(section, key) || one.corrects(section, topic.value()))
+                .filter(sample ->
+                        sample.corrects(section, key) || sample.corrects(section, topic.value()))
                 .sorted(likest)
                 .toList();
         Stream<Sample> ofSection = samples.stream()
-                .filter(one -> one.section().equals(section))
-                .filter(one -> correcting.isEmpty() || one.count(List.of(key)) > 0)
+                .filter(sample -> sample.section().equals(section))
+                .filter(sample -> correcting.isEmpty() || sample.count(List.of(key)) > 0)
                 .sorted(likest)
                 .limit(1);
         return Stream.concat(correcting.stream(), ofSection);

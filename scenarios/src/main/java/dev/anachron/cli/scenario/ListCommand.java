@@ -110,14 +110,17 @@ public final class ListCommand extends Subcommand {
         layout.line("Start with:");
         table(
                 FIRST.stream()
-                        .flatMap(name -> all.stream().filter(one -> one.name().equals(name)))
+                        .flatMap(name ->
+                                all.stream().filter(heading -> heading.name().equals(name)))
                         .toList(),
                 false,
                 terminal);
         all.stream()
-                .filter(one -> !FIRST.contains(one.name()))
+                .filter(heading -> !FIRST.contains(heading.name()))
                 .collect(Collectors.groupingBy(
-                        one -> library.topic(one.name()), TreeMap::new, Collectors.toList()))
+                        heading -> library.topic(heading.name()),
+                        TreeMap::new,
+                        Collectors.toList()))
                 .forEach((topic, scenarios) -> {
                     layout.line("");
                     layout.line("Topic " + topic + ":");
@@ -126,7 +129,7 @@ public final class ListCommand extends Subcommand {
         layout.line("");
         layout.line(all.size()
                 + " scenarios. Search them with words, for example: anachron list lease");
-        layout.line("To begin: anachron run " + FIRST.get(0));
+        layout.line("To begin: anachron run " + FIRST.getFirst());
     }
 
     /** A class of its own, so that only {@code --json} loads Jackson. */

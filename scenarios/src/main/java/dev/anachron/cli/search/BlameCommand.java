@@ -88,7 +88,7 @@ public final class BlameCommand extends Subcommand {
                     + " in which messages came through.");
         }
         if (missed != null && missed.messages().size() == 1) {
-            line("  The same with it: " + with(missed.messages().get(0), judged));
+            line("  The same with it: " + with(missed.messages().getFirst(), judged));
         }
     }
 

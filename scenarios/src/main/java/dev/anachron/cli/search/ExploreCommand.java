@@ -190,7 +190,7 @@ public final class ExploreCommand extends Subcommand {
                         .print(
                                 explored.tested() ? Guard.PROMISES : List.of(),
                                 loaded.scenario(),
-                                loaded.scenario().variants().get(0));
+                                loaded.scenario().variants().getFirst());
             }
         }
         return switch (explored.end()) {
@@ -248,7 +248,7 @@ public final class ExploreCommand extends Subcommand {
     }
 
     private static String variant(Loaded loaded) {
-        return loaded.scenario().variants().get(0).name();
+        return loaded.scenario().variants().getFirst().name();
     }
 
     private static String name(Loaded loaded) {
@@ -291,8 +291,9 @@ public final class ExploreCommand extends Subcommand {
                                 + ": no rule about nodes is violated" + " in " + met
                                 + ", and --states allows no more states";
                 });
-        Setup.Cluster cluster = loaded.scenario().variants().get(0).setup().cluster();
-        if (!explored.tested() && cluster.service(cluster.shards().all().get(0)).leaderless()) {
+        Setup.Cluster cluster = loaded.scenario().variants().getFirst().setup().cluster();
+        if (!explored.tested()
+                && cluster.service(cluster.shards().all().getFirst()).leaderless()) {
             say(terminal().doubtful("untested")
                     + ": the rules concern leaders and decisions, and this store had neither.");
         } else if (!explored.tested()) {
@@ -334,7 +335,7 @@ public final class ExploreCommand extends Subcommand {
             VersionMix mix = command.mix;
             if (mix != null) {
                 JsonArray upgraded = node.put("version", mix.version()).putArray("upgraded");
-                mix.upgraded().forEach(one -> upgraded.add(one.name()));
+                mix.upgraded().forEach(nodeId -> upgraded.add(nodeId.name()));
             }
             node.put("end", explored.end().name().toLowerCase(Locale.ROOT));
             node.put("states", explored.states());

@@ -176,7 +176,10 @@ record HuntText(Terminal terminal, boolean details) {
     void smallest(Specimen specimen, Path folder) {
         line("The smallest scenario for it has " + ShrinkCommand.size(specimen.judged()) + ":");
         line("");
-        specimen.loaded().resolvedYaml().lines().forEach(one -> terminal.out().println("  " + one));
+        specimen.loaded()
+                .resolvedYaml()
+                .lines()
+                .forEach(line -> terminal.out().println("  " + line));
         line("");
         terminal.result(folder, true);
     }
@@ -188,7 +191,7 @@ record HuntText(Terminal terminal, boolean details) {
 
     private static String counts(Map<String, Long> byName) {
         return byName.entrySet().stream()
-                .map(one -> one.getKey() + " " + Digits.grouped(one.getValue()))
+                .map(entry -> entry.getKey() + " " + Digits.grouped(entry.getValue()))
                 .collect(Collectors.joining(", "));
     }
 

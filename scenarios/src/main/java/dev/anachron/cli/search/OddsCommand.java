@@ -80,7 +80,7 @@ public final class OddsCommand extends Subcommand {
         boolean svg = picture.toString().endsWith(".svg");
         WholeFile file = out == null ? null : force.file(picture, svg ? "<svg" : "\u0089PNG");
         try (TraceStores stores = TraceStores.temporary()) {
-            Broken broken = promise.run(arguments, loaded, stores, terminal()).get(0);
+            Broken broken = promise.run(arguments, loaded, stores, terminal()).getFirst();
             Judged judged = broken.judged();
             Odds odds = ResampledRuns.of(judged, broken.finding(), futures);
             print(judged, odds);
@@ -102,7 +102,7 @@ public final class OddsCommand extends Subcommand {
         line("");
         line(terminal().bold(judged.variant().name()) + ": " + odds.promise() + " "
                 + terminal().bad("violated"));
-        Share first = odds.points().get(0).violated();
+        Share first = odds.points().getFirst().violated();
         say("  It happened in " + (first.count() == first.of() ? "all " : first.count() + " of ")
                 + Counts.of(first.of(), "repetition") + " with other random choices: "
                 + percent(first.value()) + " (" + percent(first.low()) + " to "

@@ -105,7 +105,7 @@ public final class ShrinkCommand extends Subcommand {
         return broken.stream()
                 .filter(one -> one.judged().expectsBroken(one.finding().subject()))
                 .findFirst()
-                .orElse(broken.get(0));
+                .orElse(broken.getFirst());
     }
 
     private Shrunk shrunk(Loaded loaded, Broken broken, Path folder) {
@@ -157,7 +157,7 @@ public final class ShrinkCommand extends Subcommand {
                             + Enumerations.all(workloads) + ". Fewer of them may be enough.");
         }
         if (setup.faults().stream()
-                .anyMatch(one -> one.fault().type() == FaultType.GARBAGE_COLLECTION)) {
+                .anyMatch(fault -> fault.fault().type() == FaultType.GARBAGE_COLLECTION)) {
             sentences.add("No single pauses with this violation were found, so 'gc' stays.");
         }
         return sentences;
@@ -166,8 +166,14 @@ public final class ShrinkCommand extends Subcommand {
     /** The search mostly removes things, so it says what it has put in their place. */
     private static List<String> replacements(Judged given, Judged smallest) {
         List<FaultType> added = new ArrayList<>();
-        smallest.variant().setup().faults().forEach(one -> added.add(one.fault().type()));
-        given.variant().setup().faults().forEach(one -> added.remove(one.fault().type()));
+        smallest.variant()
+                .setup()
+                .faults()
+                .forEach(fault -> added.add(fault.fault().type()));
+        given.variant()
+                .setup()
+                .faults()
+                .forEach(fault -> added.remove(fault.fault().type()));
         List<String> sentences = new ArrayList<>();
         if (!added.isEmpty()) {
             sentences.add("New faults replace "

@@ -52,7 +52,7 @@ final class SweepText {
         if (!legend.variants().isEmpty()) {
             layout.line("");
             layout.table(legend.variants().stream()
-                    .map(one -> List.of(terminal.bold(one.variant()), one.words()))
+                    .map(entry -> List.of(terminal.bold(entry.variant()), entry.words()))
                     .toList());
         }
         Stream.of(
@@ -81,8 +81,8 @@ final class SweepText {
         expectations();
         Predicate<Tally> controls = summary.controls();
         summary.tallies().stream()
-                .filter(one ->
-                        !one.failed().isEmpty() || (!one.doubts().isEmpty() && !controls.test(one)))
+                .filter(tally -> !tally.failed().isEmpty()
+                        || (!tally.doubts().isEmpty() && !controls.test(tally)))
                 .limit(PROBLEMS_AT_MOST)
                 .forEach(this::problems);
         answer.unmet().ifPresent(this::print);
@@ -115,8 +115,9 @@ final class SweepText {
         if (all.isEmpty()) {
             return;
         }
-        long met =
-                all.stream().filter(one -> one.outcome() == SearchOutcome.MET).count();
+        long met = all.stream()
+                .filter(result -> result.outcome() == SearchOutcome.MET)
+                .count();
         layout.line(met + " of " + all.size() + " expectations of the scenario met."
                 + answer.meetingExpectations()
                         .filter(text -> summary.outcome() != SearchOutcome.MET)
@@ -124,8 +125,8 @@ final class SweepText {
                         .orElse(""));
         summary.tallies().stream()
                 .flatMap(tally -> tally.expectations().stream()
-                        .filter(one -> one.outcome() != SearchOutcome.MET)
-                        .map(one -> unmet(tally, one)))
+                        .filter(expectation -> expectation.outcome() != SearchOutcome.MET)
+                        .map(expectation -> unmet(tally, expectation)))
                 .limit(PROBLEMS_AT_MOST)
                 .forEach(text -> layout.line("  ", text));
         if (all.size() - met > PROBLEMS_AT_MOST) {

@@ -176,12 +176,14 @@ public final class GradeCommand extends Subcommand {
         }
         List<Path> files = Stream.ofNullable(folder.toFile().listFiles())
                 .flatMap(Stream::of)
-                .filter(one -> !one.getName().matches("\\..*|__MACOSX"))
+                .filter(file -> !file.getName().matches("\\..*|__MACOSX"))
                 .map(File::toPath)
                 .sorted()
                 .toList();
         List<Path> all = files.stream().filter(ClassGrading::mayBeCode).toList();
-        files.stream().filter(one -> !all.contains(one)).forEach(one -> indented("Skipped " + one));
+        files.stream()
+                .filter(path -> !all.contains(path))
+                .forEach(path -> indented("Skipped " + path));
         if (all.isEmpty()) {
             throw usage("--submissions " + folder
                     + ": expected a folder with a file or folder for each student");
@@ -278,7 +280,7 @@ public final class GradeCommand extends Subcommand {
             line("");
             line(mark.task().title() + ":");
             List<String> cause = mark.cause().lines().toList();
-            Stream.of(cause.get(0), cause.get(cause.size() - 1)).distinct().forEach(this::indented);
+            Stream.of(cause.getFirst(), cause.getLast()).distinct().forEach(this::indented);
         });
     }
 

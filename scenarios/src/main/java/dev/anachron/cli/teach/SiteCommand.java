@@ -122,7 +122,7 @@ public final class SiteCommand extends Subcommand {
         SiteMap map = new SiteMap(
                 course,
                 parts.stream().map(part -> part.loaded().scenario().name()).toList(),
-                practices.stream().map(one -> one.lesson().scenario()).toList(),
+                practices.stream().map(practice -> practice.lesson().scenario()).toList(),
                 challenges(course),
                 scripts(course));
         mayReplace(out);
@@ -199,7 +199,8 @@ public final class SiteCommand extends Subcommand {
                     String name = step.experiment();
                     if (!name.isEmpty()
                             && experiments.values().stream()
-                                    .noneMatch(one -> one.trials()
+                                    .noneMatch(experiment -> experiment
+                                            .trials()
                                             .loaded()
                                             .scenario()
                                             .name()
@@ -277,7 +278,8 @@ public final class SiteCommand extends Subcommand {
 
     private List<String> notices(Loaded loaded, Syllabus course) {
         String name = loaded.scenario().name();
-        return course.challenges().stream().anyMatch(one -> one.scenario().equals(name))
+        return course.challenges().stream()
+                        .anyMatch(challenge -> challenge.scenario().equals(name))
                 ? ChallengePage.notices(Objects.requireNonNull(sources.get(name)), loaded)
                 : loaded.notices();
     }
@@ -360,7 +362,7 @@ public final class SiteCommand extends Subcommand {
             List<Future<Site.Written>> pages =
                     parts.stream().map(site::writing).map(workers::submit).toList();
             List<Future<Site.Written>> exercises = practices.stream()
-                    .map(one -> site.writing(one.part(), Courses.file(one.lesson())))
+                    .map(practice -> site.writing(practice.part(), Courses.file(practice.lesson())))
                     .map(workers::submit)
                     .toList();
             List<Site.Written> written = collected(parts, pages);

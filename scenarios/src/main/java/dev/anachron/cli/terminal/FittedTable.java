@@ -88,7 +88,7 @@ public final class FittedTable {
     /** The pieces of a sentence, in which harm catches the eye. */
     private static String joined(List<Table.Cell> pieces, Terminal terminal) {
         return pieces.stream()
-                .map(one -> one.harm() ? terminal.bad(one.text()) : one.text())
+                .map(cell -> cell.harm() ? terminal.bad(cell.text()) : cell.text())
                 .collect(Collectors.joining());
     }
 
@@ -99,7 +99,7 @@ public final class FittedTable {
     private boolean fitsBelowNames(List<Integer> columns) {
         return columns.size() > 1
                 && (table.kind(0) == Table.Kind.SECTION
-                        || table.rows().stream().anyMatch(row -> row.get(0).isEmpty()))
+                        || table.rows().stream().anyMatch(row -> row.getFirst().isEmpty()))
                 && fits(columns.subList(1, columns.size()), width - GAP.length());
     }
 
@@ -191,8 +191,8 @@ public final class FittedTable {
         for (int i = 0; i < table.rows().size(); i++) {
             int index = i;
             List<String> row = table.rows().get(i);
-            if (!indent.isEmpty() && !row.get(0).isEmpty()) {
-                lines(row.get(0), width).forEach(terminal.out()::println);
+            if (!indent.isEmpty() && !row.getFirst().isEmpty()) {
+                lines(row.getFirst(), width).forEach(terminal.out()::println);
             }
             lines(row, columns, widths, column -> table.showsHarm(index, column), false).stream()
                     .filter(line -> !line.isEmpty())

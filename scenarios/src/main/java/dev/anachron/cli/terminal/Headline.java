@@ -76,7 +76,7 @@ public final class Headline implements Progress {
         notices.forEach(terminal.err()::println);
         RunSize.warn(
                 scenario.variants().stream()
-                        .mapToDouble(one -> RunSize.requests(one.setup()))
+                        .mapToDouble(variant -> RunSize.requests(variant.setup()))
                         .sum(),
                 terminal);
         if (heading) {

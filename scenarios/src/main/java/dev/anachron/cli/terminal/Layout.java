@@ -81,7 +81,7 @@ public record Layout(PrintWriter out, int width) {
             for (int i = 0; i < row.size() - 1; i++) {
                 start.append(padded(row.get(i), widest(rows, i))).append(GAP);
             }
-            line(start.toString(), row.get(row.size() - 1));
+            line(start.toString(), row.getLast());
         }
     }
 

@@ -23,7 +23,7 @@ public abstract class Subcommand implements Callable<Integer> {
     }
 
     public final void tellReplaced() {
-        earlier.forEach(one -> one.tellReplaced(terminal().err()));
+        earlier.forEach(files -> files.tellReplaced(terminal().err()));
     }
 
     public final Terminal terminal() {

@@ -198,7 +198,7 @@ public final class EdnReader {
             throws IOException, MalformedException {
         List<Edn> items = items('}', depth, line, column);
         if (items.size() % 2 != 0) {
-            Edn last = items.get(items.size() - 1);
+            Edn last = items.getLast();
             throw last.wrong(Edn.shortened(last) + " has no value; expected one"
                     + (last instanceof Edn.Num ? "." + NO_COMMA : ""));
         }

@@ -71,11 +71,11 @@ public final class LateValues {
     /** Completes arguments and keys. A failed change that never names its value is left out. */
     static void fill(List<Recorded> operations, Findings findings) {
         Set<String> statuses = operations.stream()
-                .filter(one -> one.result instanceof Edn.Word
-                        && one.function.repeats()
-                        && !(one.argument instanceof Edn.Word)
-                        && !lacksValue(one.argument))
-                .map(one -> Objects.requireNonNull(one.result).text())
+                .filter(recorded -> recorded.result instanceof Edn.Word
+                        && recorded.function.repeats()
+                        && !(recorded.argument instanceof Edn.Word)
+                        && !lacksValue(recorded.argument))
+                .map(recorded -> Objects.requireNonNull(recorded.result).text())
                 .collect(Collectors.toSet());
         boolean late = false;
         for (Recorded one : operations) {
@@ -94,10 +94,10 @@ public final class LateValues {
         if (late) {
             findings.note(
                     "It names some values only at the end of their operations; those were taken.");
-            operations.removeIf(one -> isOpen(one) && one.outcome == Outcome.FAIL);
+            operations.removeIf(recorded -> isOpen(recorded) && recorded.outcome == Outcome.FAIL);
             operations.stream()
-                    .filter(one -> isOpen(one) && one.outcome == Outcome.INFO)
-                    .forEach(one -> findings.add(one.place, NEVER_NAMED));
+                    .filter(recorded -> isOpen(recorded) && recorded.outcome == Outcome.INFO)
+                    .forEach(recorded -> findings.add(recorded.place, NEVER_NAMED));
         }
     }
 

@@ -74,12 +74,13 @@ public final class Nemesis {
                 called = next;
             }
             if (seen.event().typeKeyword().equals(":fail")) {
-                operations.remove(operations.size() - 1);
+                operations.removeLast();
                 called = null;
             }
         }
-        operations.removeIf(one ->
-                one.value().isRefusal() || one.words().isEmpty() || one.words().contains("check"));
+        operations.removeIf(operation -> operation.value().isRefusal()
+                || operation.words().isEmpty()
+                || operation.words().contains("check"));
         return operations;
     }
 
@@ -92,7 +93,8 @@ public final class Nemesis {
                 .filter(NemesisOperation::saysEnd)
                 .map(NemesisOperation::subject)
                 .collect(Collectors.toSet());
-        boolean bareStop = operations.stream().anyMatch(one -> one.words().equals(List.of("stop")));
+        boolean bareStop = operations.stream()
+                .anyMatch(operation -> operation.words().equals(List.of("stop")));
         Set<String> down = new HashSet<>();
         Set<String> started = new HashSet<>();
         Set<String> servers = new HashSet<>();

@@ -42,9 +42,9 @@ final class NemesisValue {
     List<String> targets() {
         List<Edn> items = value instanceof Edn.Str ? List.of(value) : items(value);
         return items.stream()
-                        .allMatch(one -> !(one instanceof Edn.Fields)
-                                && !isCollection(one)
-                                && !one.name().contains(" "))
+                        .allMatch(edn -> !(edn instanceof Edn.Fields)
+                                && !isCollection(edn)
+                                && !edn.name().contains(" "))
                 ? items.stream().map(Edn::name).toList()
                 : List.of();
     }
@@ -57,7 +57,7 @@ final class NemesisValue {
     List<String> results() {
         return value instanceof Edn.Fields map
                 ? byNode(map).values().stream()
-                        .map(one -> items(one).stream().findFirst().orElse(one).name())
+                        .map(edn -> items(edn).stream().findFirst().orElse(edn).name())
                         .toList()
                 : List.of();
     }

@@ -22,14 +22,15 @@ public final class TransactionSyntax {
                 && all.items().stream()
                         .anyMatch(item -> item instanceof Edn.Vec one
                                 && !one.items().isEmpty()
-                                && kind(one.items().get(0).name()) == Kind.READ);
+                                && kind(one.items().getFirst().name()) == Kind.READ);
     }
 
     static boolean isOne(Edn item) {
         return item instanceof Edn.Vec one
                 && (one.items().size() == 3 || one.items().size() == 2)
-                && (one.items().get(0) instanceof Edn.Word || one.items().get(0) instanceof Edn.Str)
-                && kind(one.items().get(0).name()) != null;
+                && (one.items().getFirst() instanceof Edn.Word
+                        || one.items().getFirst() instanceof Edn.Str)
+                && kind(one.items().getFirst().name()) != null;
     }
 
     public static @Nullable Kind kind(String name) {

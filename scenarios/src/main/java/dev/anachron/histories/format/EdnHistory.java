@@ -130,7 +130,7 @@ public final class EdnHistory {
         return !json
                 && value instanceof Edn.Vec form
                 && !form.items().isEmpty()
-                && form.items().get(0) instanceof Edn.Word name
+                && form.items().getFirst() instanceof Edn.Word name
                 && !name.isKeyword();
     }
 

@@ -415,7 +415,7 @@ public final class JsonHistory {
                                         line.required("value").toString(),
                                         line.number(),
                                         line.column("value"))
-                                .get(0))
+                                .getFirst())
                 : nil;
         if (!(argument instanceof Edn.Nil)) {
             late = true;
@@ -468,7 +468,7 @@ public final class JsonHistory {
         if (values.size() > 1) {
             throw line.wrong("argument", "found several values; expected one");
         }
-        return values.isEmpty() ? new Edn.Nil(line.number(), column) : values.get(0);
+        return values.isEmpty() ? new Edn.Nil(line.number(), column) : values.getFirst();
     }
 
     /**

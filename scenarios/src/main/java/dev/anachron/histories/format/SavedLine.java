@@ -55,8 +55,8 @@ final class SavedLine {
             }
         }
         cells.add(cell.toString());
-        while (cells.size() > 4 && cells.get(cells.size() - 1).isBlank()) {
-            cells.remove(cells.size() - 1);
+        while (cells.size() > 4 && cells.getLast().isBlank()) {
+            cells.removeLast();
         }
         return cells;
     }

@@ -66,8 +66,8 @@ record WrittenOperation(
         }
         Edn.Fields map = new Edn.Fields(
                 fields.entrySet().stream()
-                        .flatMap(one ->
-                                Stream.of(new Edn.Word(one.getKey(), line, column), one.getValue()))
+                        .flatMap(entry -> Stream.of(
+                                new Edn.Word(entry.getKey(), line, column), entry.getValue()))
                         .toList(),
                 line,
                 column);

@@ -100,7 +100,7 @@ public final class Beginning {
         for (String key : uses.keySet()) {
             commands.addAll(changes(key, uses.get(key)));
         }
-        long firstNanos = operations.isEmpty() ? 0 : operations.get(0).invokedNanos();
+        long firstNanos = operations.isEmpty() ? 0 : operations.getFirst().invokedNanos();
         List<Operation> changes = new ArrayList<>();
         for (Command command : commands) {
             long atNanos = firstNanos - APART_NANOS * (commands.size() - changes.size());

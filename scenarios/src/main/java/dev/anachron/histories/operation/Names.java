@@ -34,7 +34,7 @@ record Names(boolean keyed, boolean tupled, boolean quoted, boolean versioned) {
             }
         }
         return new Names(
-                operations.stream().anyMatch(one -> one.key != null),
+                operations.stream().anyMatch(recorded -> recorded.key != null),
                 tupled,
                 texts.stream().anyMatch(others::contains),
                 tupled && versioned(operations));
@@ -46,15 +46,15 @@ record Names(boolean keyed, boolean tupled, boolean quoted, boolean versioned) {
      */
     private static boolean versioned(List<Recorded> operations) {
         boolean asked = operations.stream()
-                .allMatch(one -> one.argument instanceof Edn.Vec tuple
+                .allMatch(recorded -> recorded.argument instanceof Edn.Vec tuple
                         && tuple.items().size() == 2
                         && pair(tuple.items().get(1))
                         && second(tuple) instanceof Edn.Vec value
                         && value.items().get(0) instanceof Edn.Nil);
         return asked
                 && operations.stream()
-                        .anyMatch(one -> one.outcome == Outcome.OK
-                                && one.result instanceof Edn.Vec tuple
+                        .anyMatch(recorded -> recorded.outcome == Outcome.OK
+                                && recorded.result instanceof Edn.Vec tuple
                                 && pair(tuple)
                                 && pair(second(tuple))
                                 && ((Edn.Vec) second(tuple)).items().get(0) instanceof Edn.Num);
@@ -105,16 +105,18 @@ record Names(boolean keyed, boolean tupled, boolean quoted, boolean versioned) {
      */
     private static boolean tuplesIn(List<Recorded> operations) {
         if (operations.isEmpty()
-                || operations.get(0).key != null
-                || !pair(operations.get(0).argument)) {
+                || operations.getFirst().key != null
+                || !pair(operations.getFirst().argument)) {
             return false;
         }
-        Recorded first = operations.get(0);
+        Recorded first = operations.getFirst();
         boolean named = first.function != Function.CAS || swapsTuple(first.argument);
         List<Recorded> reads = operations.stream()
-                .filter(one -> one.function.answers() && one.function != Function.TRANSACTION)
+                .filter(recorded ->
+                        recorded.function.answers() && recorded.function != Function.TRANSACTION)
                 .toList();
-        boolean asksNobody = reads.stream().allMatch(one -> one.argument instanceof Edn.Nil);
+        boolean asksNobody =
+                reads.stream().allMatch(recorded -> recorded.argument instanceof Edn.Nil);
         return named && (reads.isEmpty() || !asksNobody);
     }
 

@@ -110,13 +110,13 @@ public final class Translation {
     /** Whether texts are appended to lists, and not to other texts. */
     private boolean appendsTexts(ObjectType asked) {
         return recorded.stream()
-                        .anyMatch(one -> one.function == Function.APPEND
-                                && names.unwrapped(one.argument) instanceof Edn.Str)
+                        .anyMatch(recorded -> recorded.function == Function.APPEND
+                                && names.unwrapped(recorded.argument) instanceof Edn.Str)
                 && (asked == ObjectType.LIST_APPEND
                         || recorded.stream()
-                                .anyMatch(one -> one.function == Function.READ
-                                        && one.outcome == Outcome.OK
-                                        && names.unwrapped(one.result) instanceof Edn.Vec));
+                                .anyMatch(recorded -> recorded.function == Function.READ
+                                        && recorded.outcome == Outcome.OK
+                                        && names.unwrapped(recorded.result) instanceof Edn.Vec));
     }
 
     /** Whether a write adds an item to a set, as in Jepsen's test of comments. */
@@ -127,13 +127,14 @@ public final class Translation {
     /** Whether reads return sets, although no set was written. */
     private boolean writesAdd() {
         return recorded.stream()
-                        .allMatch(one -> one.function == Function.READ
-                                || (one.function == Function.WRITE
-                                        && !(names.unwrapped(one.argument) instanceof Edn.Members)))
+                        .allMatch(recorded -> recorded.function == Function.READ
+                                || (recorded.function == Function.WRITE
+                                        && !(names.unwrapped(recorded.argument)
+                                                instanceof Edn.Members)))
                 && recorded.stream()
-                        .anyMatch(one -> one.function == Function.READ
-                                && one.outcome == Outcome.OK
-                                && names.unwrapped(one.result) instanceof Edn.Members);
+                        .anyMatch(recorded -> recorded.function == Function.READ
+                                && recorded.outcome == Outcome.OK
+                                && names.unwrapped(recorded.result) instanceof Edn.Members);
     }
 
     /** Whether {@code :add} inserts items. Only the reads of the objects that are added to can show it. */
@@ -148,10 +149,10 @@ public final class Translation {
             }
         }
         return recorded.stream()
-                .anyMatch(one -> one.function == Function.READ
-                        && one.outcome == Outcome.OK
-                        && addedTo.contains(object(one))
-                        && isSet(one));
+                .anyMatch(recorded -> recorded.function == Function.READ
+                        && recorded.outcome == Outcome.OK
+                        && addedTo.contains(object(recorded))
+                        && isSet(recorded));
     }
 
     /** The name of an operation's object; empty if it is malformed, which its translation reports. */
@@ -185,8 +186,8 @@ public final class Translation {
 
     private ObjectType guessed() {
         if (functions.contains(Function.TRANSACTION)) {
-            boolean appends =
-                    recorded.stream().anyMatch(one -> one.argument.text().startsWith("[[:append"));
+            boolean appends = recorded.stream()
+                    .anyMatch(recorded -> recorded.argument.text().startsWith("[[:append"));
             return appends ? ObjectType.LIST_APPEND : ObjectType.REGISTER;
         }
         if (sets && ObjectType.SET.functions().containsAll(functions)) {
@@ -194,8 +195,8 @@ public final class Translation {
         }
         boolean onlyLists = functions.contains(Function.APPEND)
                 && recorded.stream()
-                        .noneMatch(one -> one.function == Function.APPEND
-                                && names.unwrapped(one.argument) instanceof Edn.Str
+                        .noneMatch(recorded -> recorded.function == Function.APPEND
+                                && names.unwrapped(recorded.argument) instanceof Edn.Str
                                 && !ofTexts);
         return onlyLists && ObjectType.LIST_APPEND.functions().containsAll(functions)
                 ? ObjectType.LIST_APPEND
@@ -249,10 +250,10 @@ public final class Translation {
         String expected =
                 "a transaction of " + number + " operations; expected a single operation here";
         return recorded.stream()
-                .filter(one -> one.function != Function.TRANSACTION)
+                .filter(recorded -> recorded.function != Function.TRANSACTION)
                 .findFirst()
-                .map(one -> expected + ", since line " + one.place.line() + " has a :"
-                        + one.function.text() + " without a transaction")
+                .map(recorded -> expected + ", since line " + recorded.place.line() + " has a :"
+                        + recorded.function.text() + " without a transaction")
                 .orElse(expected + ". Without --model the whole history is judged as transactions");
     }
 

@@ -123,7 +123,7 @@ final class MicroOperations {
     @SuppressWarnings("ReferenceEquality") // the very same object is meant
     private static void agree(List<Edn> asked, List<Edn> answered, Edn place)
             throws MalformedException {
-        int repeated = asked.get(0).name().startsWith("r") ? 2 : 3;
+        int repeated = asked.getFirst().name().startsWith("r") ? 2 : 3;
         for (int i = 0; i < repeated && asked != answered; i++) {
             if (answered.size() < repeated || !same(asked.get(i), answered.get(i))) {
                 throw Edn.expected(

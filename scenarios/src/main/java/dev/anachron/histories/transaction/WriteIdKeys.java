@@ -51,7 +51,7 @@ final class WriteIdKeys {
         if (implied == null) {
             return;
         }
-        for (Edn read : Values.each(implied, "reads", one -> one)) {
+        for (Edn read : Values.each(implied, "reads", edn -> edn)) {
             if (!(read instanceof Edn.Vec parts) || parts.items().size() != 3) {
                 throw Edn.expected(read, "[key value id]");
             }

@@ -28,9 +28,11 @@ public record AllowedSetting(String path, String values, String meaning) {
     /** Those that the exercise allows. */
     public static List<AllowedSetting> of(Exercise exercise, Setup setup) {
         return byPath(setup).entrySet().stream()
-                .filter(one -> exercise.allows(one.getKey()))
-                .map(one -> new AllowedSetting(
-                        one.getKey(), values(one.getValue()), one.getValue().meaning()))
+                .filter(entry -> exercise.allows(entry.getKey()))
+                .map(entry -> new AllowedSetting(
+                        entry.getKey(),
+                        values(entry.getValue()),
+                        entry.getValue().meaning()))
                 .toList();
     }
 
@@ -40,17 +42,17 @@ public record AllowedSetting(String path, String values, String meaning) {
         setup.cluster()
                 .protocol()
                 .settings()
-                .forEach(one -> all.put("cluster.settings." + one.name(), one));
+                .forEach(setting -> all.put("cluster.settings." + setting.name(), setting));
         List<Setting> reading = reading(setup.cluster());
         for (ClientPlan client : setup.clients()) {
-            reading.forEach(
-                    one -> all.put("clients." + client.settings().id() + "." + one.name(), one));
+            reading.forEach(setting ->
+                    all.put("clients." + client.settings().id() + "." + setting.name(), setting));
         }
         return all;
     }
 
     private static List<Setting> reading(Cluster cluster) {
-        Service service = cluster.service(cluster.shards().all().get(0));
+        Service service = cluster.service(cluster.shards().all().getFirst());
         List<Setting> settings = new ArrayList<>();
         settings.add(choice(
                 "consistency",

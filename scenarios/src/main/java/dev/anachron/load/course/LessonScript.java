@@ -102,7 +102,7 @@ public record LessonScript(
                 "steps",
                 "a step",
                 STEP_KEYS,
-                one -> steps.add(step(one, steps.get(steps.size() - 1), scenario)));
+                field -> steps.add(step(field, steps.getLast(), scenario)));
         if (steps.size() == 1) {
             problems.add(fields.placeOf("steps"), "no steps; expected at least one");
         }
@@ -158,7 +158,7 @@ public record LessonScript(
         Map<String, String> messages =
                 fields.find("messages") == null ? before.messages : MessageTypes.labels(fields);
         Tree.entriesOf(fields.find("messages"))
-                .forEach(one -> noticeUnknown(one, scenario, problems));
+                .forEach(entry -> noticeUnknown(entry, scenario, problems));
         String ask = fields.read("ask", String::strip, "");
         List<String> choices = fields.find("choices") == null
                 ? List.of("Yes", "No")

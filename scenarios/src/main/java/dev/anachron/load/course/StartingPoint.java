@@ -32,7 +32,7 @@ public final class StartingPoint {
     public static String of(Source source, String variant) throws InvalidScenarioException {
         List<String> chosen = variant.isEmpty() ? List.of() : List.of(variant);
         Loaded loaded = ScenarioLoader.load(source, new Overrides(List.of(), null, chosen));
-        String name = loaded.scenario().variants().get(0).name();
+        String name = loaded.scenario().variants().getFirst().name();
         Tree.Mapping plain = new Source(source.name(), loaded.variantYaml(name))
                 .keys("a scenario", new Problems());
         for (String key : TOLD) {

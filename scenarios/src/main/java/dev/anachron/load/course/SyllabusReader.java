@@ -91,15 +91,15 @@ public final class SyllabusReader {
                 "lessons",
                 "a lesson",
                 LESSON_KEYS,
-                one -> lessons.add(lesson(one, source, scenarios)));
+                field -> lessons.add(lesson(field, source, scenarios)));
         List<Choice> choices = new ArrayList<>();
-        fields.eachMap("choices", "a choice", CHOICE_KEYS, one -> choices.add(choice(one)));
+        fields.eachMap("choices", "a choice", CHOICE_KEYS, field -> choices.add(choice(field)));
         List<Challenge> challenges = new ArrayList<>();
-        fields.eachMap("break-it", ChallengeReader.WHAT, ChallengeReader.KEYS, one -> {
-            Challenge challenge = ChallengeReader.read(one);
+        fields.eachMap("break-it", ChallengeReader.WHAT, ChallengeReader.KEYS, field -> {
+            Challenge challenge = ChallengeReader.read(field);
             if (!challenge.scenario().isEmpty()) {
                 problems.checkName(
-                        one.placeOf("scenario"), "scenario", challenge.scenario(), scenarios);
+                        field.placeOf("scenario"), "scenario", challenge.scenario(), scenarios);
             }
             challenges.add(challenge);
         });
@@ -116,7 +116,7 @@ public final class SyllabusReader {
         }
         List<Exercise> exercises = new ArrayList<>();
         fields.eachMap(
-                "exercises", "an exercise", EXERCISE_KEYS, one -> exercises.add(exercise(one)));
+                "exercises", "an exercise", EXERCISE_KEYS, field -> exercises.add(exercise(field)));
         return new Lesson(
                 scenario,
                 fields.read("part", String::strip, ""),

@@ -258,7 +258,7 @@ public final class ScenarioReader {
         List<Plan> plans = new ArrayList<>();
         plans.add(new Plan(top.read("base", Names::title, BASE), null));
         Set<String> names = new TreeSet<>();
-        names.add(plans.get(0).name().toLowerCase(Locale.ROOT));
+        names.add(plans.getFirst().name().toLowerCase(Locale.ROOT));
         Tree tree = top.find("variants");
         if (tree instanceof Mapping mapping) {
             for (Entry entry : mapping.entries()) {
@@ -317,7 +317,7 @@ public final class ScenarioReader {
     }
 
     private void checkPath(Entry change) {
-        String first = Changes.split(change.key()).get(0);
+        String first = Changes.split(change.key()).getFirst();
         if (FIXED.contains(first) || Key.names(SELECTION).contains(first)) {
             problems.add(
                     change.place(),
@@ -352,7 +352,7 @@ public final class ScenarioReader {
      */
     public static boolean settable(Entry change, Problems problems) {
         List<String> path = Changes.split(change.key());
-        String first = path.get(0);
+        String first = path.getFirst();
         boolean ofVariant = first.equals("variants") && path.size() >= 2;
         if (Key.names(SELECTION).contains(first) && !ofVariant) {
             problems.add(

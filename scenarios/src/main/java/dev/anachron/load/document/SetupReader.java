@@ -132,8 +132,8 @@ public final class SetupReader {
                 duration,
                 cluster != null
                         && Protocols.ALL.stream()
-                                .anyMatch(one ->
-                                        one.getClass() == cluster.protocol().getClass()));
+                                .anyMatch(protocol -> protocol.getClass()
+                                        == cluster.protocol().getClass()));
         Setup setup = timeouts == null
                 ? null
                 : new Setup(

@@ -123,7 +123,8 @@ public record SweepSection(
             String key = entry.key();
             if (!paths.contains(key)
                     && Limits.measure(key).isEmpty()
-                    && Checkers.all().stream().noneMatch(one -> one.name().equals(key))) {
+                    && Checkers.all().stream()
+                            .noneMatch(checker -> checker.name().equals(key))) {
                 problems.notice(
                         entry.place(),
                         "the label of " + Text.quoted(key)

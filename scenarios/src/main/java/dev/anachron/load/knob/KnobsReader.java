@@ -181,7 +181,7 @@ public final class KnobsReader {
         SourcePosition place = offer == null ? root.place() : offer.place();
         int last = knob.values().size() - 1;
         List<String> tried = knob.scale()
-                ? List.of(knob.values().get(0), knob.values().get(last))
+                ? List.of(knob.values().getFirst(), knob.values().get(last))
                 : knob.values();
         for (String value : tried) {
             Problems wrong = new Problems();

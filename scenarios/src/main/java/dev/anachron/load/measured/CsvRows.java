@@ -155,8 +155,7 @@ final class CsvRows {
         return widths.size() == 1
                 && widths.get(0) > 1
                 && rows.stream().noneMatch(line -> line.contains("\""))
-                && Quantities.unitOf(betweenSpaces(rows.get(rows.size() - 1)).get(1))
-                        .isEmpty();
+                && Quantities.unitOf(betweenSpaces(rows.getLast()).get(1)).isEmpty();
     }
 
     /** A sign is part of a note if another separator is in all lines that have it, and in more. */

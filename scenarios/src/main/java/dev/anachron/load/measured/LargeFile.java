@@ -78,7 +78,7 @@ record LargeFile(Version version, int count, List<Long> nanos, Problems notices)
         return new Tree.Items(
                 place,
                 nanos.stream()
-                        .<Tree>map(one -> new Tree.Scalar(place, one + "ns"))
+                        .<Tree>map(nano -> new Tree.Scalar(place, nano + "ns"))
                         .toList());
     }
 }

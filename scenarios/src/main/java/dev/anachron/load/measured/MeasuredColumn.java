@@ -152,7 +152,7 @@ final class MeasuredColumn {
     /** The first row from this one on that fills the columns in which most rows have a value. */
     private Row completeRow(int first) {
         List<Row> some = rows.subList(first, Math.min(rows.size(), first + SAMPLED_ROWS));
-        Row top = some.get(0);
+        Row top = some.getFirst();
         int width = Math.max(
                 top.cells().size(), first == 0 ? 0 : rows.get(first - 1).cells().size());
         int[] lacking = IntStream.range(0, width)
@@ -188,7 +188,7 @@ final class MeasuredColumn {
                 .toList();
         if (!empty.isEmpty()) {
             problems.notice(
-                    empty.get(0).place(path, column),
+                    empty.getFirst().place(path, column),
                     Counts.of(empty.size(), "empty cell is", "empty cells are")
                             + " skipped; for lost messages, set 'loss'");
         }
@@ -197,11 +197,11 @@ final class MeasuredColumn {
 
     /** In a single column an empty cell is an empty line, unless the whole file is double-spaced. */
     private Stream<Row> gaps(List<Row> data) {
-        int firstLine = data.get(0).line();
-        int lastLine = data.get(data.size() - 1).line();
+        int firstLine = data.getFirst().line();
+        int lastLine = data.getLast().line();
         boolean spaced = IntStream.range(1, data.size())
                 .allMatch(i -> data.get(i).line() > data.get(i - 1).line() + 1);
-        boolean single = data.get(0).cells().size() == 1 && !spaced;
+        boolean single = data.getFirst().cells().size() == 1 && !spaced;
         return emptyRows.stream()
                 .filter(row -> row.line() > firstLine && row.line() < lastLine)
                 .filter(row -> single || !row.written().isBlank());
@@ -236,9 +236,9 @@ final class MeasuredColumn {
         List<Row> ambiguous =
                 data.stream().filter(row -> style.isAmbiguous(row.cell(column))).toList();
         if (!ambiguous.isEmpty()) {
-            String cell = ambiguous.get(0).cell(column);
+            String cell = ambiguous.getFirst().cell(column);
             problems.notice(
-                    ambiguous.get(0).place(path, column),
+                    ambiguous.getFirst().place(path, column),
                     Text.quoted(cell) + andMore(ambiguous.size())
                             + (ambiguous.size() == 1 ? " read as a decimal" : " read as decimals")
                             + "; if you mean thousands, write " + cell.replaceAll("[.,]", ""));
@@ -291,10 +291,10 @@ final class MeasuredColumn {
             return named[0];
         }
         if (all.size() == 1 || ours.size() == 1) {
-            return (all.size() == 1 ? all : ours).get(0);
+            return (all.size() == 1 ? all : ours).getFirst();
         }
         problems.add(
-                first.place(path, all.get(0)),
+                first.place(path, all.getFirst()),
                 all.size()
                         + " columns have values here; expected one, or a heading 'latency (ms)' over"
                         + " the one that is meant, or in the scenario empirical: { file: …, column: … } with its heading or number");
@@ -306,14 +306,14 @@ final class MeasuredColumn {
         boolean numbered = choice.column.matches("\\d{1,4}");
         if (!numbered && heading != null && named.size() > 1) {
             problems.add(
-                    heading.place(path, named.get(0)),
+                    heading.place(path, named.getFirst()),
                     named.size() + " columns are called " + Text.quoted(choice.column)
                             + " in some letter case; expected the exact name, or the column's number");
             return -1;
         }
         int index = numbered
                 ? Integer.parseInt(choice.column) - 1
-                : named.isEmpty() ? -1 : named.get(0);
+                : named.isEmpty() ? -1 : named.getFirst();
         if (index >= 0 && index < first.cells().size()) {
             return index;
         }

@@ -23,7 +23,7 @@ public record RoundTrips(List<String> regions, List<List<BigDecimal>> millis) {
                 .filter(line -> !line.startsWith("#"))
                 .map(line -> Arrays.asList(line.split(",", -1)))
                 .toList();
-        List<String> regions = rows.get(0).subList(1, rows.get(0).size());
+        List<String> regions = rows.getFirst().subList(1, rows.getFirst().size());
         List<List<BigDecimal>> millis = rows.subList(1, rows.size()).stream()
                 .map(row -> row.subList(1, row.size()).stream()
                         .map(cell -> cell.isEmpty() ? BigDecimal.ZERO : new BigDecimal(cell))

@@ -148,7 +148,7 @@ public final class NemesisFaults {
 
     /** The kind that draws the greatest number. Every kind draws exactly once. */
     private static RandomFaultKind winner(List<RandomFaultKind> kinds, RandomStream chance) {
-        RandomFaultKind winner = kinds.get(0);
+        RandomFaultKind winner = kinds.getFirst();
         double largest = -1;
         for (RandomFaultKind kind : kinds) {
             double number = chance.child(kind.text()).child("wins").nextDouble();

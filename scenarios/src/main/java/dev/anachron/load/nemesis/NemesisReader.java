@@ -205,7 +205,7 @@ public final class NemesisReader {
     private static String example(RandomFaultKind kind, Span lasts) {
         DrawnSetting first = kind.settings().isEmpty()
                 ? new DrawnSetting(Nemesis.LASTS, DrawnSetting.Unit.DURATION, lasts)
-                : kind.settings().get(0);
+                : kind.settings().getFirst();
         DrawnSetting.Unit unit = first.unit();
         Span usual = first.usual();
         return "such as { " + first.name() + ": " + unit.text(usual.low()) + ".."

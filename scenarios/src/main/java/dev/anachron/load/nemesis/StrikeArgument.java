@@ -30,7 +30,7 @@ record StrikeArgument(
         return switch (kind) {
             case CRASH, PAUSE, POWER_CUT -> TREES.of(victims);
             case CORRUPT, DELAY, DUPLICATE, LOSS, REORDER ->
-                messages(kind.settings().get(0));
+                messages(kind.settings().getFirst());
             case CLOCK -> clock();
             case DISK -> disk();
             case JAM -> TREES.map("from", victims);

@@ -67,7 +67,7 @@ public final class Consistency {
                             "a single level is that of reads, and this client only writes; write consistency: { writes: "
                                     + level.text() + " }");
         }
-        return new Levels(level, writes.get(0));
+        return new Levels(level, writes.getFirst());
     }
 
     private static boolean neverReads(Fields client) {
@@ -92,12 +92,12 @@ public final class Consistency {
 
     /** The interface of the cluster for clients, which is the same for all shards. */
     static Service service(Cluster cluster) {
-        return cluster.service(cluster.shards().all().get(0));
+        return cluster.service(cluster.shards().all().getFirst());
     }
 
     private ConsistencyLevel read(Fields fields, String key, List<ConsistencyLevel> offered) {
         ConsistencyLevel level =
-                fields.read(key, Names.oneOf(offered, ConsistencyLevel::text), offered.get(0));
+                fields.read(key, Names.oneOf(offered, ConsistencyLevel::text), offered.getFirst());
         asked.stream()
                 .flatMap(node -> cluster
                         .protocol()

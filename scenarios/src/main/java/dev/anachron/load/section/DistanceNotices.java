@@ -68,8 +68,8 @@ public final class DistanceNotices {
         if (value != null
                 && (!expects || value.place().line() == 0)
                 && cluster.protocol().settings().stream()
-                        .anyMatch(one ->
-                                one.name().equals(key) && one.kind() == Setting.Kind.DURATION_RANGE)
+                        .anyMatch(setting -> setting.name().equals(key)
+                                && setting.kind() == Setting.Kind.DURATION_RANGE)
                 && cluster.nodes().size() > 1
                 && !Tree.textOf(value).contains("..")) {
             problems.notice(

@@ -86,7 +86,7 @@ final class FaultValues {
     private void fault(int index, Mapping written, PlannedFault planned) {
         party = "fault " + index;
         written.entries().stream()
-                .filter(one -> !FaultsReader.TIMES.contains(one.key()))
+                .filter(entry -> !FaultsReader.TIMES.contains(entry.key()))
                 .forEach(this::kind);
         String at = SimTime.span(planned.atNanos());
         if (planned.when() != null) {

@@ -284,8 +284,8 @@ public final class FaultsReader {
                                     : "one fault with 'at' and 'for' for each time"));
         }
         List<Fields.Word> omitted = Fields.words(fields.find(OMITTED), problems);
-        omitted.forEach(one -> problems.checkName(one.place(), "fault", one.text(), names));
-        boolean ofItsKind = omitted.stream().anyMatch(one -> one.text().equals(kind.name()));
+        omitted.forEach(word -> problems.checkName(word.place(), "fault", word.text(), names));
+        boolean ofItsKind = omitted.stream().anyMatch(word -> word.text().equals(kind.name()));
         return fault == null
                 ? null
                 : new PlannedFault(at, length, every, fault, when, until)
@@ -451,7 +451,7 @@ public final class FaultsReader {
         if (to != null && whose.size() == 1 && whom.equals(whose)) {
             problems.add(
                     to.place(),
-                    "'" + whom.get(0) + "' cannot be its own target; expected another node");
+                    "'" + whom.getFirst() + "' cannot be its own target; expected another node");
         }
         return Arguments.onTo(whose, whom, reader.read(fields));
     }
@@ -506,7 +506,7 @@ public final class FaultsReader {
             FaultKind kind, Tree tree, List<String> whom, SettingsReader reader) {
         List<String> keys =
                 Stream.concat(whom.stream(), reader.names().stream()).toList();
-        String example = whom.contains(ON) ? whom.get(0) + ": leader" : example(kind, whom);
+        String example = whom.contains(ON) ? whom.getFirst() + ": leader" : example(kind, whom);
         return Fields.ofMap(
                 tree, "'" + kind.name() + "'", keys, "such as { " + example + " }", problems);
     }
@@ -520,7 +520,7 @@ public final class FaultsReader {
                 .filter(setting -> !setting.fallback().isEmpty())
                 .findFirst()
                 .map(setting -> setting.name() + ": " + setting.fallback())
-                .orElse(whom.get(0) + ": leader");
+                .orElse(whom.getFirst() + ": leader");
     }
 
     private List<String> types(Tree tree) {

@@ -17,8 +17,8 @@ public final class LessonValues {
                         Stream.ofNullable(Tree.mappingOf(client, client.place()).value("workload")))
                 .filter(workload -> Tree.textOf(workload).equals("register")
                         || Tree.entriesOf(workload).stream()
-                                .anyMatch(one -> one.key().equals("register")
-                                        && !Tree.keysOf(one.value()).contains("values")))
+                                .anyMatch(entry -> entry.key().equals("register")
+                                        && !Tree.keysOf(entry.value()).contains("values")))
                 .skip(1)
                 .findFirst()
                 .ifPresent(

@@ -71,7 +71,7 @@ final class LinkNames {
             problems.add(place, notALink(text, readings));
             return List.of();
         }
-        return checked(place, readings.get(0)) ? readings : List.of();
+        return checked(place, readings.getFirst()) ? readings : List.of();
     }
 
     /**

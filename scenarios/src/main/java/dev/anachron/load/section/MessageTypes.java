@@ -82,7 +82,7 @@ public final class MessageTypes {
     /** Those of all these variants. */
     public static List<String> ofNodes(List<Scenario.Variant> variants) {
         return variants.stream()
-                .flatMap(one -> ofNodes(one.setup().cluster().protocol()).stream())
+                .flatMap(variant -> ofNodes(variant.setup().cluster().protocol()).stream())
                 .distinct()
                 .toList();
     }
@@ -92,7 +92,7 @@ public final class MessageTypes {
         SortedMap<String, String> labels = new TreeMap<>();
         String expected = "labels such as { Replicate: copy }";
         Fields.entries(fields.find("messages"), "'messages'", expected, fields.problems())
-                .forEach(one -> labels.put(one.key(), Tree.textOf(one.value())));
+                .forEach(entry -> labels.put(entry.key(), Tree.textOf(entry.value())));
         return labels;
     }
 

@@ -91,7 +91,7 @@ final class MixedTypes {
         }
         Workload workload = kind.factory().apply(client.workloadSettings(), 1);
         return workload.mayChange(key)
-                ? Type.of(workload.changes().get(0))
+                ? Type.of(workload.changes().getFirst())
                         .map(type -> new Decision(
                                 type, "the workload of " + client.settings().id()))
                 : Optional.empty();

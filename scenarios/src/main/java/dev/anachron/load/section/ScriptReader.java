@@ -320,7 +320,7 @@ public final class ScriptReader {
             }
             return null;
         }
-        String function = given.get(0);
+        String function = given.getFirst();
         Tree argument = fields.find(function);
         if (argument == null) {
             return null;

@@ -55,14 +55,16 @@ public final class SettingsReader {
     /** The settings as keys of the schema. */
     public static List<Key> keys(List<Setting> settings) {
         return settings.stream()
-                .map(one -> new Key(
-                        one.name(),
-                        syntax(one),
-                        one.meaning()
-                                + (one.fallback().isEmpty()
+                .map(setting -> new Key(
+                        setting.name(),
+                        syntax(setting),
+                        setting.meaning()
+                                + (setting.fallback().isEmpty()
                                         ? ""
-                                        : " Default: " + one.fallback() + "."),
-                        one.fallback().contains(",") ? "[" + one.fallback() + "]" : one.fallback()))
+                                        : " Default: " + setting.fallback() + "."),
+                        setting.fallback().contains(",")
+                                ? "[" + setting.fallback() + "]"
+                                : setting.fallback()))
                 .toList();
     }
 

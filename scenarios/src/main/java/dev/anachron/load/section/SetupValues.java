@@ -107,8 +107,8 @@ public final class SetupValues {
                 .toList();
         all.settings(part(cluster, "settings"), part(whole, "settings"), versions);
         versions.forEach(all::version);
-        part(cluster, "disk").entries().forEach(one -> all.add(Rank.STATED, "", "disk ", one));
-        part(whole, "disk").entries().forEach(one -> all.add(Rank.DEFAULT, "", "disk ", one));
+        part(cluster, "disk").entries().forEach(entry -> all.add(Rank.STATED, "", "disk ", entry));
+        part(whole, "disk").entries().forEach(entry -> all.add(Rank.DEFAULT, "", "disk ", entry));
         all.add(Rank.DEFAULT, "", "disk sync", "always");
         for (Entry one : part(cluster, "clocks").entries()) {
             String node = one.key().equals("all") ? "all nodes" : one.key();
@@ -190,8 +190,8 @@ public final class SetupValues {
     private static boolean sends(ClientPlan plan, boolean reads) {
         return plan.workload() != null
                 && plan.workload().settings().stream()
-                        .noneMatch(one -> one.name().equals("reads")
-                                && one.kind() == Setting.Kind.SHARE
+                        .noneMatch(setting -> setting.name().equals("reads")
+                                && setting.kind() == Setting.Kind.SHARE
                                 && plan.workloadSettings().share("reads") == (reads ? 0 : 1));
     }
 
@@ -222,15 +222,16 @@ public final class SetupValues {
                 declared.stream().filter(UnusedSettings.acting(setup)).toList();
         String main = protocol.equals("raft") ? "reads" : "replication";
         acting.stream()
-                .filter(one -> one.name().equals(main) && one.kind() == Setting.Kind.CHOICE)
-                .filter(one -> written.value(main) != null || !readsOtherwise())
-                .forEach(one -> add(
+                .filter(setting ->
+                        setting.name().equals(main) && setting.kind() == Setting.Kind.CHOICE)
+                .filter(setting -> written.value(main) != null || !readsOtherwise())
+                .forEach(setting -> add(
                         Rank.MAIN,
                         "",
                         main,
                         atStart(own -> Stream.of(own.settings().choice(main)))));
         List<String> idle = declared.stream()
-                .filter(one -> !acting.contains(one))
+                .filter(setting -> !acting.contains(setting))
                 .map(Setting::name)
                 .toList();
         for (Entry one : written.entries()) {
@@ -241,8 +242,8 @@ public final class SetupValues {
             }
         }
         resolved.entries().stream()
-                .filter(one -> !idle.contains(one.key()) && effects.mayHaveEffect(one))
-                .forEach(one -> addDefault(one.key(), text(one.value(), false)));
+                .filter(entry -> !idle.contains(entry.key()) && effects.mayHaveEffect(entry))
+                .forEach(entry -> addDefault(entry.key(), text(entry.value(), false)));
         for (Setting one : acting) {
             addDefault(
                     one.name(),
@@ -260,7 +261,7 @@ public final class SetupValues {
     /** A setting that a version replaces is not true of the whole cluster. */
     private void addWritten(Entry setting, List<Entry> versions) {
         List<String> replacing = versions.stream()
-                .filter(one -> part(Tree.mappingOf(one.value(), one.place()), "settings")
+                .filter(entry -> part(Tree.mappingOf(entry.value(), entry.place()), "settings")
                                 .value(setting.key())
                         != null)
                 .map(Entry::key)
@@ -302,11 +303,11 @@ public final class SetupValues {
         Stream.of(keys.without("settings"), part(keys, "settings"))
                 .flatMap(some -> some.entries().stream())
                 .filter(effects::mayHaveEffect)
-                .forEach(one -> add(
+                .forEach(entry -> add(
                         Rank.STATED,
                         "",
-                        one.key() + " in version " + version.key(),
-                        ZeroCodes.effective(own, one.key(), text(one.value(), false))));
+                        entry.key() + " in version " + version.key(),
+                        ZeroCodes.effective(own, entry.key(), text(entry.value(), false))));
     }
 
     /**
@@ -414,7 +415,8 @@ public final class SetupValues {
         }
         boolean timing = party.isEmpty()
                 && setup.cluster().protocol().settings().stream()
-                        .anyMatch(one -> one.name().equals(key) && TIMINGS.contains(one.kind()));
+                        .anyMatch(setting ->
+                                setting.name().equals(key) && TIMINGS.contains(setting.kind()));
         return timing ? Topic.TIMING : Topic.OTHER;
     }
 
@@ -424,11 +426,12 @@ public final class SetupValues {
         }
         List<String> parts = Stream.concat(
                         Tree.entriesOf(tree).stream()
-                                .map(one -> (one.key() + " " + text(one.value(), true)).strip()),
+                                .map(entry ->
+                                        (entry.key() + " " + text(entry.value(), true)).strip()),
                         Fields.items(tree instanceof Tree.Items ? tree : null).stream()
-                                .filter(one -> effects.mayHaveEffect(
-                                        new Entry(one.place(), Tree.textOf(one), one)))
-                                .map(one -> text(one, true)))
+                                .filter(item -> effects.mayHaveEffect(
+                                        new Entry(item.place(), Tree.textOf(item), item)))
+                                .map(item -> text(item, true)))
                 .toList();
         if (tree instanceof Tree.Items list && (inner ? parts : list.items()).isEmpty()) {
             return "none";

@@ -123,7 +123,7 @@ public final class ToldReader {
             }
             if (ran(slide)) {
                 List<Variant> shown = running.stream()
-                        .filter(one -> slide.variants().contains(own(one.name())))
+                        .filter(variant -> slide.variants().contains(own(variant.name())))
                         .toList();
                 SlidesReader.checkNames((Mapping) item, shown, problems);
             } else if (ofUser) {
@@ -141,8 +141,8 @@ public final class ToldReader {
     private boolean ran(@Nullable AimedSlide slide) {
         return slide != null
                 && slide.variants().stream()
-                        .allMatch(
-                                name -> selected.contains(name.isEmpty() ? variants.get(0) : name));
+                        .allMatch(name ->
+                                selected.contains(name.isEmpty() ? variants.getFirst() : name));
     }
 
     /** Reports the questions about a variant that come after the end of its run, so that no reader sees them. */
@@ -289,7 +289,7 @@ public final class ToldReader {
             problems.notice(
                     place,
                     Text.quoted(noun) + " is read as a noun, after the number of "
-                            + Text.quoted(variants.get(0))
+                            + Text.quoted(variants.getFirst())
                             + "; for the number of a variant, write {"
                             + name + " of " + meant + "}");
         }
@@ -319,7 +319,7 @@ public final class ToldReader {
      * place under another name.
      */
     private String own(String variant) {
-        return variant.equals(variants.get(0)) ? "" : variant;
+        return variant.equals(variants.getFirst()) ? "" : variant;
     }
 
     private @Nullable Question question(Tree item) {

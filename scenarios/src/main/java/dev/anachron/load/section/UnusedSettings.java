@@ -108,7 +108,7 @@ public final class UnusedSettings {
 
     private static List<Entry> entries(@Nullable Tree tree) {
         return Tree.entriesOf(tree).stream()
-                .filter(one -> !one.value().isNothing())
+                .filter(entry -> !entry.value().isNothing())
                 .toList();
     }
 
@@ -119,7 +119,7 @@ public final class UnusedSettings {
         settings(common, cluster.protocol().settings(), cluster.settings());
         boolean disks = cluster.protocol().usesDisks()
                 || cluster.versions().values().stream()
-                        .anyMatch(one -> one.protocol().usesDisks());
+                        .anyMatch(version -> version.protocol().usesDisks());
         for (Entry entry : entries(written.value("disk"))) {
             problems.effect(
                     entry,
@@ -176,7 +176,8 @@ public final class UnusedSettings {
                 .situation(
                         setup.cluster().protocol().settings(), setup.cluster().settings());
         return setting -> setting.requirements().stream()
-                .allMatch(one -> !one.name().isEmpty() || one.test().test(situation));
+                .allMatch(requirement ->
+                        !requirement.name().isEmpty() || requirement.test().test(situation));
     }
 
     private Situation situation(List<Setting> declared, Settings values) {
@@ -212,9 +213,9 @@ public final class UnusedSettings {
             problems.effect(
                     new Entry(word.place(), word.text(), written.value()),
                     setting.requirements().stream()
-                            .filter(one -> one.name().equals(word.text())
-                                    && !one.test().test(situation))
-                            .map(one -> "it needs " + one.text())
+                            .filter(requirement -> requirement.name().equals(word.text())
+                                    && !requirement.test().test(situation))
+                            .map(requirement -> "it needs " + requirement.text())
                             .findFirst()
                             .orElse(null));
         }
@@ -241,7 +242,7 @@ public final class UnusedSettings {
         String name = Tree.textOf(written.value("name"));
         String first = written.value("count") == null ? name : name + "1";
         return setup.clients().stream()
-                .filter(one -> one.settings().id().name().equals(first))
+                .filter(client -> client.settings().id().name().equals(first))
                 .findFirst()
                 .orElse(null);
     }

@@ -23,7 +23,7 @@ final class WorkloadReader {
         SourcePosition place = null;
         String name = null;
         if (tree instanceof Tree.Mapping mapping && mapping.entries().size() == 1) {
-            Tree.Entry entry = mapping.entries().get(0);
+            Tree.Entry entry = mapping.entries().getFirst();
             place = entry.place();
             name = entry.key();
             given = mapping.value(name);

@@ -41,17 +41,19 @@ final class StoredArrivals {
                                 StoredVariant.section(root, "sweep"), "vary")))
                 .flatMap(changes -> Tree.keysOf(changes).stream())
                 .anyMatch(path -> path.startsWith("clients.") && path.endsWith("." + RATE));
-        closed = entries(root, one -> switch (one.key()) {
-            case "variants" -> inside(one, variant -> inside(variant, this::change));
+        closed = entries(root, entry -> switch (entry.key()) {
+            case "variants" -> inside(entry, variant -> inside(variant, this::change));
             case "sweep" ->
-                inside(one, part -> part.key().equals("vary") ? inside(part, this::change) : part);
-            default -> change(one);
+                inside(
+                        entry,
+                        part -> part.key().equals("vary") ? inside(part, this::change) : part);
+            default -> change(entry);
         });
     }
 
     private Entry change(Entry one) {
         List<String> path = Changes.split(one.key());
-        if (!path.get(0).equals("clients")) {
+        if (!path.getFirst().equals("clients")) {
             return one;
         }
         return valued(one, each(one.value(), value -> {
@@ -103,7 +105,7 @@ final class StoredArrivals {
         return tree instanceof Items list
                 ? new Items(
                         list.place(),
-                        list.items().stream().map(one -> each(one, change)).toList())
+                        list.items().stream().map(item -> each(item, change)).toList())
                 : change.apply(tree);
     }
 

@@ -164,7 +164,7 @@ public final class StoredScenario {
     /** A variant with only the changes inside a section, or only those outside it. */
     private static Entry only(Entry changes, String section, boolean inside) {
         List<Entry> kept = Tree.entriesOf(changes.value()).stream()
-                .filter(one -> Changes.split(one.key()).get(0).equals(section) == inside)
+                .filter(entry -> Changes.split(entry.key()).getFirst().equals(section) == inside)
                 .toList();
         return new Entry(changes.place(), changes.key(), new Mapping(changes.place(), kept));
     }
@@ -178,12 +178,12 @@ public final class StoredScenario {
             Mapping root, List<Problem> problems, Problems notices) {
         List<Tree> all = Fields.items(root.value(ToldReader.QUESTIONS));
         List<Tree> late = all.stream()
-                .filter(one -> one instanceof Mapping question
+                .filter(tree -> tree instanceof Mapping question
                         && StoredVariant.isRefused(question.value("at"), problems))
                 .toList();
-        late.forEach(one -> notices.notice(
-                one.place(), "this question is after the end of the run, and is left out"));
-        List<Tree> kept = all.stream().filter(one -> !late.contains(one)).toList();
+        late.forEach(tree -> notices.notice(
+                tree.place(), "this question is after the end of the run, and is left out"));
+        List<Tree> kept = all.stream().filter(tree -> !late.contains(tree)).toList();
         return late.isEmpty()
                 ? root
                 : kept.isEmpty()

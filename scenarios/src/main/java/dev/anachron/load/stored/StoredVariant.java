@@ -45,7 +45,7 @@ record StoredVariant(Mapping tree, long seed, Problems notices) {
                 isZooKeeper(tree) ? List.of(stored.onZab(), stored.onRaft()) : List.of(stored));
         readings.addAll(readings.stream().map(StoredVariant::corrected).toList());
         StoredVariant best = readings.stream()
-                .min(Comparator.comparingInt(one -> one.problems().size()))
+                .min(Comparator.comparingInt(variant -> variant.problems().size()))
                 .orElseThrow();
         notices.addNoticesOf(best.notices);
         return best.tree;
@@ -62,7 +62,7 @@ record StoredVariant(Mapping tree, long seed, Problems notices) {
     }
 
     private static boolean isRefused(SourcePosition place, Collection<Problem> problems) {
-        return problems.stream().anyMatch(one -> one.place().equals(place));
+        return problems.stream().anyMatch(problem -> problem.place().equals(place));
     }
 
     static Mapping section(Mapping map, String key) {

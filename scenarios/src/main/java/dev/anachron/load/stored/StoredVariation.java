@@ -113,7 +113,7 @@ record StoredVariation(Mapping stored, Mapping today) {
     private static Object unordered(Tree tree) {
         if (tree instanceof Mapping keys) {
             Map<String, Object> sorted = new TreeMap<>();
-            keys.entries().forEach(one -> sorted.put(one.key(), unordered(one.value())));
+            keys.entries().forEach(entry -> sorted.put(entry.key(), unordered(entry.value())));
             return sorted;
         }
         return TreeWriter.flow(tree);

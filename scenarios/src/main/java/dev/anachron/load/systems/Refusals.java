@@ -38,12 +38,12 @@ public final class Refusals {
     /** Empty unless there are conditions, and all are met. */
     private static Optional<SourcePosition> place(List<Entry> conditions, Uses uses) {
         List<Optional<SourcePosition>> places = conditions.stream()
-                .map(one -> uses.place(
-                        one.key(),
-                        Fields.items(one.value()).stream().map(Tree::textOf).toList()))
+                .map(entry -> uses.place(
+                        entry.key(),
+                        Fields.items(entry.value()).stream().map(Tree::textOf).toList()))
                 .toList();
         return places.isEmpty() || places.contains(Optional.empty())
                 ? Optional.empty()
-                : places.get(0);
+                : places.getFirst();
     }
 }

@@ -76,12 +76,13 @@ final class Uses {
     /** The place of the first of these names that the scenario uses. */
     Optional<SourcePosition> place(String kind, List<String> names) {
         if (amounts.containsKey(kind)) {
-            return Optional.ofNullable(amounts.get(kind).higherEntry(Double.valueOf(names.get(0))))
+            return Optional.ofNullable(
+                            amounts.get(kind).higherEntry(Double.valueOf(names.getFirst())))
                     .map(Map.Entry::getValue);
         }
         List<Use> wanted = names.stream().map(name -> new Use(kind, name)).toList();
         return places.entrySet().stream()
-                .filter(one -> wanted.contains(one.getKey()))
+                .filter(entry -> wanted.contains(entry.getKey()))
                 .map(Map.Entry::getValue)
                 .findFirst();
     }
@@ -226,7 +227,7 @@ final class Uses {
                 && words.stream().map(Targets::role).noneMatch(Targets.ROLES::contains)
                 && place("settings", List.of("preferred", "preferred-starts")).isEmpty()
                 && setup.cluster().shards().all().stream()
-                        .noneMatch(shard -> nodes.contains(shard.nodes().get(0)));
+                        .noneMatch(shard -> nodes.contains(shard.nodes().getFirst()));
         return follows || words.equals(List.of(Targets.FOLLOWER));
     }
 

@@ -29,10 +29,13 @@ public final class AnotherSeed {
 
     public static List<Expectation> expectations(List<Expectation> written) {
         return written.stream()
-                .map(one -> one.sense() == Sense.SOMETIMES
+                .map(expectation -> expectation.sense() == Sense.SOMETIMES
                         ? new Expectation(
-                                one.subject(), one.demand(), Sense.WITH_ANOTHER_SEED, one.written())
-                        : one)
+                                expectation.subject(),
+                                expectation.demand(),
+                                Sense.WITH_ANOTHER_SEED,
+                                expectation.written())
+                        : expectation)
                 .toList();
     }
 

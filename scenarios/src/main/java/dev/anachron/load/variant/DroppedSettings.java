@@ -32,7 +32,7 @@ public final class DroppedSettings {
     /** The change without the nulls that confirm a loss, so that the set-up and its fingerprint stay the same. */
     public static Entry withoutNulls(Mapping root, Entry change) {
         List<String> path = Changes.split(change.key());
-        return SECTIONS.contains(path.get(0))
+        return SECTIONS.contains(path.getFirst())
                 ? new Entry(change.place(), change.key(), withoutNulls(root, path, change.value()))
                 : change;
     }
@@ -65,7 +65,7 @@ public final class DroppedSettings {
         for (Entry change : plan.changes()) {
             List<String> path = Changes.split(change.key());
             // An empty map can only be meant to drop everything.
-            if (Tree.entriesOf(change.value()).isEmpty() || !SECTIONS.contains(path.get(0))) {
+            if (Tree.entriesOf(change.value()).isEmpty() || !SECTIONS.contains(path.getFirst())) {
                 continue;
             }
             Set<String> lost = new LinkedHashSet<>();
@@ -122,8 +122,8 @@ public final class DroppedSettings {
     /** A latency may stand under any key, so only its form tells that it is one. */
     private static boolean isChoice(List<String> path, @Nullable Tree value) {
         List<String> keys = Tree.keysOf(value);
-        return CHOICES.contains(path.get(path.size() - 1))
-                || (keys.size() == 1 && LatencyReader.FORMS.contains(keys.get(0)));
+        return CHOICES.contains(path.getLast())
+                || (keys.size() == 1 && LatencyReader.FORMS.contains(keys.getFirst()));
     }
 
     /** The settings of one protocol mean nothing to another. */
@@ -144,7 +144,7 @@ public final class DroppedSettings {
             return tree;
         }
         List<String> rest = path.subList(1, path.size());
-        if (tree instanceof Tree.Items list && path.get(0).equals(AllClients.STAR)) {
+        if (tree instanceof Tree.Items list && path.getFirst().equals(AllClients.STAR)) {
             return list.items().stream()
                     .map(item -> at(item, rest))
                     .filter(Objects::nonNull)
@@ -152,9 +152,9 @@ public final class DroppedSettings {
                     .orElse(null);
         }
         if (tree instanceof Tree.Items list) {
-            int number = Changes.numberOf(list, path.get(0));
+            int number = Changes.numberOf(list, path.getFirst());
             return number == 0 ? null : at(list.items().get(number - 1), rest);
         }
-        return tree instanceof Mapping map ? at(map.value(path.get(0)), rest) : null;
+        return tree instanceof Mapping map ? at(map.value(path.getFirst()), rest) : null;
     }
 }

@@ -71,8 +71,8 @@ public final class InVariant {
             return new Tree.Items(
                     list.place(),
                     list.items().stream()
-                            .map(one -> within(
-                                    new Entry(entry.place(), entry.key(), one), change, problems))
+                            .map(tree -> within(
+                                    new Entry(entry.place(), entry.key(), tree), change, problems))
                             .toList());
         }
         // Below some keys the names have dots, so the path has to begin with the key.
@@ -81,6 +81,6 @@ public final class InVariant {
                 new Mapping(entry.place(), List.of(new Entry(entry.place(), key, entry.value())));
         String path = key + change.key().substring(entry.key().length());
         Entry moved = new Entry(change.place(), path, change.value());
-        return Changes.apply(alone, moved, problems).entries().get(0).value();
+        return Changes.apply(alone, moved, problems).entries().getFirst().value();
     }
 }

@@ -81,7 +81,7 @@ public final class Ineffective {
         }
         // The variant may have the wanted value without the change.
         Problems problems = new Problems();
-        boolean path = ScenarioReader.KEYS.contains(Changes.split(change.key()).get(0));
+        boolean path = ScenarioReader.KEYS.contains(Changes.split(change.key()).getFirst());
         return path
                 ? !text(Changes.apply(variant, change, problems)).equals(text(variant))
                         || !problems.isEmpty()
@@ -89,12 +89,12 @@ public final class Ineffective {
     }
 
     private static String notice(Entry change, String set, List<String> variants) {
-        String key = Changes.split(change.key()).get(0);
+        String key = Changes.split(change.key()).getFirst();
         boolean path = ScenarioReader.KEYS.contains(key);
         return "--set " + set + " has no effect in " + String.join(", ", variants) + ", which "
                 + (variants.size() == 1 ? "sets" : "set") + " this differently"
                 + (path
-                        ? "; to change it there, use --set variants." + variants.get(0) + "."
+                        ? "; to change it there, use --set variants." + variants.getFirst() + "."
                                 + change.key() + "=…"
                         : "");
     }
@@ -114,7 +114,8 @@ public final class Ineffective {
                         mapping.place(),
                         mapping.entries().stream()
                                 .sorted(Comparator.comparing(Entry::key))
-                                .map(one -> new Entry(one.place(), one.key(), sorted(one.value())))
+                                .map(entry -> new Entry(
+                                        entry.place(), entry.key(), sorted(entry.value())))
                                 .toList())
                 : tree;
     }

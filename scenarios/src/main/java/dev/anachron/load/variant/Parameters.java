@@ -80,7 +80,7 @@ public final class Parameters {
         }
         String expected = "a map of paths and values, for example { network.latency: 9ms }";
         for (Entry change : Fields.entries(choice.value(), "a choice", expected, problems)) {
-            if (FIXED.contains(Changes.split(change.key()).get(0))) {
+            if (FIXED.contains(Changes.split(change.key()).getFirst())) {
                 problems.add(
                         change.place(),
                         "a choice cannot change '" + change.key()
@@ -135,7 +135,7 @@ public final class Parameters {
 
     private Entry choice(String name, List<Entry> wanted) {
         List<Entry> choices = Tree.entriesOf(offered.get(name));
-        Entry choice = choices.get(0);
+        Entry choice = choices.getFirst();
         for (Entry one : wanted) {
             if (one.key().equals(name)) {
                 choice = find(one, choices);
@@ -155,6 +155,6 @@ public final class Parameters {
             List<String> possible = choices.stream().map(Entry::key).toList();
             problems.unknown(wanted.place(), wanted.key(), word, possible);
         }
-        return choices.get(0);
+        return choices.getFirst();
     }
 }

@@ -98,7 +98,7 @@ public record ResolvedNemesis(Mapping tree, Drawn drawn) {
                     : changed(
                             tree,
                             "cluster.nodes",
-                            Integer.toString(shards.all().get(0).nodes().size()));
+                            Integer.toString(shards.all().getFirst().nodes().size()));
             changed = latency(changed, swarm.child("latency"));
             changed = reads(changed, catalogues.workloads(), swarm.child(READS));
             List<RandomFaultKind> kinds = kinds(swarm.child("kinds"));
@@ -213,7 +213,7 @@ public record ResolvedNemesis(Mapping tree, Drawn drawn) {
             if (workload instanceof Scalar name) {
                 entry = new Entry(name.place(), String.valueOf(name.text()), nothing);
             } else if (workload instanceof Mapping map && map.entries().size() == 1) {
-                entry = map.entries().get(0);
+                entry = map.entries().getFirst();
             }
             if (entry == null || !reading.contains(entry.key())) {
                 return null;

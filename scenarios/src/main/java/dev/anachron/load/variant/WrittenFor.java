@@ -64,7 +64,7 @@ public record WrittenFor(List<String> fingerprints) {
     /** Reports paths of {@link ScenarioReader#ANSWER_SURVIVES} that cannot be part of a run. */
     public static void check(Fields top) {
         for (Fields.Word path : survived(top.mapping(), top.problems())) {
-            String first = Changes.split(path.text()).get(0);
+            String first = Changes.split(path.text()).getFirst();
             top.problems().checkName(path.place(), "key", first, RUN);
         }
     }

@@ -22,7 +22,7 @@ public final class AllClients {
     }
 
     private static boolean isOfClient(List<String> path) {
-        return path.size() >= 2 && path.get(0).equals(SECTION);
+        return path.size() >= 2 && path.getFirst().equals(SECTION);
     }
 
     /** The path with the client that the other one names, if it is about every client. */

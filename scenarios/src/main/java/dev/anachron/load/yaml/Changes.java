@@ -77,8 +77,8 @@ public final class Changes {
     /** The keys of a path. If the path is malformed, one of them is empty. */
     public static List<String> split(String path) {
         List<String> keys = List.of(path.split("\\.", -1));
-        if (keys.size() > 2 && FLAT.contains(keys.get(0))) {
-            return List.of(keys.get(0), path.substring(keys.get(0).length() + 1));
+        if (keys.size() > 2 && FLAT.contains(keys.getFirst())) {
+            return List.of(keys.getFirst(), path.substring(keys.getFirst().length() + 1));
         }
         return keys;
     }
@@ -107,7 +107,7 @@ public final class Changes {
     }
 
     private static boolean has(Tree tree, List<String> path) {
-        return (tree instanceof Items list && path.get(0).equals(AllClients.STAR))
+        return (tree instanceof Items list && path.getFirst().equals(AllClients.STAR))
                 ? list.items().stream()
                         .anyMatch(item -> find(item, path.subList(1, path.size())) != null)
                 : find(tree, path) != null;
@@ -115,7 +115,8 @@ public final class Changes {
 
     /** The entry at a path through maps; null if there is none. */
     static @Nullable Entry find(Tree tree, List<String> path) {
-        Entry entry = !path.isEmpty() && tree instanceof Mapping map ? map.find(path.get(0)) : null;
+        Entry entry =
+                !path.isEmpty() && tree instanceof Mapping map ? map.find(path.getFirst()) : null;
         return entry == null || path.size() == 1
                 ? entry
                 : find(entry.value(), path.subList(1, path.size()));
@@ -131,8 +132,8 @@ public final class Changes {
             return inEach(tree, index);
         }
         boolean none = tree.isNothing() || Tree.textOf(tree).equals("none");
-        if (none && index == 1 && LISTS.contains(path.get(0)) && key.matches("\\d+")) {
-            missing("the scenario has no " + Text.quoted(path.get(0)));
+        if (none && index == 1 && LISTS.contains(path.getFirst()) && key.matches("\\d+")) {
+            missing("the scenario has no " + Text.quoted(path.getFirst()));
             return tree;
         }
         if (tree.isNothing() || (key.equals("+") && Tree.textOf(tree).equals("none"))) {

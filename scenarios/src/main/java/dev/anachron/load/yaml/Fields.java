@@ -31,7 +31,7 @@ public final class Fields {
     /** The fields of a map; null if the tree is not a map, which is reported. */
     public static @Nullable Fields of(
             Tree tree, String what, List<String> keys, Problems problems) {
-        String such = keys.isEmpty() ? "keys" : "keys such as " + keys.get(0);
+        String such = keys.isEmpty() ? "keys" : "keys such as " + keys.getFirst();
         return ofMap(tree, what, keys, "of " + such, problems);
     }
 
@@ -150,7 +150,7 @@ public final class Fields {
                 .filter(entry -> !entry.value().isNothing() && keys.contains(entry.key()))
                 .toList();
         if (given.size() == 1) {
-            return given.get(0);
+            return given.getFirst();
         }
         missing(place(), rule + ", not " + given.size() + "; expected " + Nearest.oneOf(keys));
         return null;
@@ -242,7 +242,7 @@ public final class Fields {
         if (!(tree instanceof Mapping map) || map.entries().size() != 1) {
             return "";
         }
-        Entry entry = map.entries().get(0);
+        Entry entry = map.entries().getFirst();
         if (!(entry.value() instanceof Scalar value)) {
             return "";
         }

@@ -15,7 +15,7 @@ public record Key(String name, Syntax value, String meaning, String example) {
                 value,
                 meaning,
                 value instanceof Syntax.Single single && !single.words().isEmpty()
-                        ? single.words().get(0)
+                        ? single.words().getFirst()
                         : "");
     }
 

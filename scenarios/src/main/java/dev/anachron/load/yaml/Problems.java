@@ -116,8 +116,8 @@ public final class Problems {
             }
         });
         return all.stream()
-                .map(one ->
-                        moved.getOrDefault(one.place(), one.place()) + ": notice: " + one.text())
+                .map(problem -> moved.getOrDefault(problem.place(), problem.place()) + ": notice: "
+                        + problem.text())
                 .toList();
     }
 

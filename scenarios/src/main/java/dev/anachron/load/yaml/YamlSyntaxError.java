@@ -50,7 +50,7 @@ record YamlSyntaxError(int line, int column, String text) {
         if (marks.isEmpty()) {
             return null;
         }
-        int stopped = marks.get(marks.size() - 1)[0];
+        int stopped = marks.getLast()[0];
         return new Diagnosis(syntax(text, stopped), message, marks).mistake();
     }
 
@@ -72,8 +72,8 @@ record YamlSyntaxError(int line, int column, String text) {
     private record Diagnosis(List<String> lines, String message, List<int[]> marks) {
         @Nullable
         YamlSyntaxError mistake() {
-            int[] begun = marks.get(0);
-            int[] stopped = marks.get(marks.size() - 1);
+            int[] begun = marks.getFirst();
+            int[] stopped = marks.getLast();
             int line = stopped[0];
             int column = stopped[1];
             if (message.contains("(TAB)")) {

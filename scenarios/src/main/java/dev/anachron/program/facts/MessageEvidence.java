@@ -86,8 +86,8 @@ public final class MessageEvidence {
         return origin != null
                 && !lackedQuorum
                 && steps.stream()
-                                .filter(one -> (unasked || origin.precedes(one.clock))
-                                        && one.precedes(clock(leader)))
+                                .filter(step -> (unasked || origin.precedes(step.clock))
+                                        && step.precedes(clock(leader)))
                                 .count()
                         <= nodes / 2;
     }

@@ -105,7 +105,7 @@ public final class NotedLogs {
         return Stream.iterate(
                         all.floorEntry(position),
                         Objects::nonNull,
-                        one -> all.lowerEntry(one.getKey()))
+                        entry -> all.lowerEntry(entry.getKey()))
                 .map(Map.Entry::getValue);
     }
 

@@ -136,7 +136,7 @@ public record GoPackage(Path place, Launcher launcher) {
         if (launcher.confines()) {
             variables.put("GOPROXY", "off"); // its cache is in the submission's own home
         }
-        boolean builds = words.get(0).equals("build");
+        boolean builds = words.getFirst().equals("build");
         // Beside its answer, go env may report that it downloads a toolchain.
         builder.redirectErrorStream(builds)
                 .redirectError(

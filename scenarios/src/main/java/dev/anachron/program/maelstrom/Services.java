@@ -103,12 +103,12 @@ public final class Services {
                 seen.put(asking, chosen);
                 return answer;
             }
-            Map<String, String> next = new HashMap<>(states.get(states.size() - 1));
+            Map<String, String> next = new HashMap<>(states.getLast());
             JsonObject now = onStore(next, request); // changes always apply to the newest state
             states.add(next);
             seen.put(asking, newest + 1);
             if (states.size() > PAST_STATES) {
-                states.remove(0);
+                states.removeFirst();
                 dropped++;
             }
             return now;

@@ -122,7 +122,7 @@ public final class Confinement implements Launcher {
                     ? Optional.empty()
                     : Optional.of(printed.strip().replaceAll("\\R", " "));
         } catch (IOException notInstalled) {
-            return Optional.of(words.get(0) + " cannot be started");
+            return Optional.of(words.getFirst() + " cannot be started");
         }
     }
 

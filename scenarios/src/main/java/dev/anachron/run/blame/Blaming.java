@@ -33,7 +33,8 @@ public final class Blaming {
         Counterfactual question = Counterfactual.of(finding, judged, disturbed);
         MinimalFaultSets sets = new MinimalFaultSets(
                 disturbed.size(), kept -> question.of(disturbed.with(kept)), RUNS_AT_MOST);
-        List<BitSet> without = sets.enough.get(0).isEmpty() ? sets.prevented() : sets.preventing();
+        List<BitSet> without =
+                sets.enough.getFirst().isEmpty() ? sets.prevented() : sets.preventing();
         List<Suspect> suspects = new ArrayList<>();
         disturbed.faults().forEach(fault -> suspects.add(suspect(fault, judged.run())));
         disturbed.clocks().forEach(node -> suspects.add(clock(node, judged.run())));

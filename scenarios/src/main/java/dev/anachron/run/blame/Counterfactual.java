@@ -239,7 +239,7 @@ public record Counterfactual(
                         Verdict.invalid("", List.of()).with(new Violation.Exceeded(subject)), run))
                 .all(OutageClaim.Outage.class)
                 .flatMap(outage -> outage.stretches().stream().limit(1))
-                .map(longest -> longest.claims().get(0))
+                .map(longest -> longest.claims().getFirst())
                 .<Object>flatMap(claim -> claim instanceof RollCall call
                         ? call.peers().stream()
                                 .filter(RollCall.Peer::isObstacle)

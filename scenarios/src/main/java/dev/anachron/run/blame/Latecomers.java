@@ -76,8 +76,8 @@ final class Latecomers {
         underWay.values().stream()
                 .filter(left -> late(left.sent, run.simulatedNanos()))
                 .forEach(left -> found.add(latecomer(left, "never came")));
-        found.removeIf(one -> one.message().sentNanos() >= endNanos);
-        found.sort(Comparator.comparingLong(one -> one.message().number()));
+        found.removeIf(latecomer -> latecomer.message().sentNanos() >= endNanos);
+        found.sort(Comparator.comparingLong(latecomer -> latecomer.message().number()));
         return found;
     }
 

@@ -102,12 +102,12 @@ public final class Missing {
         }
         if (all.size() <= patience) {
             List<Latecomer> each = all.parallelStream()
-                    .filter(one -> answer(List.of(one)) == Answer.KEPT)
+                    .filter(latecomer -> answer(List.of(latecomer)) == Answer.KEPT)
                     .toList();
             runs += all.size();
             if (!each.isEmpty()) {
                 // If several messages are possible, the last one is closest to the violation.
-                return missed(List.of(each.get(each.size() - 1)), each.size() - 1, all);
+                return missed(List.of(each.getLast()), each.size() - 1, all);
             }
         }
         List<Latecomer> fewest = fewest(all);
@@ -147,7 +147,8 @@ public final class Missing {
 
     private Answer answer(List<Latecomer> returned) {
         SortedMap<MessageOnLink, Long> places = new TreeMap<>();
-        returned.forEach(one -> places.put(one.place(), one.message().usualNanos()));
+        returned.forEach(
+                latecomer -> places.put(latecomer.place(), latecomer.message().usualNanos()));
         List<PlannedFault> faults = new ArrayList<>(setup.faults());
         faults.add(new PlannedFault(0, SimTime.NEVER, new ForcedDeliveries(places)));
         return counterfactual.of(setup.with(faults));

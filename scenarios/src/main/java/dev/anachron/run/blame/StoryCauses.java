@@ -49,7 +49,8 @@ public final class StoryCauses {
                 Stream.concat(
                                 judged.stories().explained().stream(),
                                 Stream.ofNullable(judged.selected())
-                                        .filter(one -> scenario.told().answer().isEmpty()))
+                                        .filter(finding ->
+                                                scenario.told().answer().isEmpty()))
                         .distinct()
                         .toList());
     }
@@ -82,7 +83,7 @@ public final class StoryCauses {
                         told.get(i).checker(),
                         new Causes(
                                 measure(told.get(i), judged),
-                                results.stream().map(one -> one.get(i)).toList())));
+                                results.stream().map(result -> result.get(i)).toList())));
         return judged.with(found);
     }
 
@@ -117,14 +118,14 @@ public final class StoryCauses {
                 .filter(judged.findings()::contains)
                 .map(Finding::checker)
                 .toList();
-        return Counterfactual.of(told.get(0), judged)
+        return Counterfactual.of(told.getFirst(), judged)
                 .ask(all.with(kept), promises, Recording::onDemand, ended -> {
                     Dossier other =
                             new Dossier(ended.run().history(), ended.run().trace());
                     return told.stream()
                             .map(finding -> {
                                 double number = Limits.measure(measure(finding, judged))
-                                        .map(one -> one.measure(other))
+                                        .map(measure -> measure.measure(other))
                                         .orElse(Double.NaN);
                                 return new Rerun(
                                         faults,

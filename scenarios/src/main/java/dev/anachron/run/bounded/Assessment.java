@@ -44,8 +44,8 @@ public record Assessment(
     /** The promises that the run kept, and could have broken. */
     public List<String> tested() {
         return verdicts.entrySet().stream()
-                .filter(one -> one.getValue().status() == Verdict.Status.VALID
-                        && one.getValue().tested())
+                .filter(entry -> entry.getValue().status() == Verdict.Status.VALID
+                        && entry.getValue().tested())
                 .map(Map.Entry::getKey)
                 .toList();
     }

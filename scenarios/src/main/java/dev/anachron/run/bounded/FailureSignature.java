@@ -77,7 +77,7 @@ public record FailureSignature(Kind kind, String subject, String line, Proof pro
         Aftermath end = run.trace().aftermath();
         return switch (promise) {
             case Storm.PROMISE -> of(Objects.requireNonNull(end.storm()));
-            case NoExceptions.NAME -> of(end.exceptions().get(0));
+            case NoExceptions.NAME -> of(end.exceptions().getFirst());
             case FactContradictions.PROMISE ->
                 new FailureSignature(Kind.CONTRADICTION, promise, verdict.reason());
             default ->

@@ -32,7 +32,8 @@ public interface Promises {
     static Map<String, Verdict> verdicts(List<String> names, Run run) {
         List<String> needed = Lattice.related(names);
         List<Checker> checkers = NoStorms.withAllCheckers().stream()
-                .filter(one -> names.contains(one.name()) || needed.contains(one.name()))
+                .filter(checker ->
+                        names.contains(checker.name()) || needed.contains(checker.name()))
                 .toList();
         Dossier dossier = new Dossier(run.history(), run.trace());
         return NoStorms.qualified(CheckerRunner.judge(checkers, dossier), dossier);

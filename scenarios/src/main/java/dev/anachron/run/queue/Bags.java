@@ -156,7 +156,8 @@ final class Bags {
             case EMPTY -> {
                 change(queue.takesLeft::add, -1);
                 change(queue.offered::add, -queue.held.value);
-                List.copyOf(contents(queue)).forEach(one -> hold(queue, one, -one.held.value));
+                List.copyOf(contents(queue))
+                        .forEach(stock -> hold(queue, stock, -stock.held.value));
             }
             case MAYBE_TAKE -> change(queue.offered::add, made.takesAll() ? steps.size() : 1);
             case FOREIGN_TAKE ->

@@ -17,14 +17,14 @@ final class Breach {
     /** @param others the most telling ones first */
     static Verdict of(String reason, Step wrong, Stream<Step> others, OperationWords words) {
         Stream<Operation> rest = others.map(Step::operation)
-                .filter(one -> one.id() != wrong.id())
+                .filter(operation -> operation.id() != wrong.id())
                 .distinct()
                 .limit(EVIDENCE_AT_MOST)
                 .sorted(Comparator.comparingInt(Operation::id));
         return Verdict.invalid(
                 reason,
                 Stream.concat(Stream.of(wrong.operation()), rest)
-                        .map(one -> TimedEvidence.of(one, words))
+                        .map(operation -> TimedEvidence.of(operation, words))
                         .toList());
     }
 }

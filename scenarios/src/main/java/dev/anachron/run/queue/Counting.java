@@ -39,7 +39,7 @@ final class Counting {
         }
 
         long until() {
-            return take.isEmpty() ? SimTime.NEVER : take.get(0).called();
+            return take.isEmpty() ? SimTime.NEVER : take.getFirst().called();
         }
     }
 
@@ -87,7 +87,7 @@ final class Counting {
     }
 
     private Verdict tooOften(List<Step> takes, List<Step> puts, String when) {
-        Step last = takes.get(takes.size() - 1);
+        Step last = takes.getLast();
         return Breach.of(
                 words.text(last.operation()) + ", but "
                         + (puts.isEmpty()
@@ -146,7 +146,7 @@ final class Counting {
         items.values().stream()
                 .filter(ItemSteps::unique)
                 .forEach(item -> item.takes()
-                        .forEach(take -> puts.put(take.id(), item.puts().get(0))));
+                        .forEach(take -> puts.put(take.id(), item.puts().getFirst())));
         return puts;
     }
 

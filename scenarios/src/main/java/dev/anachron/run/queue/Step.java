@@ -58,12 +58,12 @@ record Step(
     static List<Step> of(List<Operation> operations) {
         List<List<Operation>> calls = calls(operations);
         ProgramOrder order =
-                ProgramOrder.of(calls.stream().map(call -> call.get(0)).toList());
+                ProgramOrder.of(calls.stream().map(call -> call.getFirst()).toList());
         Map<NodeId, List<Integer>> lasts = new HashMap<>();
         List<Integer> initial = List.of();
         List<Step> steps = new ArrayList<>();
         for (int i = 0; i < calls.size(); i++) {
-            Operation first = calls.get(i).get(0);
+            Operation first = calls.get(i).getFirst();
             if (first.outcome() == Outcome.FAIL) {
                 continue;
             }
@@ -82,7 +82,7 @@ record Step(
                         kind == Kind.EMPTY && !parts.isEmpty() ? List.copyOf(parts) : before));
                 parts.add(one.id());
             }
-            List<Integer> last = List.of(parts.get(parts.size() - 1));
+            List<Integer> last = List.of(parts.getLast());
             if (!SerialOrder.isOfClient(first)) {
                 initial = last;
             } else if (first.ok()) {

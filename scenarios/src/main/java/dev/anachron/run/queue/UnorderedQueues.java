@@ -73,8 +73,9 @@ public final class UnorderedQueues {
         // Their reasons tell whether anything tested the promises about reads.
         Map<String, Verdict> closed = CheckerRunner.closed(verdicts);
         List<Checker> rest = checkers.stream()
-                .filter(one -> isOpen(closed, one.name()) || !ordersDequeues(one.name()))
-                .filter(one -> !one.name().equals(LINEARIZABLE)
+                .filter(checker ->
+                        isOpen(closed, checker.name()) || !ordersDequeues(checker.name()))
+                .filter(checker -> !checker.name().equals(LINEARIZABLE)
                         || steps.stream().noneMatch(Step::takesAll))
                 .toList();
         CheckerRunner.judge(rest, Dossier.of(history)).forEach((model, verdict) -> {
@@ -106,7 +107,7 @@ public final class UnorderedQueues {
     private Verdict linearizable() {
         Map<String, List<Operation>> queues = history.operations().stream()
                 .collect(Collectors.groupingBy(
-                        one -> one.command().key(), TreeMap::new, Collectors.toList()));
+                        operation -> operation.command().key(), TreeMap::new, Collectors.toList()));
         Verdict holds = holds("Every operation fits an order of single steps on a bag of items.");
         List<Verdict> verdicts = new ArrayList<>();
         for (List<Operation> queue : queues.values()) {
@@ -182,7 +183,7 @@ public final class UnorderedQueues {
                         + words.text(stuck.operation()) + ".",
                 stuck,
                 some.stream()
-                        .sorted(Comparator.comparingInt(one -> Math.abs(one.id() - stuck.id()))),
+                        .sorted(Comparator.comparingInt(step -> Math.abs(step.id() - stuck.id()))),
                 words);
     }
 

@@ -28,7 +28,7 @@ record View(List<Step> steps, boolean fitProves, boolean noneProves) {
             List<Integer> after = new ArrayList<>(step.after());
             Kind kind = step.kind();
             if (causal && item.unique() && kind == Kind.TAKE) {
-                after.add(item.puts().get(0).id());
+                after.add(item.puts().getFirst().id());
             } else if (causal && item.unique() && !item.spare() && kind == Kind.MAYBE_PUT) {
                 kind = Kind.PUT;
             }

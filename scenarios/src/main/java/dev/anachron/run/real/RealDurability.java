@@ -29,7 +29,7 @@ record RealDurability(Verdict verdict, double lostWrites) {
                 .filter(BindingWrites::isBinding)
                 .count();
         if (!lost.isEmpty()) {
-            Operation first = lost.get(0);
+            Operation first = lost.getFirst();
             return new RealDurability(
                     Verdict.invalid(
                             first.text() + " was acknowledged at "

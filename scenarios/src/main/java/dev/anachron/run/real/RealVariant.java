@@ -58,7 +58,7 @@ public record RealVariant(
                 variant.setup(),
                 seed,
                 first.map(TraceEvent.Noted::node)
-                        .orElse(variant.setup().cluster().nodes().get(0)),
+                        .orElse(variant.setup().cluster().nodes().getFirst()),
                 first.map(TraceEvent.Noted::atNanos).orElse(0L));
     }
 
@@ -105,7 +105,8 @@ public record RealVariant(
                 plan.isLockstep()
                         ? "The clock stopped during each statement, so times are those of the script."
                         : Sampling.elections(run).stream()
-                                .map(one -> one.node() + " from " + SimTime.moment(one.atNanos()))
+                                .map(noted ->
+                                        noted.node() + " from " + SimTime.moment(noted.atNanos()))
                                 .collect(Collectors.joining(", ", "Leaders: ", ".")));
     }
 

@@ -87,10 +87,10 @@ final class Sampling {
 
     private static List<Judged.Measured> replaced(Judged judged, Measure measure, double value) {
         return judged.measures().stream()
-                .map(one -> one.measure().equals(measure.name())
+                .map(measured -> measured.measure().equals(measure.name())
                         ? new Judged.Measured(
                                 measure.name(), measure.summary(), measure.unit(), value)
-                        : one)
+                        : measured)
                 .toList();
     }
 
@@ -120,22 +120,22 @@ final class Sampling {
         Judged known = known();
         Set<String> decided = new TreeSet<>();
         known.findings().stream()
-                .filter(one -> one.verdict().status() != Verdict.Status.UNKNOWN)
-                .forEach(one -> decided.add(one.checker()));
+                .filter(finding -> finding.verdict().status() != Verdict.Status.UNKNOWN)
+                .forEach(finding -> decided.add(finding.checker()));
         known.measures().stream()
-                .filter(one -> !Double.isNaN(one.value()))
-                .forEach(one -> decided.add(one.measure()));
+                .filter(measure -> !Double.isNaN(measure.value()))
+                .forEach(measure -> decided.add(measure.measure()));
         return expectations.stream()
-                .filter(one -> decided.contains(one.subject()))
-                .map(one -> Judgement.compare(one, known))
+                .filter(expectation -> decided.contains(expectation.subject()))
+                .map(expectation -> Judgement.compare(expectation, known))
                 .toList();
     }
 
     /** Adds what only the single attempts show. A comparison has no word for untested, so it omits such a durability. */
     private Judged known() {
         List<Judged.Finding> findings = seen.findings().stream()
-                .filter(one ->
-                        one.verdict().tested() || !one.checker().equals(Checkers.DURABILITY.name()))
+                .filter(finding -> finding.verdict().tested()
+                        || !finding.checker().equals(Checkers.DURABILITY.name()))
                 .toList();
         return new Judged(
                 seen.variant(),
@@ -152,7 +152,8 @@ final class Sampling {
                 .forEach(finding ->
                         verdicts.put(finding.checker(), finding.verdict().status()));
         if (run.history().operations().stream()
-                .anyMatch(one -> !one.isRead() && one.outcome() == Outcome.INFO)) {
+                .anyMatch(
+                        operation -> !operation.isRead() && operation.outcome() == Outcome.INFO)) {
             // A change without an answer overlaps all later reads, of which a safe register then
             // promises nothing.
             verdicts.replace("safe", Verdict.Status.VALID, Verdict.Status.UNKNOWN);
@@ -168,12 +169,12 @@ final class Sampling {
 
     private boolean faultMissed() {
         long planned = setup.faults().stream()
-                .filter(one -> one.fault().type() != FaultType.TIMEOUT)
+                .filter(fault -> fault.fault().type() != FaultType.TIMEOUT)
                 .count();
         return planned
                 > run.faults().stream()
-                        .filter(one ->
-                                one.type() != FaultType.TIMEOUT && one.nobody().isEmpty())
+                        .filter(fault -> fault.type() != FaultType.TIMEOUT
+                                && fault.nobody().isEmpty())
                         .map(FaultReport::planned)
                         .distinct()
                         .count();
@@ -210,7 +211,9 @@ final class Sampling {
                         * abortedAttempts()
                         / (abortedAttempts() + (double) succeeded().count()));
         numbers.put(Quantity.READ_LATENCY, medianMillis(succeeded().filter(Operation::isRead)));
-        numbers.put(Quantity.WRITE_LATENCY, medianMillis(succeeded().filter(one -> !one.isRead())));
+        numbers.put(
+                Quantity.WRITE_LATENCY,
+                medianMillis(succeeded().filter(operation -> !operation.isRead())));
         numbers.values().removeIf(value -> value.isNaN());
         return numbers;
     }
@@ -243,8 +246,9 @@ final class Sampling {
 
     /** It counts from the first acknowledgement, since simulated nodes begin without a leader. */
     private double writePauseMillis() {
-        List<Operation> changes =
-                run.history().operations().stream().filter(one -> !one.isRead()).toList();
+        List<Operation> changes = run.history().operations().stream()
+                .filter(operation -> !operation.isRead())
+                .toList();
         long[] ends = changes.stream()
                 .filter(Operation::ok)
                 .mapToLong(Operation::returnedNanos)
@@ -256,7 +260,7 @@ final class Sampling {
         // A writer that waits in vain for a read is without a write, too.
         Set<NodeId> writers = changes.stream().map(Operation::client).collect(Collectors.toSet());
         long waitedNanos = run.history().operations().stream()
-                .filter(one -> !one.ok() && writers.contains(one.client()))
+                .filter(operation -> !operation.ok() && writers.contains(operation.client()))
                 .mapToLong(Operation::returnedNanos)
                 .max()
                 .orElse(0);
@@ -270,10 +274,10 @@ final class Sampling {
 
     private List<RunSample.Window> windows() {
         Windows windows = Windows.of(run);
-        Map<Integer, List<Operation>> ended =
-                succeeded().collect(Collectors.groupingBy(one -> windows.at(one.returnedNanos())));
+        Map<Integer, List<Operation>> ended = succeeded()
+                .collect(Collectors.groupingBy(operation -> windows.at(operation.returnedNanos())));
         Map<Integer, List<ReadStaleness>> reads = Staleness.of(seen.dossier()).stream()
-                .collect(Collectors.groupingBy(one -> windows.at(one.read().returnedNanos())));
+                .collect(Collectors.groupingBy(read -> windows.at(read.read().returnedNanos())));
         List<RunSample.Window> all = new ArrayList<>();
         for (int i = 0; i < windows.count(); i++) {
             List<Operation> within = ended.getOrDefault(i, List.of());
@@ -281,7 +285,10 @@ final class Sampling {
             double to = OverTime.seconds(windows.toNanos(i));
             all.add(new RunSample.Window(
                     (from + to) / 2,
-                    (double) within.stream().filter(one -> !one.isRead()).count() / (to - from),
+                    (double) within.stream()
+                                    .filter(operation -> !operation.isRead())
+                                    .count()
+                            / (to - from),
                     medianMillis(within.stream()),
                     stalePercent(reads.getOrDefault(i, List.of()))));
         }

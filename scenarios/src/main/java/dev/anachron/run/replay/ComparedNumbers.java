@@ -49,14 +49,14 @@ public final class ComparedNumbers {
                         .scenario();
                 Simulated again = Runs.simulate(
                                 scenario, Runs.Simulator.keeping(stores), Progress.NONE)
-                        .get(0);
+                        .getFirst();
                 if (!again.run().trace().hash().equals(stored.traceHash())) {
                     return Optional.empty();
                 }
                 scenarios.add(scenario);
                 runs.put(side.getKey(), again);
             }
-            return Optional.of(of(scenarios.get(0), runs, room));
+            return Optional.of(of(scenarios.getFirst(), runs, room));
         } catch (DamagedResultException | InvalidScenarioException cannotRun) {
             // A result can be compared without its scenario, or without the code of its nodes.
             return Optional.empty();

@@ -38,7 +38,7 @@ public record Comparison(
      * @throws DamagedResultException if there is nothing to compare
      */
     public static List<Pair> pairs(List<StoredResult> results) throws DamagedResultException {
-        StoredResult base = results.get(0);
+        StoredResult base = results.getFirst();
         List<Pair> pairs = new ArrayList<>();
         if (results.size() == 1) {
             for (StoredResult.Variant variant : base.variants().subList(1, variants(base))) {
@@ -46,7 +46,8 @@ public record Comparison(
             }
             if (pairs.isEmpty()) {
                 throw new DamagedResultException(base.folder() + ": has only the variant '"
-                        + base.variants().get(0).name() + "'; expected a second result to compare");
+                        + base.variants().getFirst().name()
+                        + "'; expected a second result to compare");
             }
             return pairs;
         }

@@ -27,7 +27,7 @@ public record FailureStatus(
         Stream.concat(
                         now.mostTelling().filter(now.findings()::contains).stream(),
                         now.findings().stream())
-                .forEach(one -> status.put(one.checker(), one.status()));
+                .forEach(finding -> status.put(finding.checker(), finding.status()));
         Set<String> before = new LinkedHashSet<>();
         stored.verdicts().forEach((checker, verdict) -> {
             if (verdict.equals(Verdict.Status.INVALID.text())) {

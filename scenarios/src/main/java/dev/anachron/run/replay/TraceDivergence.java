@@ -59,9 +59,10 @@ public record TraceDivergence(
 
     /** The time of the first different event. */
     public long atNanos() {
-        long first = this.first.isEmpty() ? Long.MAX_VALUE : this.first.get(0).atNanos();
+        long first =
+                this.first.isEmpty() ? Long.MAX_VALUE : this.first.getFirst().atNanos();
         long second =
-                this.second.isEmpty() ? Long.MAX_VALUE : this.second.get(0).atNanos();
+                this.second.isEmpty() ? Long.MAX_VALUE : this.second.getFirst().atNanos();
         return Math.min(first, second);
     }
 

@@ -71,11 +71,11 @@ public record Twin(
     private static Judged run(Loaded loaded, TraceStores stores, Progress progress) {
         List<Simulated> runs =
                 Runs.simulate(loaded.scenario(), Runs.Simulator.keeping(stores), progress);
-        return Judgement.check(runs).get(0);
+        return Judgement.check(runs).getFirst();
     }
 
     private static Source yaml(Loaded loaded, String name) {
-        String variant = loaded.scenario().variants().get(0).name();
+        String variant = loaded.scenario().variants().getFirst().name();
         return new Source(name, loaded.variantYaml(variant));
     }
 

@@ -50,8 +50,8 @@ public final class Explorer {
         }
         if (setup.cluster().nodes().stream()
                 .map(setup.cluster()::version)
-                .anyMatch(one -> one.protocol() instanceof PrimaryBackupProtocol protocol
-                        && protocol.hasOutsideService(one.settings()))) {
+                .anyMatch(version -> version.protocol() instanceof PrimaryBackupProtocol protocol
+                        && protocol.hasOutsideService(version.settings()))) {
             throw new UnexplorableException(
                     "its nodes share a service outside the cluster, which cannot be put back to an"
                             + " earlier state; 'anachron hunt' tries its faults instead");

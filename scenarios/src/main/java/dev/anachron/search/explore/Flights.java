@@ -50,20 +50,20 @@ final class Flights {
     /** The YAML for {@code links}. Messages without a latency never arrive. */
     String yaml() {
         return links.entrySet().stream()
-                .filter(link ->
-                        link.getValue().stream().anyMatch(one -> one.latencyNanos != SimTime.NEVER))
+                .filter(link -> link.getValue().stream()
+                        .anyMatch(flight -> flight.latencyNanos != SimTime.NEVER))
                 .map(link -> link.getKey() + ": { in-turn: " + turns(link.getValue()) + " }")
                 .collect(Collectors.joining(", ", "{ ", " }"));
     }
 
     private static String turns(List<Flight> flights) {
         List<String> turns = flights.stream()
-                .map(one -> one.latencyNanos == SimTime.NEVER
+                .map(flight -> flight.latencyNanos == SimTime.NEVER
                         ? NEVER
-                        : Quantities.durationText(one.latencyNanos))
+                        : Quantities.durationText(flight.latencyNanos))
                 .collect(Collectors.toCollection(ArrayList::new));
-        while (turns.get(turns.size() - 1).equals(NEVER)) {
-            turns.remove(turns.size() - 1);
+        while (turns.getLast().equals(NEVER)) {
+            turns.removeLast();
         }
         turns.add(NEVER);
         return turns.toString();

@@ -134,7 +134,7 @@ record Frame(
     }
 
     static Setup setup(Scenario scenario) {
-        return scenario.variants().get(0).setup();
+        return scenario.variants().getFirst().setup();
     }
 
     private static Scenario scenario(EditableScenario draft) {
@@ -149,7 +149,7 @@ record Frame(
             return ScenarioLoader.load(new Source("what is explored", yaml), Overrides.NONE)
                     .scenario();
         } catch (InvalidScenarioException e) {
-            throw new UnexplorableException(refusal + e.problems().get(0));
+            throw new UnexplorableException(refusal + e.problems().getFirst());
         }
     }
 }

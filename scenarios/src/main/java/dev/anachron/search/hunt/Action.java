@@ -98,7 +98,7 @@ final class Action {
             long atNanos, Tree.@Nullable Mapping event, long afterNanos, List<String> nodes) {
         String target = target(nodes);
         if (kind == RandomFaultKind.DISK && configuration.damagesDisks() && form % 3 > 0) {
-            return damage(atNanos, nodes.get(0));
+            return damage(atNanos, nodes.getFirst());
         }
         Object argument = argument(target, nodes);
         if (!bothWays || !(argument instanceof Tree.Mapping messages)) {
@@ -157,13 +157,13 @@ final class Action {
                         : "leader";
             case CLIENT ->
                 random.pick(configuration.calm().clients()).settings().id().name();
-            case FIRST -> nodes.get(0);
+            case FIRST -> nodes.getFirst();
             case SECOND -> nodes.get(Math.min(1, nodes.size() - 1));
         };
     }
 
     private @Nullable Object argument(String target, List<String> nodes) {
-        String last = nodes.get(nodes.size() - 1);
+        String last = nodes.getLast();
         List<String> two = target.equals(last) ? List.of(target) : List.of(target, last);
         return switch (kind) {
             case PARTITION -> nodes.size() < 2 ? null : partition(target, two, nodes);
@@ -267,7 +267,7 @@ final class Action {
         return switch (random.chance(0.5) ? form % 5 : random.nextInt(5)) {
             case 0, 1 -> TREES.map("remove", target);
             case 2 -> TREES.map("remove", two);
-            case 3 -> TREES.map("add", nodes.get(0));
+            case 3 -> TREES.map("add", nodes.getFirst());
             default -> TREES.map("add", "all");
         };
     }

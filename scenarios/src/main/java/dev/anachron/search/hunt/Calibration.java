@@ -155,7 +155,7 @@ final class Calibration implements Observer {
     /** The commands that were still served towards the end. */
     List<Command> servedLate() {
         return operations.stream()
-                .filter(one -> one.ok() && one.returnedNanos() > endNanos / 2)
+                .filter(operation -> operation.ok() && operation.returnedNanos() > endNanos / 2)
                 .map(Operation::command)
                 .toList();
     }

@@ -36,7 +36,8 @@ record Configuration(
         boolean damagesDisks) {
 
     static Configuration draw(Subject subject, RandomStream random) {
-        Subject.Size size = random.chance(0.3) ? subject.sizes.get(0) : random.pick(subject.sizes);
+        Subject.Size size =
+                random.chance(0.3) ? subject.sizes.getFirst() : random.pick(subject.sizes);
         EditableScenario draft = size.draft();
         for (Map.Entry<String, List<String>> setting : subject.varied.entrySet()) {
             draft = draft.with(
@@ -55,7 +56,7 @@ record Configuration(
         if (!subject.scope.keeps(Scope.Part.LATENCY)
                 && row.tolerated().contains(FailureMode.DELAY)) {
             draft = draft.with(
-                    "network.latency", scales.latency(subject.timeoutsNanos.get(0), random));
+                    "network.latency", scales.latency(subject.timeoutsNanos.getFirst(), random));
         }
         Set<FailureMode> tolerated = new TreeSet<>(row.tolerated());
         // Such a protocol need not recover from reordering, so only runs without it test that it
@@ -106,7 +107,7 @@ record Configuration(
             return random.pick(rows);
         }
         return Stream.of(random.pick(rows), random.pick(rows), random.pick(rows))
-                .min(Comparator.comparingInt(one -> one.tolerated().size()))
+                .min(Comparator.comparingInt(row -> row.tolerated().size()))
                 .orElseThrow();
     }
 

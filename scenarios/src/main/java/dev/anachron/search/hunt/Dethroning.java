@@ -34,7 +34,7 @@ final class Dethroning {
         long laterNanos = scales.moment(
                 atNanos + random.between(0, Math.min(forNanos / 3, 2 * scales.gapNanos())));
         List<NodeId> clients = random.shuffled(configuration.calm().clients().stream()
-                .map(one -> one.settings().id())
+                .map(client -> client.settings().id())
                 .toList());
         List<RandomFault> faults = new ArrayList<>(List.of(
                 // A leader hands over only to a follower that has confirmed all its writes.
@@ -52,7 +52,7 @@ final class Dethroning {
                         RandomFaultKind.PARTITION,
                         atNanos,
                         forNanos,
-                        TREES.map("from", clients.get(0), "to", "followers")),
+                        TREES.map("from", clients.getFirst(), "to", "followers")),
                 new RandomFault(
                         RandomFaultKind.PARTITION,
                         laterNanos + scales.latencyNanos(),

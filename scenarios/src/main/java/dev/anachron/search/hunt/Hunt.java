@@ -223,7 +223,7 @@ public final class Hunt {
         public Round.Result result(Round round) {
             return round.runs() == 0 || round.nanos() <= 0
                     ? new Round.Result(new HuntStatistics(), List.of())
-                    : crew.run(List.of(round)).get(0);
+                    : crew.run(List.of(round)).getFirst();
         }
 
         @Override

@@ -96,7 +96,8 @@ final class LivenessWatch {
                 .forEach(client -> patient.add(client.settings().id()));
         this.kinds = Stream.of(true, false)
                 .filter(reads -> !patient.isEmpty())
-                .filter(reads -> demanded.stream().anyMatch(one -> one.readsOnly() == reads))
+                .filter(reads ->
+                        demanded.stream().anyMatch(command -> command.readsOnly() == reads))
                 .map(Kind::new)
                 .toList();
         for (int i = 0; i < setup.faults().size(); i++) {
@@ -107,14 +108,14 @@ final class LivenessWatch {
                 && RequiredPromises.liveness(setup).catchesUp()
                 && !setup.cluster().shards().divided()
                 && setup.faults().stream()
-                        .noneMatch(one -> one.fault().type() == FaultType.REMOVAL);
+                        .noneMatch(fault -> fault.fault().type() == FaultType.REMOVAL);
     }
 
     /** Whether a client keeps asking, can find a leader, and has the time to ask every node if it asks again at all. */
     @SuppressWarnings("ReferenceEquality") // the very same object is meant
     private static boolean isPatient(ClientPlan client, Setup setup) {
         Cluster cluster = setup.cluster();
-        Shard shard = cluster.shards().all().get(0);
+        Shard shard = cluster.shards().all().getFirst();
         ClientSettings settings = client.settings();
         boolean finds = cluster.service(shard).writesAnywhere()
                 || !cluster.shards().routers().isEmpty()
@@ -289,7 +290,8 @@ final class LivenessWatch {
                                     + SimTime.moment(sinceNanos)
                                     + ", although all nodes were up and connected.");
         }
-        String what = stalled.size() > 1 ? "operation" : stalled.get(0).reads ? "read" : "change";
+        String what =
+                stalled.size() > 1 ? "operation" : stalled.getFirst().reads ? "read" : "change";
         return new FailureSignature(
                 FailureSignature.Kind.STALL,
                 Scope.LIVENESS,

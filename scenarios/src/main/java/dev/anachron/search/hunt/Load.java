@@ -127,7 +127,9 @@ final class Load {
                 && !calm.cluster().transactions();
         OtherOperation other = subject.operations.isEmpty() || random.chance(0.6)
                 ? null
-                : random.chance(0.6) ? subject.operations.get(0) : random.pick(subject.operations);
+                : random.chance(0.6)
+                        ? subject.operations.getFirst()
+                        : random.pick(subject.operations);
         List<Tree> clients = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             Tree.Mapping client = client(frame, i + 1);
@@ -263,7 +265,7 @@ final class Load {
                 : client;
         if (client.find("sees") != null
                 || cluster.shards().divided()
-                || !cluster.service(cluster.shards().all().get(0)).writesAnywhere()) {
+                || !cluster.service(cluster.shards().all().getFirst()).writesAnywhere()) {
             return routed;
         }
         List<NodeId> nodes = new ArrayList<>(cluster.nodes());

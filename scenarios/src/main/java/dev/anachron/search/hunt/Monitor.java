@@ -170,7 +170,7 @@ final class Monitor implements Observer {
     private void guard(NodeId party, TraceEvent.Insight event) {
         Shard home = breach != null || guards.isEmpty()
                 ? null
-                : shards.divided() ? shards.home(party) : shards.all().get(0);
+                : shards.divided() ? shards.home(party) : shards.all().getFirst();
         if (home != null) {
             breach = Objects.requireNonNull(guards.get(home.name())).see(event);
         }

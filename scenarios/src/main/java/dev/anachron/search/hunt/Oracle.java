@@ -55,7 +55,7 @@ record Oracle(Subject subject, LongConsumer overseer, boolean endsAtBrokenRule) 
 
     private static final Map<String, Checker> CHECKERS = Checkers.all().stream()
             .collect(Collectors.toMap(
-                    Checker::name, one -> one.within(STEPS_AT_MOST), (one, same) -> one));
+                    Checker::name, checker -> checker.within(STEPS_AT_MOST), (one, same) -> one));
 
     Oracle(Subject subject) {
         this(subject, events -> {}, false);
@@ -226,7 +226,7 @@ record Oracle(Subject subject, LongConsumer overseer, boolean endsAtBrokenRule) 
     /** Whether all is healed, and the last reads come late enough. The checker allows a second, and long timeouts need more. */
     private boolean hasSettled(Dossier run, LivenessWatch recovery) {
         long lastNanos = run.history().operations().stream()
-                .filter(one -> !one.isRead())
+                .filter(operation -> !operation.isRead())
                 .mapToLong(Operation::invokedNanos)
                 .reduce(Math.max(0, run.history().circumstances().lastFaultNanos()), Math::max);
         return recovery.isHealed()
@@ -250,7 +250,7 @@ record Oracle(Subject subject, LongConsumer overseer, boolean endsAtBrokenRule) 
                         .run(Recording.observed(new Observer() {}))
                         .assessment())
                 .flatMap(ended -> ended.verdicts().entrySet().stream())
-                .filter(one -> one.getValue().status() == Verdict.Status.INVALID)
+                .filter(entry -> entry.getValue().status() == Verdict.Status.INVALID)
                 .map(Map.Entry::getKey)
                 .toList();
     }

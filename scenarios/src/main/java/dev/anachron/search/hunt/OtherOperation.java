@@ -80,7 +80,8 @@ public enum OtherOperation {
         }
         List<Operation> all = kept.assessment().run().history().operations();
         return all.stream()
-                                .filter(one -> one.ok() && command.isInstance(one.command()))
+                                .filter(operation ->
+                                        operation.ok() && command.isInstance(operation.command()))
                                 .count()
                         >= SUCCESSES
                 && subject.requiredPromises.alsoCover(

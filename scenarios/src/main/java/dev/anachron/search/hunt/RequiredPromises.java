@@ -188,8 +188,8 @@ final class RequiredPromises {
         }
         List<Settings> versions = new ArrayList<>(List.of(cluster.settings()));
         cluster.versions().values().stream()
-                .filter(one -> !one.nodes().isEmpty())
-                .forEach(one -> versions.add(one.settings()));
+                .filter(version -> !version.nodes().isEmpty())
+                .forEach(version -> versions.add(version.settings()));
         for (Shard shard : cluster.shards().all()) {
             Deployment deployment = cluster.deployment(shard);
             for (Settings settings : versions) {

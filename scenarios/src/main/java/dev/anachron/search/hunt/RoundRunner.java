@@ -179,7 +179,7 @@ final class RoundRunner {
         return new FailedRun(
                 // Runs beyond the round continue the one that broke a rule, and have its number.
                 statistics.runs() > round.runs()
-                        ? brokenRules.get(0).run()
+                        ? brokenRules.getFirst().run()
                         : round.first() + statistics.runs(),
                 symptom,
                 Reduction.expecting(cut, symptom, subject).yaml(),

@@ -35,8 +35,8 @@ public enum Situation {
 
     static List<Situation> missing(Set<Situation> reached) {
         return Stream.of(values())
-                .filter(one -> !reached.contains(one) && !one.absence.isEmpty())
-                .filter(one -> one.after == null || reached.contains(one.after))
+                .filter(situation -> !reached.contains(situation) && !situation.absence.isEmpty())
+                .filter(situation -> situation.after == null || reached.contains(situation.after))
                 .toList();
     }
 }

@@ -163,7 +163,7 @@ final class Subject {
             return Objects.requireNonNull(draft.content(ScenarioReader.SEED).setup());
         } catch (InvalidScenarioException e) {
             throw new UnhuntableException("the scenario cannot be changed like that: "
-                    + e.problems().get(0).text());
+                    + e.problems().getFirst().text());
         }
     }
 
@@ -208,12 +208,12 @@ final class Subject {
      */
     private List<Expectation> limits(List<Expectation> expected, boolean withoutFaults) {
         return expected.stream()
-                .filter(one -> Limits.exceeded(one).isPresent())
-                .filter(one -> scope.promises().isEmpty()
+                .filter(expectation -> Limits.exceeded(expectation).isPresent())
+                .filter(expectation -> scope.promises().isEmpty()
                         ? withoutFaults
-                                && one.demand() instanceof Expectation.Compares bound
+                                && expectation.demand() instanceof Expectation.Compares bound
                                 && bound.bound() == 0
-                        : scope.promises().contains(one.subject()))
+                        : scope.promises().contains(expectation.subject()))
                 .toList();
     }
 
@@ -241,7 +241,7 @@ final class Subject {
     }
 
     long longestTimeoutNanos() {
-        return timeoutsNanos.get(timeoutsNanos.size() - 1);
+        return timeoutsNanos.getLast();
     }
 
     /** The time after the last fault in which the cluster must serve again. */
@@ -270,7 +270,7 @@ final class Subject {
                     .distinct()
                     .sorted()
                     .map(this::resized)
-                    .map(one -> new Size(one, read(one)))
+                    .map(scenario -> new Size(scenario, read(scenario)))
                     .toList();
         }
         int written = calm.cluster().nodes().size();

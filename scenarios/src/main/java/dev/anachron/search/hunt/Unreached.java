@@ -25,7 +25,7 @@ public record Unreached(
     static Unreached by(HuntStatistics runs, Subject subject) {
         Setup.Cluster cluster = subject.calm.cluster();
         List<StepRule> rules =
-                StepMonitor.rules(cluster, cluster.shards().all().get(0)).rules();
+                StepMonitor.rules(cluster, cluster.shards().all().getFirst()).rules();
         return new Unreached(
                 Situation.missing(runs.situations()),
                 MessageTypes.ofNodes(cluster.protocol()).stream()

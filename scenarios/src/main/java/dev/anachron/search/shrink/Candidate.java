@@ -124,7 +124,8 @@ record Candidate(EditableScenario frame, List<ScriptStep> steps, SortedSet<Messa
 
     static List<Operation> operations(Setup setup, Run run) {
         return run.history().operations().stream()
-                .filter(one -> one.invokedNanos() < setup.finalReads().healNanos())
+                .filter(operation ->
+                        operation.invokedNanos() < setup.finalReads().healNanos())
                 .toList();
     }
 

@@ -106,7 +106,7 @@ final class MessageFaultSearch {
     private static List<String> dispensable(Setup setup) {
         List<NodeId> nodes = setup.cluster().nodes();
         Comparator<NodeId> seen = Comparator.comparing(node -> setup.clients().stream()
-                .noneMatch(client -> client.settings().sees().get(0).equals(node)));
+                .noneMatch(client -> client.settings().sees().getFirst().equals(node)));
         return nodes.stream().sorted(seen).skip(FEW_NODES).map(NodeId::name).toList();
     }
 

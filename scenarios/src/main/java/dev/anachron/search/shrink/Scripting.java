@@ -73,7 +73,7 @@ final class Scripting {
                 .flatMap(script -> Stream.of(withoutAsks(script), script))
                 .toList();
         if (!scripts.isEmpty() && trying.first(scripts) < 0) {
-            Candidate fullest = scripts.get(scripts.size() - 1);
+            Candidate fullest = scripts.getLast();
             if (trying.first(interrupted(withoutAsks(fullest))) < 0) {
                 trying.first(IntStream.rangeClosed(1, SEEDS)
                         .mapToObj(seed ->
@@ -142,7 +142,8 @@ final class Scripting {
 
     /** The operations that the verdicts on the expected promises name. Without further connections they are not needed. */
     private List<Operation> proof(Run run) {
-        if (run.history().operations().stream().noneMatch(one -> one.client().isConnection())) {
+        if (run.history().operations().stream()
+                .noneMatch(operation -> operation.client().isConnection())) {
             return List.of();
         }
         List<String> promises = Checkers.ALL.stream()
@@ -157,7 +158,7 @@ final class Scripting {
                 .distinct()
                 // The wrong answer ends last, and what it missed had ended before.
                 .sorted(Comparator.comparingLong(
-                        (Operation one) -> one.ok() ? -one.returnedNanos() : 0))
+                        (Operation operation) -> operation.ok() ? -operation.returnedNanos() : 0))
                 .toList();
     }
 
@@ -166,8 +167,8 @@ final class Scripting {
         return together.contains(operation)
                 ? operation.client().owner()
                 : together.stream()
-                        .filter(one -> !operation.client().isConnection()
-                                && Overlaps.between(one, operation))
+                        .filter(request -> !operation.client().isConnection()
+                                && Overlaps.between(request, operation))
                         .map(Operation::client)
                         .findFirst()
                         .orElse(operation.client());

@@ -161,7 +161,8 @@ public final class Shrink {
         for (String part : ABOUT) {
             frame = frame.without(part);
         }
-        if (variant.expectations().stream().noneMatch(one -> one.subject().equals(promise))) {
+        if (variant.expectations().stream()
+                .noneMatch(expectation -> expectation.subject().equals(promise))) {
             frame = frame.without("question"); // it asked about something else
         }
         return frame.with("name", name(loaded.scenario().name()))
@@ -171,8 +172,10 @@ public final class Shrink {
     /** The expectation for the promise. One about a number keeps its bound as written. */
     private static String expectation(Scenario.Variant variant, String promise) {
         return variant.expectations().stream()
-                .filter(one -> one.subject().equals(promise) && one.demand().aboutNumber())
-                .map(one -> one.text().substring(promise.length() + 1).strip())
+                .filter(expectation -> expectation.subject().equals(promise)
+                        && expectation.demand().aboutNumber())
+                .map(expectation ->
+                        expectation.text().substring(promise.length() + 1).strip())
                 .map(limit -> "{ " + promise + ": \"" + limit + "\" }")
                 .findFirst()
                 .orElse("{ " + promise + ": violated }");

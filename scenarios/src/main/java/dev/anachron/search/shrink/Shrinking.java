@@ -286,7 +286,7 @@ final class Shrinking {
 
     private static List<ScriptStep> inTurn(List<ScriptStep> steps, long gap) {
         List<ScriptStep> apart = new ArrayList<>();
-        long at = steps.get(0).atNanos();
+        long at = steps.getFirst().atNanos();
         for (ScriptStep step : steps) {
             apart.add(step.at(at));
             at += gap;

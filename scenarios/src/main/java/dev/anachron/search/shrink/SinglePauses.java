@@ -47,7 +47,7 @@ final class SinglePauses {
     /** Empty if the candidate has no such fault. */
     static Optional<Candidate> of(Candidate whole) {
         Setup setup = whole.setup().orElseThrow();
-        if (setup.faults().stream().noneMatch(one -> one.fault() instanceof Gc)) {
+        if (setup.faults().stream().noneMatch(fault -> fault.fault() instanceof Gc)) {
             return Optional.empty();
         }
         Run run = whole.run();

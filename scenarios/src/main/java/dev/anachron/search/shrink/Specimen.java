@@ -41,7 +41,7 @@ public record Specimen(Loaded loaded, Judged judged) {
         return new Specimen(
                 loaded,
                 Judgement.check(Runs.simulate(loaded.scenario(), simulator, Progress.NONE))
-                        .get(0));
+                        .getFirst());
     }
 
     /** Runs it twice: once to get the story of a broken promise, then with that story in it. Adds the faults that it needs. */

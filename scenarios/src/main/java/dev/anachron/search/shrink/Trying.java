@@ -115,7 +115,7 @@ final class Trying {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        return found.isEmpty() ? -1 : found.get(0);
+        return found.isEmpty() ? -1 : found.getFirst();
     }
 
     // Delta debugging

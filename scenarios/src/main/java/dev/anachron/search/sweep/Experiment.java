@@ -60,7 +60,7 @@ public final class Experiment {
         this.grid = Grid.of(settings(source, written));
         Map<String, SourcePosition> varied = new LinkedHashMap<>();
         section.vary().forEach(one -> varied.put(one.path(), one.place()));
-        grid.choices().get(0).stream()
+        grid.choices().getFirst().stream()
                 .map(SetOption::path)
                 .forEach(path -> varied.putIfAbsent(path, SetOption.place(path)));
         this.loader = new SweepLoader(source, varied, written);
@@ -158,14 +158,14 @@ public final class Experiment {
                             options.sets().stream()
                                     .map(set -> set.equals(replaced)
                                             ? change
-                                            : Grid.values(set).get(0))
+                                            : Grid.values(set).getFirst())
                                     .toList(),
                             null,
                             options.variants()));
             return true;
         } catch (InvalidScenarioException e) {
             SourcePosition option = SourcePosition.option("--set " + change);
-            return e.problems().stream().noneMatch(one -> one.place().equals(option));
+            return e.problems().stream().noneMatch(problem -> problem.place().equals(option));
         }
     }
 
@@ -174,7 +174,8 @@ public final class Experiment {
                 .map(Scenario.Variant::setup)
                 .flatMap(setup -> Stream.concat(
                         setup.measuring().groups().keySet().stream(),
-                        setup.clients().stream().map(one -> one.settings().id().name())))
+                        setup.clients().stream()
+                                .map(client -> client.settings().id().name())))
                 .distinct()
                 .toList();
         Problems problems = new Problems();
@@ -256,8 +257,8 @@ public final class Experiment {
                             source, new Overrides(List.of(), null, options.variants()))
                     .scenario();
             List<String> variants = written.variants().stream()
-                    .filter(one -> !one.story().isEmpty())
-                    .map(one -> one.name() + ": " + one.story())
+                    .filter(variant -> !variant.story().isEmpty())
+                    .map(variant -> variant.name() + ": " + variant.story())
                     .toList();
             return written.told().changed().isEmpty()
                     ? new Story(written.story(), variants)

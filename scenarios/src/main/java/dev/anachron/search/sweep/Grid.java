@@ -24,7 +24,7 @@ public record Grid(List<String> fixed, List<List<String>> choices) {
         List<List<String>> choices = List.of(List.of());
         for (List<String> values : settings) {
             if (values.size() == 1) {
-                fixed.add(values.get(0));
+                fixed.add(values.getFirst());
             } else {
                 choices = times(choices, values);
             }

@@ -44,7 +44,7 @@ public final class Merge {
      */
     public static Merge of(List<Path> folders) throws CannotWriteException {
         SortedMap<Integer, StoredSweep> parts = new TreeMap<>();
-        StoredSweep first = StoredSweep.read(folders.get(0));
+        StoredSweep first = StoredSweep.read(folders.getFirst());
         Design design = first.design().whole();
         for (Path folder : folders) {
             StoredSweep part = StoredSweep.read(folder);
@@ -53,14 +53,15 @@ public final class Merge {
             if (!part.design().version().equals(design.version())) {
                 throw new CannotWriteException(
                         "Anachron " + part.design().version() + " made "
-                                + folder + ", and " + design.version() + " made " + folders.get(0)
+                                + folder + ", and " + design.version() + " made "
+                                + folders.getFirst()
                                 + "; expected parts of one version, since runs may differ between versions");
             }
             checkInputs(first, part);
             design = design.withJarsOf(part.design());
             if (!part.design().whole().isLike(design)
                     || part.design().part().of() != first.design().part().of()) {
-                throw new CannotWriteException(folder + " and " + folders.get(0)
+                throw new CannotWriteException(folder + " and " + folders.getFirst()
                         + " are no parts of the same sweep: " + part.design().command() + " and "
                         + design.command());
             }
@@ -92,7 +93,7 @@ public final class Merge {
     /** Writes the whole sweep. */
     public Summary into(Path out)
             throws CannotWriteException, IOException, InvalidScenarioException {
-        StoredSweep first = parts.get(0);
+        StoredSweep first = parts.getFirst();
         Source scenario = StoredScenario.of(new Source(
                 first.folder().resolve(SweepFolder.SCENARIO).toString(),
                 first.scenario().text()));

@@ -58,9 +58,9 @@ public record StoppingRule(double half, String unit) {
     /** A scenario that counts errors, and plans no sweep, asks how often they happen. */
     private Optional<Measure> number(Variables variables) {
         return Optional.ofNullable(Quantity.of(variables.about()).measure())
-                .filter(one -> variables.planned()
+                .filter(measure -> variables.planned()
                         || !unit.equals("%")
-                        || !(one instanceof CountedErrors));
+                        || !(measure instanceof CountedErrors));
     }
 
     /** More seeds do not help a number that is missing or infinite, or that depends on the length of an overloaded run. */
@@ -76,7 +76,7 @@ public record StoppingRule(double half, String unit) {
     private boolean narrow(Tally tally, Variables variables, boolean onlyPromises) {
         return Stream.of(
                         tally.cell().expectations().stream()
-                                .map(one -> one.written().subject()),
+                                .map(expected -> expected.written().subject()),
                         tally.violated().keySet().stream(),
                         Stream.of(variables.about()).filter(about -> variables.planned()))
                 .flatMap(names -> names)

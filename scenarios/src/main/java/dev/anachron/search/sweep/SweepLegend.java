@@ -30,8 +30,9 @@ final class SweepLegend {
      * @param sets the changes to all combinations
      */
     static Legend of(List<List<Variant>> choices, List<Variant> whole, List<String> sets) {
-        List<Variant> all =
-                choices.get(0).stream().map(one -> unvaried(one, choices)).toList();
+        List<Variant> all = choices.getFirst().stream()
+                .map(variant -> unvaried(variant, choices))
+                .toList();
         String shared =
                 SetUpLine.OfVariants.among(all).heading(text -> text.length() <= 2 * LINE_LETTERS);
         return new Legend(
@@ -44,11 +45,11 @@ final class SweepLegend {
     private static Variant unvaried(Variant first, List<List<Variant>> choices) {
         List<Variant> same = choices.stream()
                 .flatMap(List::stream)
-                .filter(one -> one.name().equals(first.name()))
+                .filter(variant -> variant.name().equals(first.name()))
                 .toList();
         List<SetupValue> values = first.values().stream()
                 .filter(value -> !isDrawn(value, first))
-                .flatMap(value -> same.stream().allMatch(one -> has(one, value))
+                .flatMap(value -> same.stream().allMatch(variant -> has(variant, value))
                         ? Stream.of(value)
                         : varied(value))
                 .toList();

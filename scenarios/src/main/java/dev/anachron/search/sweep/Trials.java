@@ -98,7 +98,7 @@ public final class Trials implements Tasks<Task, List<Ending>> {
         this.drafts = choices.stream().map(Trials::drafts).toList();
         this.limits = limits;
         this.partial = partial;
-        SweepSection section = section(choices.get(0));
+        SweepSection section = section(choices.getFirst());
         this.clients = SelectedMeasure.clientsOf(section.about());
         this.pooling = Pooling.of((whole == null ? this : whole).setups());
         // The columns of these two medians are part of sweep.csv.
@@ -128,7 +128,7 @@ public final class Trials implements Tasks<Task, List<Ending>> {
         for (List<String> choice : grid.choices()) {
             choices.add(loader.load(grid.sets(choice), only));
         }
-        return choices.stream().anyMatch(one -> OwnProtocols.changeFor(one.scenario()))
+        return choices.stream().anyMatch(loaded -> OwnProtocols.changeFor(loaded.scenario()))
                 ? of(loader, grid, only, limits, whole)
                 : new Trials(choices, limits, !only.isEmpty(), whole);
     }
@@ -179,12 +179,12 @@ public final class Trials implements Tasks<Task, List<Ending>> {
 
     /** The scenario with the first combination. */
     public Loaded loaded() {
-        return choices.get(0);
+        return choices.getFirst();
     }
 
     /** The variants in each combination. */
     List<List<Variant>> variants() {
-        return choices.stream().map(one -> one.scenario().variants()).toList();
+        return choices.stream().map(loaded -> loaded.scenario().variants()).toList();
     }
 
     /** The variants of the first combination, even if they do not run. */
@@ -195,7 +195,7 @@ public final class Trials implements Tasks<Task, List<Ending>> {
     /** The set-up of each cell. */
     public List<Setup> setups() {
         return choices.stream()
-                .flatMap(one -> one.scenario().variants().stream())
+                .flatMap(loaded -> loaded.scenario().variants().stream())
                 .map(Variant::setup)
                 .toList();
     }
@@ -223,12 +223,12 @@ public final class Trials implements Tasks<Task, List<Ending>> {
     public List<Ending> result(Task task) {
         List<Trial> trials = trials(task, List.of());
         List<Seen> all = new ArrayList<>(seen(trials));
-        if (whole != null && trials.stream().anyMatch(one -> one.isOpenAmong(all))) {
+        if (whole != null && trials.stream().anyMatch(trial -> trial.isOpenAmong(all))) {
             all.addAll(seen(whole.trials(
                     task, variants(task.choice()).stream().map(Variant::name).toList())));
         }
         return trials.stream()
-                .map(one -> one.among(all, partial && whole == null))
+                .map(trial -> trial.among(all, partial && whole == null))
                 .toList();
     }
 
@@ -241,7 +241,7 @@ public final class Trials implements Tasks<Task, List<Ending>> {
     }
 
     private static List<Seen> seen(List<Trial> trials) {
-        return trials.stream().flatMap(one -> Stream.ofNullable(one.seen())).toList();
+        return trials.stream().flatMap(trial -> Stream.ofNullable(trial.seen())).toList();
     }
 
     /**
@@ -355,18 +355,19 @@ public final class Trials implements Tasks<Task, List<Ending>> {
                 && operations.stream().noneMatch(Operation::ok)
                 && judged.expectations().stream()
                         .map(Judged.Met::expectation)
-                        .noneMatch(one -> one.demand() instanceof Expectation.Violated
-                                || Waits.isAboutLongWaits(one.subject())
-                                || one.subject().startsWith("availability")
-                                || (one.demand().aboutNumber()
-                                        && judged.measure(one.subject()) > 0));
+                        .noneMatch(
+                                expectation -> expectation.demand() instanceof Expectation.Violated
+                                        || Waits.isAboutLongWaits(expectation.subject())
+                                        || expectation.subject().startsWith("availability")
+                                        || (expectation.demand().aboutNumber()
+                                                && judged.measure(expectation.subject()) > 0));
     }
 
     private Ran ran(Judged judged, List<Variant> rivals) {
         SortedMap<String, Measurement> results = new TreeMap<>();
         judged.measures().forEach(measured -> results.put(measured.measure(), measured.result()));
-        asked.forEach(one ->
-                results.computeIfAbsent(one.name(), name -> one.measurement(judged.dossier())));
+        asked.forEach(measure -> results.computeIfAbsent(
+                measure.name(), name -> measure.measurement(judged.dossier())));
         boolean ofAvailability = LoadNotices.asksAboutAvailability(judged)
                 || asked.stream()
                         .map(Measure::name)
@@ -375,7 +376,7 @@ public final class Trials implements Tasks<Task, List<Ending>> {
         List<Warning> caveats = Warnings.inSweep(judged);
         if (ofAvailability) {
             Measures.BESIDE_AVAILABILITY.forEach(
-                    one -> results.put(one.name(), one.measurement(judged.dossier())));
+                    measure -> results.put(measure.name(), measure.measurement(judged.dossier())));
         }
         SortedMap<String, Double> measures = new TreeMap<>();
         results.forEach((name, result) -> measures.put(name, result.value()));
@@ -403,8 +404,8 @@ public final class Trials implements Tasks<Task, List<Ending>> {
                 measures,
                 unmet,
                 judged.findings().stream()
-                        .filter(one -> one.verdict().status() == Verdict.Status.VALID
-                                && one.verdict().tested())
+                        .filter(finding -> finding.verdict().status() == Verdict.Status.VALID
+                                && finding.verdict().tested())
                         .map(Judged.Finding::checker)
                         .toList(),
                 latencies,

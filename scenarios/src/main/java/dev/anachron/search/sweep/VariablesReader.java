@@ -25,7 +25,8 @@ final class VariablesReader {
 
     static Variables of(Source scenario, Design design) throws InvalidScenarioException {
         SweepSection section = ScenarioLoader.sweep(scenario);
-        List<Factor> factors = IntStream.range(0, design.cells().get(0).sets().size())
+        List<Factor> factors = IntStream.range(
+                        0, design.cells().getFirst().sets().size())
                 .mapToObj(index -> factor(
                         index,
                         section.labels(),
@@ -45,7 +46,7 @@ final class VariablesReader {
 
     /** A value such as {@code 150ms..300ms} counts as its lower end. */
     private static Factor factor(int index, Map<String, String> labels, List<String> sets) {
-        String path = Grid.path(sets.get(0));
+        String path = Grid.path(sets.getFirst());
         String words = labels.getOrDefault(path, SweepLabels.ofPath(path));
         Factor names = new Factor(index, path, words, "", Map.of());
         Map<String, Double> numbers = new LinkedHashMap<>();

@@ -62,8 +62,8 @@ public record ChallengePage(
     /** Tells the author which choices may count as solutions. */
     public String unbeaten() {
         List<String> choices = challenge.combinations().stream()
-                .filter(one -> !challenge.isBeaten(one))
-                .map(one -> "\n  " + String.join(", ", one))
+                .filter(combination -> !challenge.isBeaten(combination))
+                .map(combination -> "\n  " + String.join(", ", combination))
                 .toList();
         return "In the exercise '" + challenge.title() + "', "
                 + (choices.isEmpty()
@@ -86,7 +86,7 @@ public record ChallengePage(
 
     /** The notices of a scenario that stay true in an exercise, in which readers let idle clients send requests. */
     public static List<String> notices(Source source, Loaded loaded) {
-        List<String> reads = loaded.scenario().variants().get(0).setup().clients().stream()
+        List<String> reads = loaded.scenario().variants().getFirst().setup().clients().stream()
                 .filter(client -> client.workload() == null)
                 .map(client ->
                         "script.+={ at: 0s, client: " + client.settings().id() + ", read: x }")

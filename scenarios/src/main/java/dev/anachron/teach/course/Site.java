@@ -193,11 +193,11 @@ public final class Site {
                 chapters.isEmpty() ? "" : map.syllabus().title(),
                 chapters,
                 map.challenges().stream()
-                        .map(one -> new SiteView.BreakIt(
-                                one.name(),
-                                one.file(),
-                                one.challenge().title(),
-                                one.challenge().task()))
+                        .map(challenge -> new SiteView.BreakIt(
+                                challenge.name(),
+                                challenge.file(),
+                                challenge.challenge().title(),
+                                challenge.challenge().task()))
                         .toList(),
                 experiments,
                 map.syllabus().choices().stream()

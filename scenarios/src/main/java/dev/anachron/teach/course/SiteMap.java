@@ -94,8 +94,8 @@ public record SiteMap(
             String scenario = lesson.scenario();
             names.addAll(List.of(lessonPage(scenario), page(scenario), scenario));
             challenges.stream()
-                    .filter(one -> one.challenge().scenario().equals(scenario))
-                    .forEach(one -> names.add(one.name()));
+                    .filter(challenge -> challenge.challenge().scenario().equals(scenario))
+                    .forEach(challenge -> names.add(challenge.name()));
         }
         return names;
     }
@@ -125,7 +125,7 @@ public record SiteMap(
 
     private List<String> challengesOf(Lesson lesson) {
         return challenges.stream()
-                .filter(one -> one.challenge().scenario().equals(lesson.scenario()))
+                .filter(challenge -> challenge.challenge().scenario().equals(lesson.scenario()))
                 .map(ChallengePage::file)
                 .toList();
     }

@@ -78,10 +78,10 @@ public record Solution(List<String> outside, long seed, List<Goal> goals) {
         List<String> changes = new ArrayList<>(sets);
         changes.add("expect=" + exercise.goal());
         Loaded loaded = ScenarioLoader.load(made, new Overrides(changes, seed, List.of()));
-        Variant variant = loaded.scenario().variants().get(0);
+        Variant variant = loaded.scenario().variants().getFirst();
         List<Goal> goals = List.of();
         for (int i = 0; i < SEEDS; i++) {
-            goals = goals(variant, given.variants().get(0), simulator, seed + i);
+            goals = goals(variant, given.variants().getFirst(), simulator, seed + i);
             if (!goals.stream().allMatch(Goal::met)) {
                 return new Solution(outside, seed + i, goals);
             }
@@ -96,7 +96,8 @@ public record Solution(List<String> outside, long seed, List<Goal> goals) {
         // An exercise may also ask to break the cluster.
         boolean repairs = judged.limits().isEmpty()
                 && variant.expectations().stream()
-                        .noneMatch(one -> one.demand() instanceof Expectation.Violated);
+                        .noneMatch(expectation ->
+                                expectation.demand() instanceof Expectation.Violated);
         Optional<Goal> service = repairs && judged.met()
                 ? ServiceGoal.missed(judged.run(), () -> simulator.run(start.setup(), seed))
                 : Optional.empty();

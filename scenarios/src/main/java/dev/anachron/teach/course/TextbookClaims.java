@@ -54,7 +54,7 @@ public final class TextbookClaims {
                 .toList();
         if (titles.isEmpty()) {
             titles = cells.stream().map(cell -> cell.toLowerCase(Locale.ROOT)).toList();
-        } else if (!cells.get(0).startsWith("--")) {
+        } else if (!cells.getFirst().startsWith("--")) {
             row(cells);
         }
     }
@@ -71,7 +71,7 @@ public final class TextbookClaims {
                 .distinct()
                 .toList();
         if (!links.isEmpty()) {
-            String result = cells.size() - 1 == run ? "" : cells.get(cells.size() - 1);
+            String result = cells.size() - 1 == run ? "" : cells.getLast();
             found.add(new Saying(plain(cells.get(says)), links, plain(result)));
         }
     }

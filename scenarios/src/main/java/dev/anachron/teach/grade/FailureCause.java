@@ -58,7 +58,7 @@ record FailureCause(Judged judged) {
         return met.met()
                 ? "Nothing put " + name + " to the test."
                         + Findings.named(judged, name)
-                                .map(one -> " " + one.promise())
+                                .map(finding -> " " + finding.promise())
                                 .orElse("")
                 : (name.equals("converged-after")
                                 ? "The cluster did not recover in time after the last fault. "
@@ -82,7 +82,7 @@ record FailureCause(Judged judged) {
     }
 
     private Optional<String> missingElection() {
-        List<RoleSpan> leaders = judged.dossier().parts().get(0).timeline().leaderships();
+        List<RoleSpan> leaders = judged.dossier().parts().getFirst().timeline().leaderships();
         if (!judged.run()
                 .trace()
                 .aftermath()
@@ -95,11 +95,11 @@ record FailureCause(Judged judged) {
         }
         for (FaultReport fault : judged.run().faults()) {
             List<RoleSpan> during = leaders.stream()
-                    .filter(one -> one.overlapNanos(fault.atNanos() - 1, fault.untilNanos()) > 0)
+                    .filter(span -> span.overlapNanos(fault.atNanos() - 1, fault.untilNanos()) > 0)
                     .toList();
             if (during.size() == 1
-                    && during.get(0).fromNanos() < fault.atNanos()
-                    && isCutOff(during.get(0).node(), fault)) {
+                    && during.getFirst().fromNanos() < fault.atNanos()
+                    && isCutOff(during.getFirst().node(), fault)) {
                 return Optional.of("No new leader was elected after the leader was cut off at "
                         + SimTime.moment(fault.atNanos()) + ", for as long as that lasted.");
             }

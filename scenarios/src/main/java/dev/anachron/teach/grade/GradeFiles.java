@@ -147,7 +147,7 @@ public record GradeFiles(Path folder) {
                 tests.add(new JUnitXml.Test(
                         mark.task().title(),
                         JUnitXml.Outcome.FAILED,
-                        cause.get(0),
+                        cause.getFirst(),
                         hint.isEmpty() ? cause : hint));
                 hint = List.of();
             }

@@ -184,7 +184,7 @@ public final class Grading {
     }
 
     private static List<String> hashes(List<Judged> runs) {
-        return runs.stream().map(one -> one.run().trace().hash()).toList();
+        return runs.stream().map(run -> run.run().trace().hash()).toList();
     }
 
     /**
@@ -233,7 +233,7 @@ public final class Grading {
                         }
                     });
             if (!result.failedRuns().isEmpty()) {
-                return new TaskFailure.Hunted(hunt, result.failedRuns().get(0), jobs);
+                return new TaskFailure.Hunted(hunt, result.failedRuns().getFirst(), jobs);
             } else if (!result.doubts().isEmpty()) {
                 return new TaskFailure.Plain("The hunt shows nothing about your nodes: "
                         + Doubt.joined(result.doubts()) + ".");

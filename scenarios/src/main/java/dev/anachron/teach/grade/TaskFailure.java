@@ -162,7 +162,7 @@ sealed interface TaskFailure {
             }
             List<String> lines = new ArrayList<>(Stream.concat(
                             told.judged().findings().stream()
-                                    .filter(one -> one.checker().equals(promise)),
+                                    .filter(finding -> finding.checker().equals(promise)),
                             told.judged().limits().stream())
                     .findFirst()
                     .map(finding -> story(told, finding))

@@ -80,7 +80,7 @@ public final class Manual {
         String file = sources.page(path);
         Markdown markdown = new Markdown(sources.markdown(path));
         List<Section> sections = markdown.sections();
-        String title = sections.isEmpty() ? path : sections.get(0).title();
+        String title = sections.isEmpty() ? path : sections.getFirst().title();
         if (ManualSources.isMarkdown(path)) {
             addToIndex(file, title, sources.isWritten(path), sections);
         }

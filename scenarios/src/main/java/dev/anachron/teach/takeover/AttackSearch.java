@@ -141,7 +141,7 @@ public final class AttackSearch {
             return new Tree.Mapping(
                     map.place(),
                     map.entries().stream()
-                            .map(one -> TREES.entry(one.key(), turned(one.value(), turn)))
+                            .map(entry -> TREES.entry(entry.key(), turned(entry.value(), turn)))
                             .toList());
         }
         List<String> nodes = setup.cluster().nodes().stream().map(NodeId::name).toList();

@@ -113,7 +113,8 @@ public record ChallengeJudge(
         TakenOver attacked = with(List.of());
         Run attack = attacked.until(atNanos, overseer).run();
         if (!isAllowed()
-                || challenge.combinations().stream().noneMatch(one -> one.containsAll(settings))) {
+                || challenge.combinations().stream()
+                        .noneMatch(combination -> combination.containsAll(settings))) {
             return Result.NOT_ALLOWED;
         } else if (!attacked.judge(attack).met()) {
             return Result.NOT_REACHED;
@@ -139,8 +140,8 @@ public record ChallengeJudge(
         List<Integer> missed = attack.faults().stream()
                 .filter(fault -> fault.hadEffect()
                         && whole.faults().stream()
-                                .noneMatch(
-                                        one -> one.planned() == fault.planned() && one.hadEffect()))
+                                .noneMatch(report ->
+                                        report.planned() == fault.planned() && report.hadEffect()))
                 .map(FaultReport::planned)
                 .toList();
         if (missed.isEmpty()) {
@@ -157,7 +158,7 @@ public record ChallengeJudge(
     private static boolean avoidsGoal(TakenOver scenario, Run run) {
         Judged judged = scenario.judge(run);
         return judged.expectations().stream()
-                .noneMatch(one -> one.met() || Judgement.undecided(judged, one));
+                .noneMatch(met -> met.met() || Judgement.undecided(judged, met));
     }
 
     /** The moments of all lines of the scenario so far, and that of the harm. */

@@ -41,7 +41,7 @@ record ClientCommand(String label, Command command, Tree.Entry entry) {
         if (cluster.transactions()) {
             return transactions(used, value, cluster.settings().has("initially"));
         }
-        boolean locks = cluster.service(cluster.shards().all().get(0)).keepsLocks();
+        boolean locks = cluster.service(cluster.shards().all().getFirst()).keepsLocks();
         String lock = used.stream()
                 .filter(Command::locks)
                 .map(Command::key)
@@ -57,10 +57,11 @@ record ClientCommand(String label, Command command, Tree.Entry entry) {
                     TREES.entry("release", lock)));
         }
         for (String key : objects(
-                used.stream().filter(one -> !one.locks()).map(Command::key), List.of("x"))) {
+                used.stream().filter(command -> !command.locks()).map(Command::key),
+                List.of("x"))) {
             Command like = used.stream()
-                    .filter(one -> one.key().equals(key) && !one.readsOnly())
-                    .filter(one -> !(one instanceof Command.Delete)) // it fits any type
+                    .filter(command -> command.key().equals(key) && !command.readsOnly())
+                    .filter(command -> !(command instanceof Command.Delete)) // it fits any type
                     .findFirst()
                     .orElse(null);
             if (!(like instanceof Command.Append)) { // a script cannot append
@@ -106,9 +107,9 @@ record ClientCommand(String label, Command command, Tree.Entry entry) {
     private static Stream<Value> values(Command command) {
         if (command instanceof Command.Transaction transaction) {
             return transaction.statements().stream()
-                    .map(one -> one instanceof Statement.Write write
+                    .map(statement -> statement instanceof Statement.Write write
                             ? Value.of(write.value())
-                            : one instanceof Statement.Append append
+                            : statement instanceof Statement.Append append
                                     ? Value.of(append.item())
                                     : Value.NIL);
         } else if (command instanceof Command.CompareAndSet swap) {
@@ -150,8 +151,8 @@ record ClientCommand(String label, Command command, Tree.Entry entry) {
     private static List<ClientCommand> transactions(
             List<Command> used, long value, boolean accounts) {
         List<Statement> known = used.stream()
-                .flatMap(one -> ((Command.Transaction) one).statements().stream())
-                .filter(one -> one.writes() || one instanceof Statement.Read)
+                .flatMap(command -> ((Command.Transaction) command).statements().stream())
+                .filter(statement -> statement.writes() || statement instanceof Statement.Read)
                 .toList();
         List<String> keys = objects(known.stream().map(Statement::target), List.of("x", "y"));
         List<Statement> reads =
@@ -168,12 +169,12 @@ record ClientCommand(String label, Command command, Tree.Entry entry) {
         } else {
             for (String key : keys) {
                 boolean list = known.stream()
-                                .anyMatch(one -> one instanceof Statement.Append
-                                        && one.target().equals(key))
+                                .anyMatch(statement -> statement instanceof Statement.Append
+                                        && statement.target().equals(key))
                         || (lists
                                 && known.stream()
-                                        .noneMatch(one ->
-                                                one.writes() && one.target().equals(key)));
+                                        .noneMatch(statement -> statement.writes()
+                                                && statement.target().equals(key)));
                 Statement change =
                         list ? new Statement.Append(key, value) : new Statement.Write(key, value);
                 all.add(transaction("Read " + both + ", then " + change.text(), reads, change));

@@ -38,7 +38,7 @@ public record Counterattack(List<String> settings, List<Tree.Mapping> lines, lon
         JsonArray actions = json.putArray("actions");
         lines.forEach(line -> actions.addObject()
                 .put("atNanos", nanos(line, "at"))
-                .put("change", changes(List.of(line)).get(0)));
+                .put("change", changes(List.of(line)).getFirst()));
         return json;
     }
 }

@@ -127,7 +127,7 @@ public final class Offers {
         Setup trial = setup.with(List.of(new Setup.PlannedFault(0, SimTime.NEVER, jump)));
         return ProbeClient.run(trial, scenario.seed(), 1, overseer)
                 .faults()
-                .get(0)
+                .getFirst()
                 .hadEffect();
     }
 
@@ -149,7 +149,7 @@ public final class Offers {
         Tree.Mapping line = (planned.everyNanos() < forNanos ? written : written.without("every"))
                 .with(TREES.entry("for", Quantities.durationText(forNanos)));
         if (isCrash(report)) {
-            NodeId node = report.parties().get(0);
+            NodeId node = report.parties().getFirst();
             all.add(new Offer(node.name(), 0, RESTART, "", node + ": " + RESTART, path, line));
             return;
         }
@@ -167,8 +167,8 @@ public final class Offers {
     private boolean isOnlyCrash(FaultReport crash) {
         return crash.parties().size() == 1
                 && now.faults().stream()
-                                .filter(one -> isCrash(one.report())
-                                        && one.report().parties().containsAll(crash.parties()))
+                                .filter(fault -> isCrash(fault.report())
+                                        && fault.report().parties().containsAll(crash.parties()))
                                 .count()
                         == 1;
     }
@@ -214,7 +214,7 @@ public final class Offers {
     private boolean acts(FaultType type, NodeId node) {
         return now.faults().stream()
                 .map(ActiveFault::report)
-                .anyMatch(one -> one.type() == type && one.parties().contains(node));
+                .anyMatch(fault -> fault.type() == type && fault.parties().contains(node));
     }
 
     private void offerFault(NodeId party, String label, String kind, Object argument) {
@@ -234,7 +234,7 @@ public final class Offers {
             return;
         }
         Setup.ClientPlan plan = setup.clients().stream()
-                .filter(one -> one.settings().id().equals(id))
+                .filter(clientPlan -> clientPlan.settings().id().equals(id))
                 .findFirst()
                 .orElseThrow();
         for (ClientCommand one : commands) {

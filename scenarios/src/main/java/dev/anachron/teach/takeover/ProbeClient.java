@@ -38,8 +38,8 @@ final class ProbeClient {
                     TIMEOUT_NANOS);
             clients.add(new Setup.ClientPlan(own, null, first.workloadSettings()));
             ClientCommand.all(setup)
-                    .forEach(one ->
-                            script.add(new Setup.ScriptStep(atNanos, NAME, one.command(), null)));
+                    .forEach(command -> script.add(
+                            new Setup.ScriptStep(atNanos, NAME, command.command(), null)));
         });
         Setup probed = new Setup(
                 atNanos + TIMEOUT_NANOS,
@@ -54,7 +54,7 @@ final class ProbeClient {
     /** The number of its commands that succeeded. */
     static long served(Run run) {
         return run.history().operations().stream()
-                .filter(one -> one.client().equals(NAME) && one.ok())
+                .filter(operation -> operation.client().equals(NAME) && operation.ok())
                 .count();
     }
 }

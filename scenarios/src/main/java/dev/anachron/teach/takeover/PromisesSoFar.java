@@ -31,14 +31,14 @@ public final class PromisesSoFar {
     /** The promises that were put to the test, the best known first. An exercise's goal precedes them all. */
     public static List<Finding> of(Judged judged, boolean ended) {
         return Stream.concat(judged.limits().stream(), judged.findings().stream())
-                .filter(one ->
-                        one.verdict().tested() && (ended || !EVENTUAL.contains(one.checker())))
-                .filter(one -> one.status() != Status.UNKNOWN
+                .filter(finding -> finding.verdict().tested()
+                        && (ended || !EVENTUAL.contains(finding.checker())))
+                .filter(finding -> finding.status() != Status.UNKNOWN
                         || !judged.run().history().operations().isEmpty())
                 .sorted(Comparator.comparing(
-                                (Finding one) -> !judged.variant().expects(one.checker()))
-                        .thenComparingInt(one -> FIRST.contains(one.checker())
-                                ? FIRST.indexOf(one.checker())
+                                (Finding finding) -> !judged.variant().expects(finding.checker()))
+                        .thenComparingInt(finding -> FIRST.contains(finding.checker())
+                                ? FIRST.indexOf(finding.checker())
                                 : FIRST.size()))
                 .toList();
     }

@@ -60,11 +60,11 @@ public record SettingChoice(
     public static List<SettingChoice> of(TakenOver scenario, Challenge challenge) {
         Map<String, Setting> known = AllowedSetting.byPath(scenario.setup());
         return challenge.settings().entrySet().stream()
-                .map(one -> of(
+                .map(entry -> of(
                         scenario,
-                        one.getKey(),
-                        known.getOrDefault(one.getKey(), Setting.word("", "")),
-                        one.getValue(),
+                        entry.getKey(),
+                        known.getOrDefault(entry.getKey(), Setting.word("", "")),
+                        entry.getValue(),
                         true))
                 .toList();
     }

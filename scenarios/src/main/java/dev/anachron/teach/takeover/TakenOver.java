@@ -54,7 +54,7 @@ public record TakenOver(String yaml, Tree.Mapping tree, Variant variant, long se
         InvalidScenarioException.throwIfAny(problems);
         String yaml = ResolvedYaml.write(tree);
         Scenario scenario = ScenarioLoader.load(source(yaml), Overrides.NONE).scenario();
-        return new TakenOver(yaml, tree, scenario.variants().get(0), scenario.seed());
+        return new TakenOver(yaml, tree, scenario.variants().getFirst(), scenario.seed());
     }
 
     private static Source source(String yaml) {
@@ -116,7 +116,7 @@ public record TakenOver(String yaml, Tree.Mapping tree, Variant variant, long se
     /** The value at a path such as {@code clients.c1.rate}; null if the scenario has none. */
     public @Nullable Tree at(String path) {
         Tree part = tree;
-        for (String key : Changes.split(AllClients.expanded(tree, path).get(0))) {
+        for (String key : Changes.split(AllClients.expanded(tree, path).getFirst())) {
             if (part instanceof Tree.Items list) {
                 int number = Changes.numberOf(list, key);
                 part = number == 0 ? null : list.items().get(number - 1);

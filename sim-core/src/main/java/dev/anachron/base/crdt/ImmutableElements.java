@@ -45,7 +45,7 @@ final class ImmutableElements extends AbstractList<Element> implements RandomAcc
         int at = 0;
         for (; at + BLOCK <= left.size(); at += BLOCK) {
             List<Element> own = List.copyOf(left.subList(at, at + BLOCK));
-            long fingerprint = Fingerprint.of(to -> own.forEach(one -> one.describe(to)));
+            long fingerprint = Fingerprint.of(to -> own.forEach(element -> element.describe(to)));
             full.add(new Block(own, letters(own), fingerprint));
         }
         return new ImmutableElements(full, List.copyOf(left.subList(at, left.size())));

@@ -115,8 +115,8 @@ public record Rga(List<Element> elements) implements Crdt<Rga> {
     /** The place of the first element before this place that others follow. Nothing before it changes by their insertion. */
     private int firstNamed(List<Element> others, int before) {
         Set<Version> named = new LinkedHashSet<>();
-        others.forEach(one -> named.add(one.after));
-        others.forEach(one -> named.remove(one.id));
+        others.forEach(element -> named.add(element.after));
+        others.forEach(element -> named.remove(element.id));
         int at = before;
         while (at > 0 && !named.isEmpty()) {
             named.remove(elements.get(--at).id);

@@ -71,7 +71,7 @@ final class Happenings {
         List<Happening> before = byNode.computeIfAbsent(node, _ -> new ArrayList<>());
         List<Happening> causes = new ArrayList<>();
         if (!before.isEmpty()) {
-            causes.add(before.get(before.size() - 1));
+            causes.add(before.getLast());
         }
         Happening sending = atHand.get(node);
         if (event.kind() == Event.Kind.RECEIVES && sending != null) {

@@ -57,8 +57,8 @@ public final class StrongClockCondition extends AbstractChecker {
      * less, either.
      */
     private static @Nullable Happening firstNotBefore(Happening happening, List<Happening> others) {
-        int before = happening.past().getOrDefault(others.get(0).node(), 0);
-        boolean own = others.get(0).node().equals(happening.node());
+        int before = happening.past().getOrDefault(others.getFirst().node(), 0);
+        boolean own = others.getFirst().node().equals(happening.node());
         return own || before == others.size() ? null : others.get(before);
     }
 

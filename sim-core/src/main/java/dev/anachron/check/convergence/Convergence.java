@@ -40,7 +40,7 @@ public final class Convergence extends AbstractChecker {
         Verdict unknown = null;
         for (History ofObject : run.byObject()) {
             List<Operation> operations = ofObject.operations();
-            if (operations.get(0).command().locks()) {
+            if (operations.getFirst().command().locks()) {
                 continue;
             }
             List<Operation> last = lastReads(operations, calm);
@@ -51,16 +51,16 @@ public final class Convergence extends AbstractChecker {
             if (other != null && operations.stream().anyMatch(Convergence::maybeLater)) {
                 unknown = new Verdict(
                         Verdict.Status.UNKNOWN,
-                        "Undecided: " + differ(last.get(0), other)
+                        "Undecided: " + differ(last.getFirst(), other)
                                 + ", but a change of unknown outcome may have come in between.",
-                        List.of(evidence(last.get(0)), evidence(other)),
+                        List.of(evidence(last.getFirst()), evidence(other)),
                         true);
             } else if (other != null) {
                 return Verdict.invalid(
-                                differ(last.get(0), other)
+                                differ(last.getFirst(), other)
                                         + ", though nothing had changed for a while.",
-                                List.of(evidence(last.get(0)), evidence(other)))
-                        .with(new Violation.Divergence(last.get(0), other));
+                                List.of(evidence(last.getFirst()), evidence(other)))
+                        .with(new Violation.Divergence(last.getFirst(), other));
             }
         }
         if (unknown != null) {
@@ -96,7 +96,7 @@ public final class Convergence extends AbstractChecker {
 
     private static @Nullable Operation disagrees(List<Operation> reads) {
         return reads.stream()
-                .filter(read -> !read.value().equals(reads.get(0).value()))
+                .filter(read -> !read.value().equals(reads.getFirst().value()))
                 .findFirst()
                 .orElse(null);
     }

@@ -25,7 +25,7 @@ public final class UniqueIds extends AbstractChecker {
     @Override
     public boolean concerns(History history) {
         return history.operations().stream()
-                .anyMatch(one -> one.command() instanceof Command.Generate);
+                .anyMatch(operation -> operation.command() instanceof Command.Generate);
     }
 
     @Override

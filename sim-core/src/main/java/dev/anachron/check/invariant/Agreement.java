@@ -64,7 +64,7 @@ public final class Agreement extends Invariant {
             if (byzantine.add(node)) {
                 byInstance
                         .values()
-                        .forEach(all -> all.removeIf(one -> one.node().equals(node)));
+                        .forEach(all -> all.removeIf(noted -> noted.node().equals(node)));
             }
         }
     }

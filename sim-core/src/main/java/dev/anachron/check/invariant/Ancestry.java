@@ -72,7 +72,8 @@ final class Ancestry {
         boolean includes = sought != null
                 && reaches(
                         now,
-                        one -> one.place() > sought.place() ? one.sources() : List.of(),
+                        computed ->
+                                computed.place() > sought.place() ? computed.sources() : List.of(),
                         version::equals);
         return includes
                 || reaches(

@@ -60,12 +60,12 @@ final class Comebacks {
             if (changed.change() == Change.RESTARTED) {
                 all.add(new ReportedState(changed));
             } else if (changed.change() == Change.CRASHED && !all.isEmpty()) {
-                all.get(all.size() - 1).over = true;
+                all.getLast().over = true;
             }
         } else if (event instanceof Noted noted && byNode.containsKey(noted.node())) {
             List<ReportedState> all = byNode.get(noted.node());
-            if (!all.isEmpty() && !all.get(all.size() - 1).over) {
-                take(noted, all.get(all.size() - 1));
+            if (!all.isEmpty() && !all.getLast().over) {
+                take(noted, all.getLast());
             }
         }
     }

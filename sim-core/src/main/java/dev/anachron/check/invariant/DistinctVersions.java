@@ -95,8 +95,8 @@ final class DistinctVersions {
         Fact.Stored.Content content = stored.content();
         return best(
                 stored.version(),
-                one -> content == null || one.command().key().equals(content.key()),
-                one -> content == null || one.what().value().equals(content.value()));
+                write -> content == null || write.command().key().equals(content.key()),
+                write -> content == null || write.what().value().equals(content.value()));
     }
 
     /** The distinct version of an acknowledged operation. */

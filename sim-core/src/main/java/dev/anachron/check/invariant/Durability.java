@@ -59,17 +59,17 @@ public final class Durability extends AbstractChecker {
         List<Operation> byFacts = ProvenLosses.byFacts(part);
         ObservedLosses byReads = ProvenLosses.byReads(part);
         if (!byFacts.isEmpty()) {
-            Operation first = byFacts.get(0);
+            Operation first = byFacts.getFirst();
             return invalid(
                             Losses.writes(part),
                             acknowledged(first) + ProvenLosses.remains(part).without(first),
                             byFacts.stream()
                                     .limit(EXAMPLES)
-                                    .map(one -> evidence(one, part))
+                                    .map(fact -> evidence(fact, part))
                                     .toList())
                     .with(Losses.first(Losses.forGood(part)));
         } else if (!byReads.lost().isEmpty()) {
-            return lostByReads(byReads.lost().get(0), part)
+            return lostByReads(byReads.lost().getFirst(), part)
                     .with(Losses.first(Losses.forGood(part)));
         }
         Optional<Missing> doubt = byReads.doubtful();
@@ -80,7 +80,8 @@ public final class Durability extends AbstractChecker {
                     "acknowledged write",
                     "was kept."
                             + doubt.or(() -> notSpread(part))
-                                    .map(one -> " " + lacking(one) + ". " + whyKept(one, part))
+                                    .map(missing ->
+                                            " " + lacking(missing) + ". " + whyKept(missing, part))
                                     .orElse(""));
         } else if (doubt.isPresent()) {
             return Verdict.unknown(
@@ -127,7 +128,7 @@ public final class Durability extends AbstractChecker {
     private static Verdict lostByReads(Missing first, Dossier part) {
         boolean noted = ProvenLosses.hasFacts(part)
                 && BindingWrites.of(part).stream()
-                        .anyMatch(one -> one.id() == first.write().id());
+                        .anyMatch(operation -> operation.id() == first.write().id());
         return invalid(
                 Losses.writes(part),
                 lacking(first) + ", and no later read shows it."

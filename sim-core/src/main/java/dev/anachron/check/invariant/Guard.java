@@ -52,7 +52,7 @@ public final class Guard {
     public Guard(Collection<String> promises) {
         this(
                 Invariants.TOGETHER.stream()
-                        .filter(one -> promises.contains(one.name()))
+                        .filter(invariant -> promises.contains(invariant.name()))
                         .toList(),
                 new LogStates(true));
     }
@@ -66,8 +66,9 @@ public final class Guard {
     public static boolean concerns(Insight event) {
         return event instanceof Noted noted
                 && Invariants.TOGETHER.stream()
-                        .filter(one -> one.watched().contains(noted.fact().getClass()))
-                        .anyMatch(one -> one.concerns(noted.fact()));
+                        .filter(invariant ->
+                                invariant.watched().contains(noted.fact().getClass()))
+                        .anyMatch(invariant -> invariant.concerns(noted.fact()));
     }
 
     /** Checks the next event. Returns the first property that it breaks, or null. A broken one is not checked again. */
@@ -113,24 +114,25 @@ public final class Guard {
 
     private Property[] watchers(Fact fact) {
         List<Property> watchers = new ArrayList<>(properties);
-        watchers.removeIf(one -> !one.invariant.watched().contains(fact.getClass()));
+        watchers.removeIf(property -> !property.invariant.watched().contains(fact.getClass()));
         return watchers.toArray(new Property[0]);
     }
 
     /** Whether it has seen a fact that could have broken this property. */
     public boolean hasTested(String promise) {
         return properties.stream()
-                .anyMatch(one -> one.facts > 0 && one.invariant.name().equals(promise));
+                .anyMatch(property ->
+                        property.facts > 0 && property.invariant.name().equals(promise));
     }
 
     boolean areAllBroken() {
-        return properties.stream().allMatch(one -> one.broken != null);
+        return properties.stream().allMatch(property -> property.broken != null);
     }
 
     /** The verdicts so far, by the names of the properties. */
     Map<String, Verdict> verdicts() {
         Map<String, Verdict> verdicts = new LinkedHashMap<>();
-        properties.forEach(one -> verdicts.put(one.invariant.name(), one.verdict()));
+        properties.forEach(property -> verdicts.put(property.invariant.name(), property.verdict()));
         return verdicts;
     }
 

@@ -64,7 +64,7 @@ final class Invariants {
     /** A store without a log notes many facts that no invariant watches. */
     private static boolean hasWatchedFacts(List<Invariant> invariants, Dossier part) {
         return invariants.stream()
-                .flatMap(one -> one.watched().stream())
+                .flatMap(invariant -> invariant.watched().stream())
                 .anyMatch(part.trace().events()::hasNoted);
     }
 }

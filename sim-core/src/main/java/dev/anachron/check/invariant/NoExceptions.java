@@ -33,7 +33,7 @@ public final class NoExceptions extends AbstractChecker {
         if (thrown.isEmpty()) {
             return Verdict.valid("Every handler ran to its end.");
         }
-        NodeException first = thrown.get(0);
+        NodeException first = thrown.getFirst();
         return Verdict.invalid(
                         first.sentence(),
                         List.of(new Verdict.Evidence(

@@ -67,7 +67,8 @@ public final class ProvenLosses {
 
     static boolean hasWrites(Dossier part) {
         return part.history().operations().stream()
-                .anyMatch(one -> BindingWrites.isBinding(one) && !one.command().locks());
+                .anyMatch(operation -> BindingWrites.isBinding(operation)
+                        && !operation.command().locks());
     }
 
     static boolean hasFacts(Dossier part) {

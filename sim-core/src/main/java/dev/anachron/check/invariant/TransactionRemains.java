@@ -29,7 +29,7 @@ final class TransactionRemains implements Remains {
         this.state = state;
         state.objects()
                 .forEach((key, content) -> items.put(
-                        key, new LinkedHashSet<>(Value.items(content.values().get(0)))));
+                        key, new LinkedHashSet<>(Value.items(content.values().getFirst()))));
         for (Operation operation : history.operations()) {
             if (operation.command() instanceof Command.Transaction transaction) {
                 transaction.statements().stream()

@@ -28,9 +28,9 @@ final class UndoneRemovals {
     /** The removals that a set has lost, by its values at the end. */
     static List<Operation> of(History set, List<Value> values, Trace trace) {
         List<Operation> removals = set.operations().stream()
-                .filter(one -> one.ok()
-                        && one.command() instanceof Command.Remove
-                        && values.stream().allMatch(value -> SetItems.has(value, item(one))))
+                .filter(operation -> operation.ok()
+                        && operation.command() instanceof Command.Remove
+                        && values.stream().allMatch(value -> SetItems.has(value, item(operation))))
                 .toList();
         if (removals.isEmpty()) {
             return removals;

@@ -59,7 +59,7 @@ final class ValueRemains implements Remains {
         String key = change.command().key();
         return hasVersion(change)
                 ? ", and in the end the replicas together have " + key + " = "
-                        + Value.brief(state.values(key).get(0))
+                        + Value.brief(state.values(key).getFirst())
                         + (change.command() instanceof Command.Remove
                                 ? ", with the item."
                                 : change.command() instanceof Command.Add
@@ -81,7 +81,7 @@ final class ValueRemains implements Remains {
         if (changes.isEmpty() || kind.resets() != ObjectKind.Resets.NONE) {
             return;
         }
-        List<Value> values = state.values(changes.get(0).command().key());
+        List<Value> values = state.values(changes.getFirst().command().key());
         if (kind instanceof ObjectKind.Counter) {
             counter(changes, values);
         } else if (kind instanceof ObjectKind.ItemSet) {
@@ -175,9 +175,9 @@ final class ValueRemains implements Remains {
     }
 
     private void explain(long difference, List<Operation> candidates) {
-        candidates.sort(
-                Comparator.comparingLong((Operation one) -> -Math.abs(Operations.delta(one)))
-                        .thenComparingLong(this::nanosUntilCrash));
+        candidates.sort(Comparator.comparingLong(
+                        (Operation operation) -> -Math.abs(Operations.delta(operation)))
+                .thenComparingLong(this::nanosUntilCrash));
         long left = difference;
         Operation smallestKept = null;
         for (Operation candidate : candidates) {
@@ -204,7 +204,7 @@ final class ValueRemains implements Remains {
 
     /** Whether an addition with this sign arrived twice, which would explain the difference as well as a loss. */
     private boolean mayCountTwice(List<Operation> changes, int sign) {
-        String key = changes.get(0).command().key();
+        String key = changes.getFirst().command().key();
 
         return changes.stream().anyMatch(change -> sign * Operations.delta(change) > 0)
                 && RequestLog.of(part).repeatsAddition(key, sign);

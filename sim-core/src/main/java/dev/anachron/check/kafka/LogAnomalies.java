@@ -119,7 +119,7 @@ final class LogAnomalies {
                 return anomaly(
                         "Aborted read (G1a): a poll returned " + known.text()
                                 + ", whose send failed.",
-                        attempts.get(0),
+                        attempts.getFirst(),
                         known.by);
             }
         }
@@ -177,8 +177,8 @@ final class LogAnomalies {
 
     /** A message is lost if the final polls lack it at every node. A node that did not answer may have what was polled before. */
     private Optional<Verdict> lost() {
-        boolean allAnswered =
-                history.operations().stream().noneMatch(one -> history.isFinal(one) && !one.ok());
+        boolean allAnswered = history.operations().stream()
+                .noneMatch(operation -> history.isFinal(operation) && !operation.ok());
         Set<Entry> kept = new LinkedHashSet<>();
         polled.stream()
                 .filter(known -> history.isFinal(known.by) || !allAnswered)

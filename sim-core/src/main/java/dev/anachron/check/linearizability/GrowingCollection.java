@@ -70,7 +70,8 @@ final class GrowingCollection {
                 kind.accumulates()
                         ? kind.appends()
                         : operations.stream()
-                                .anyMatch(one -> one.command() instanceof Command.Append));
+                                .anyMatch(operation ->
+                                        operation.command() instanceof Command.Append));
         for (Operation operation : operations) {
             if (operation.outcome() != Outcome.FAIL && !collection.takes(operation)) {
                 return null;
@@ -145,14 +146,14 @@ final class GrowingCollection {
                     : now.stream().filter(item -> !seen.contains(item)).toList();
             List<Value> found = fork(before, now, fresh);
             if (found.isEmpty() && !fresh.isEmpty()) {
-                follow(readNanos, fresh.get(0));
+                follow(readNanos, fresh.getFirst());
                 found = add(fresh, seen);
             }
             if (!found.isEmpty()) {
                 return found;
             }
             if (read.returnedNanos() < latestNanos) {
-                return withLatest(now.get(0));
+                return withLatest(now.getFirst());
             }
             readNanos = Math.max(readNanos, read.invokedNanos());
             before = now;
@@ -178,7 +179,7 @@ final class GrowingCollection {
             Value.Items all = new Value.Items(now);
             return List.of(
                     before.stream().filter(item -> !all.has(item)).findFirst().orElseThrow(),
-                    fresh.get(0));
+                    fresh.getFirst());
         }
         return List.of();
     }

@@ -127,14 +127,15 @@ public final class Linearizable extends AbstractChecker {
 
     /** Zones ignore failed changes, but the words for a read that is wrong by itself depend on them. */
     private static List<Operation> withFailedChanges(List<Operation> clash, History history) {
-        Operation read = clash.get(0);
+        Operation read = clash.getFirst();
         return clash.size() > 1
                 ? clash
                 : history.operations().stream()
-                        .filter(one -> one.id() == read.id()
-                                || (one.outcome() == Outcome.FAIL
-                                        && !read.precedes(one)
-                                        && one.command()
+                        .filter(operation -> operation.id() == read.id()
+                                || (operation.outcome() == Outcome.FAIL
+                                        && !read.precedes(operation)
+                                        && operation
+                                                .command()
                                                 .key()
                                                 .equals(read.command().key())))
                         .toList();
@@ -231,7 +232,11 @@ public final class Linearizable extends AbstractChecker {
     private static Wording wording(
             List<Operation> told, EncodedCalls encoded, Found found, OperationWords words) {
         Wording simple = Wording.simple(
-                told.stream().filter(one -> one.id() == found.stuck()).toList(), told, words);
+                told.stream()
+                        .filter(operation -> operation.id() == found.stuck())
+                        .toList(),
+                told,
+                words);
         return simple != null ? simple : Wording.of(core(encoded, found, told), told, words);
     }
 
@@ -239,7 +244,7 @@ public final class Linearizable extends AbstractChecker {
         return Verdict.invalid(
                 wording.sentence(),
                 wording.operations().stream()
-                        .map(one -> TimedEvidence.of(one, history.words()))
+                        .map(operation -> TimedEvidence.of(operation, history.words()))
                         .toList());
     }
 

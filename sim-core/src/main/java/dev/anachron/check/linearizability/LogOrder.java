@@ -46,7 +46,7 @@ final class LogOrder {
 
     /** Whether the log or the versions prove these operations on one object linearizable. */
     static boolean proves(List<Operation> operations, Dossier run, Budget budget) {
-        Operation first = operations.get(0);
+        Operation first = operations.getFirst();
         List<Command> log = run.part(first).answer(APPLIED).get(first.command().key());
         Map<Integer, Version> versions = new LinkedHashMap<>();
         for (Operation one : operations) {

@@ -35,8 +35,8 @@ final class Observed {
         Observed observed = new Observed(kind.appends()
                 && calls.stream()
                         .map(Call::command)
-                        .noneMatch(one -> one.conditional()
-                                || (one instanceof Command.Write write
+                        .noneMatch(command -> command.conditional()
+                                || (command instanceof Command.Write write
                                         && !whole.isInstance(write.value()))));
         if (observed.matters) {
             for (Call call : calls) {

@@ -22,7 +22,7 @@ final class Suspects {
     static List<Operation> latestFirst(List<Operation> operations) {
         List<Operation> suspects = new ArrayList<>();
         operations.stream()
-                .filter(one -> one.ok() && one.isRead())
+                .filter(operation -> operation.ok() && operation.isRead())
                 .max(Comparator.comparingLong(Operation::returnedNanos))
                 .ifPresent(suspects::add);
         // Of a collection, each item would be examined for each suspect.

@@ -38,7 +38,7 @@ record Wording(String sentence, List<Operation> operations) {
     static Wording of(List<Operation> core, List<Operation> all, OperationWords words) {
         Wording wording = plain(all) ? ofReads(core, all, words) : simple(core, all, words);
         if (wording == null && core.size() == 1) {
-            wording = Sums.tooMuch(core.get(0), all, words);
+            wording = Sums.tooMuch(core.getFirst(), all, words);
         }
         return wording != null ? wording : general(core, all, words);
     }
@@ -84,7 +84,7 @@ record Wording(String sentence, List<Operation> operations) {
         if (writers.size() > 1) {
             return null; // it is not known which of them it returned
         }
-        Operation source = written ? writers.get(0) : null;
+        Operation source = written ? writers.getFirst() : null;
         for (Operation other : core) {
             if (other.precedes(read)) {
                 Wording wording = other.isRead()
@@ -291,8 +291,11 @@ record Wording(String sentence, List<Operation> operations) {
         }
         List<Operation> ordered = inOrder(named.stream());
         return new Wording(
-                ordered.stream().map(one -> brief(one, words)).collect(Collectors.joining("; "))
-                        + ": no order of everything on " + core.get(0).command().key()
+                ordered.stream()
+                                .map(request -> brief(request, words))
+                                .collect(Collectors.joining("; "))
+                        + ": no order of everything on "
+                        + core.getFirst().command().key()
                         + " lets each of these take effect between its call and its return.",
                 ordered);
     }
@@ -330,7 +333,7 @@ record Wording(String sentence, List<Operation> operations) {
     /** The write of this value, if there is only one. */
     private static @Nullable Operation writerOf(Operation read, List<Operation> all) {
         List<Operation> writers = writersOf(read, all);
-        return writers.size() == 1 ? writers.get(0) : null;
+        return writers.size() == 1 ? writers.getFirst() : null;
     }
 
     private static List<Operation> writersOf(Operation read, List<Operation> all) {

@@ -83,10 +83,10 @@ public final class MutualExclusion extends AbstractChecker {
     /** Such a write would have broken the promise if the storage had taken it. */
     private static boolean refusedLateWrite(Dossier run, Holds holds) {
         return UnacknowledgedWrites.of(run).refusalNanos().entrySet().stream()
-                .anyMatch(one -> Optional.ofNullable(
-                                holds.of((Command.Write) one.getKey().command()))
+                .anyMatch(entry -> Optional.ofNullable(
+                                holds.of((Command.Write) entry.getKey().command()))
                         .map(Hold::successor)
-                        .filter(next -> next.given().atNanos() < one.getValue())
+                        .filter(next -> next.given().atNanos() < entry.getValue())
                         .isPresent());
     }
 
@@ -107,7 +107,7 @@ public final class MutualExclusion extends AbstractChecker {
     }
 
     private static Verdict invalid(List<Late> late, Dossier run) {
-        Late first = late.get(0);
+        Late first = late.getFirst();
         Command.Write write = FencedWrites.command(first.taken());
         Noted ended = first.own().ended();
         String end = ended == null

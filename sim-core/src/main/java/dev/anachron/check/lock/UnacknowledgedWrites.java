@@ -47,11 +47,11 @@ public final class UnacknowledgedWrites {
     private UnacknowledgedWrites(Dossier run) {
         Map<Integer, Operation> writes = new LinkedHashMap<>();
         run.history().operations().stream()
-                .filter(one -> !one.ok() && FencedWrites.is(one))
-                .forEach(one -> writes.put(one.id(), one));
+                .filter(operation -> !operation.ok() && FencedWrites.is(operation))
+                .forEach(operation -> writes.put(operation.id(), operation));
         if (writes.isEmpty() || run.trace().events().isEmpty()) {
             writes.values().stream()
-                    .filter(one -> one.outcome() == Outcome.FAIL)
+                    .filter(operation -> operation.outcome() == Outcome.FAIL)
                     .forEach(refused::add);
         } else {
             follow(writes, run.trace().events());

@@ -46,7 +46,8 @@ final class FinalValues {
             }
         }
         long unanswered = history.operations().stream()
-                .filter(one -> one.isRead() && !one.ok() && history.isFinal(one))
+                .filter(operation ->
+                        operation.isRead() && !operation.ok() && history.isFinal(operation))
                 .count();
         return judged.isEmpty()
                 ? Verdict.untested(
@@ -79,11 +80,11 @@ final class FinalValues {
         if (!lost.isEmpty()) {
             return Verdict.invalid(
                     items.isEmpty()
-                            ? CommandWords.named(lost.get(0).command()) + " is lost: " + name
+                            ? CommandWords.named(lost.getFirst().command()) + " is lost: " + name
                                     + " returned " + Value.brief(read.value()) + "."
                             : NothingLost.named(items) + " lost: " + name + " does not have "
                                     + (items.size() == 1 ? "it." : "them."),
-                    List.of(Evidence.of(lost.get(0)), Evidence.of(read)));
+                    List.of(Evidence.of(lost.getFirst()), Evidence.of(read)));
         }
         Set<Value> added = new LinkedHashSet<>(items(last.changes()));
         boolean isSet = last.overwrites().isEmpty() && last.kind instanceof ObjectKind.ItemSet;
@@ -98,7 +99,7 @@ final class FinalValues {
 
     private static List<Value> items(List<Operation> changes) {
         return changes.stream()
-                .flatMap(one -> Stream.ofNullable(Operations.addedItem(one.command())))
+                .flatMap(change -> Stream.ofNullable(Operations.addedItem(change.command())))
                 .distinct()
                 .toList();
     }
@@ -106,10 +107,10 @@ final class FinalValues {
     /** As in Jepsen's set-full, an item without an acknowledgement counts once a read has shown it. */
     private static Stream<Operation> onlyRead(LastRead last, History history) {
         return last.changes().stream()
-                .filter(one -> one.command() instanceof Command.Insert insert
-                        && !(one.ok() && one.precedes(last.read()))
+                .filter(change -> change.command() instanceof Command.Insert insert
+                        && !(change.ok() && change.precedes(last.read()))
                         && last.overwrites().isEmpty()
-                        && last.lacksItem(one)
+                        && last.lacksItem(change)
                         && history.reads()
                                 .anyMatch(read -> read.precedes(last.read())
                                         && read.command().key().equals(insert.key())

@@ -62,7 +62,9 @@ public final class LastRead {
         this.overwrites = overwrites;
         this.replacing = latest(
                 overwrites.stream()
-                        .filter(one -> one.ok() && one.precedes(read) && !sparesUnseen.test(one))
+                        .filter(overwrite -> overwrite.ok()
+                                && overwrite.precedes(read)
+                                && !sparesUnseen.test(overwrite))
                         .toList(),
                 Operation::invokedNanos);
         this.endingLast = latest(overwrites, Operation::latestEffectNanos);
@@ -71,7 +73,9 @@ public final class LastRead {
 
     private static List<Operation> latest(List<Operation> all, ToLongFunction<Operation> nanos) {
         long last = all.stream().mapToLong(nanos).max().orElse(0);
-        return all.stream().filter(one -> nanos.applyAsLong(one) == last).toList();
+        return all.stream()
+                .filter(operation -> nanos.applyAsLong(operation) == last)
+                .toList();
     }
 
     private void index(Operation change) {
@@ -105,7 +109,7 @@ public final class LastRead {
         List<Operation> overwrites = new ArrayList<>();
         for (Operation one : object.operations()) {
             if (one.ok() && one.isRead()) {
-                if (!reads.isEmpty() && !run.history().isFinal(reads.get(0))) {
+                if (!reads.isEmpty() && !run.history().isFinal(reads.getFirst())) {
                     reads.clear();
                 }
                 reads.add(one);
@@ -127,15 +131,17 @@ public final class LastRead {
                 || kind.appends())) {
             changes.clear();
         }
-        Predicate<Operation> sparesUnseen = one -> kind instanceof ObjectKind.Counter
-                && one.command() instanceof Command.Delete
+        Predicate<Operation> sparesUnseen = operation -> kind instanceof ObjectKind.Counter
+                && operation.command() instanceof Command.Delete
                 && run.history().circumstances().leaderless();
         return reads.stream()
                 .map(read -> new LastRead(
                         read,
                         kind,
                         changes,
-                        overwrites.stream().filter(one -> !read.precedes(one)).toList(),
+                        overwrites.stream()
+                                .filter(overwrite -> !read.precedes(overwrite))
+                                .toList(),
                         sparesUnseen));
     }
 
@@ -164,19 +170,20 @@ public final class LastRead {
         if (isCounter()) {
             boolean empty = read.value().equals(Value.NIL);
             return done()
-                    .filter(one -> empty || Operations.delta(one) > 0)
+                    .filter(operation -> empty || Operations.delta(operation) > 0)
                     .reduce((one, later) -> later)
-                    .filter(one -> empty || shortfall() > 0)
+                    .filter(operation -> empty || shortfall() > 0)
                     .stream();
         } else if (!changes.isEmpty()) {
             return done().filter(this::lacksItem);
         }
         List<Value> values = Value.siblings(read.value());
         return overwrites.stream()
-                .filter(one -> one.ok() && one.precedes(read))
+                .filter(overwrite -> overwrite.ok() && overwrite.precedes(read))
                 .max(Comparator.comparingLong(Operation::invokedNanos))
                 .filter(latest -> overwrites.stream()
-                        .noneMatch(one -> !one.precedes(latest) && values.contains(Effect.of(one))))
+                        .noneMatch(overwrite -> !overwrite.precedes(latest)
+                                && values.contains(Effect.of(overwrite))))
                 .stream();
     }
 
@@ -238,16 +245,17 @@ public final class LastRead {
 
     /** The sum starts from any write that no later one has certainly replaced. */
     private long most(int sign) {
-        boolean unwritten = overwrites.stream().noneMatch(one -> one.ok() && one.precedes(read));
+        boolean unwritten = overwrites.stream()
+                .noneMatch(overwrite -> overwrite.ok() && overwrite.precedes(read));
         long start = overwrites.stream()
-                .filter(one -> !isReplaced(one))
-                .mapToLong(one -> sign * Operations.number(Effect.of(one)))
+                .filter(overwrite -> !isReplaced(overwrite))
+                .mapToLong(overwrite -> sign * Operations.number(Effect.of(overwrite)))
                 .reduce(unwritten ? 0 : Long.MIN_VALUE, Math::max);
         return start
                 + perhapsDone()
-                        .mapToLong(one -> Math.max(0, sign * Operations.delta(one)))
+                        .mapToLong(operation -> Math.max(0, sign * Operations.delta(operation)))
                         .sum()
-                + done().mapToLong(one -> Math.min(0, sign * Operations.delta(one)))
+                + done().mapToLong(operation -> Math.min(0, sign * Operations.delta(operation)))
                         .sum();
     }
 

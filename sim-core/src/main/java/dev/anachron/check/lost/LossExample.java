@@ -20,15 +20,15 @@ public final class LossExample {
     /** The first of these if it is lost for good, or another such loss of its object; or else its last read, which was then only stale. */
     public static Violation of(Stream<LostWrite> lacked, Dossier run) {
         return lacked.findFirst()
-                .map(one -> Losses.forGood(run)
+                .map(write -> Losses.forGood(run)
                         .filter(loss -> loss.write()
                                 .command()
                                 .key()
-                                .equals(one.write().command().key()))
-                        .min(Comparator.comparing(loss -> !loss.write().equals(one.write())))
+                                .equals(write.write().command().key()))
+                        .min(Comparator.comparing(loss -> !loss.write().equals(write.write())))
                         .<Violation>map(loss -> loss)
-                        .orElseGet(
-                                () -> besideOtherReplicas(Objects.requireNonNull(one.read()), run)))
+                        .orElseGet(() ->
+                                besideOtherReplicas(Objects.requireNonNull(write.read()), run)))
                 .orElse(Violation.Plain.NONE);
     }
 
@@ -36,9 +36,10 @@ public final class LossExample {
         Map<String, Operation> latest = new TreeMap<>();
         run.history()
                 .reads()
-                .filter(one -> one.command().key().equals(read.command().key())
-                        && !Objects.equals(one.servedBy(), read.servedBy()))
-                .forEach(one -> latest.put(String.valueOf(one.servedBy()), one));
+                .filter(operation ->
+                        operation.command().key().equals(read.command().key())
+                                && !Objects.equals(operation.servedBy(), read.servedBy()))
+                .forEach(operation -> latest.put(String.valueOf(operation.servedBy()), operation));
         Violation.WrongAnswer stale = WrongAnswers.of(read, List.of(read), run.part(read));
         return new Violation.WrongAnswer(
                 read,

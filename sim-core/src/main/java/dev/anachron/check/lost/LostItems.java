@@ -65,7 +65,7 @@ final class LostItems {
         for (Map.Entry<Name, Item> one : items.entrySet()) {
             Item item = one.getValue();
             if (item.in.isEmpty()) {
-                Operation out = item.out.get(0);
+                Operation out = item.out.getFirst();
                 return Verdict.invalid(
                         one.getKey().item().text() + " came out, but had never been put in.",
                         List.of(NothingLost.evidence(out, words.text(out))));
@@ -96,7 +96,7 @@ final class LostItems {
                     + Counts.of(unknown, "attempt")
                     + " to take something out is not known.");
         }
-        Operation in = Objects.requireNonNull(items.get(lost.get(0))).in.get(0);
+        Operation in = Objects.requireNonNull(items.get(lost.getFirst())).in.getFirst();
         return Verdict.invalid(
                 named + " lost: acknowledged, but never taken out." + twice,
                 List.of(NothingLost.evidence(in, words.text(in))));

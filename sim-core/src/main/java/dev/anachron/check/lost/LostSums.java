@@ -43,7 +43,7 @@ final class LostSums {
             for (Operation read : ofKey.operations()) {
                 if (lastReads.contains(read.invokedNanos()) && read.ok()) {
                     LostSums sums = new LostSums();
-                    ofKey.operations().forEach(one -> sums.add(one, read));
+                    ofKey.operations().forEach(operation -> sums.add(operation, read));
                     Verdict wrong = sums.wrong(read);
                     if (wrong != null) {
                         return wrong;

@@ -15,6 +15,7 @@ public final class SetItems {
 
     /** Whether the set or one of its siblings has the item. It builds no union, so it suits loops over items. */
     public static boolean has(Value held, Value item) {
-        return Value.siblings(held).stream().anyMatch(one -> Value.Items.of(one).has(item));
+        return Value.siblings(held).stream()
+                .anyMatch(value -> Value.Items.of(value).has(item));
     }
 }

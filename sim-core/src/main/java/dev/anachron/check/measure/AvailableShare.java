@@ -25,7 +25,7 @@ public final class AvailableShare {
     public AvailableShare(Dossier run, Predicate<NodeId> clients) {
         Outages outages = Outages.of(run);
         boolean scripted = run.byClient().keySet().stream()
-                .allMatch(one -> run.load().client(one).workload().nanos() == 0);
+                .allMatch(node -> run.load().client(node).workload().nanos() == 0);
         List<Change> changes = new ArrayList<>();
 
         run.byClient().forEach((client, operations) -> {
@@ -70,7 +70,8 @@ public final class AvailableShare {
     public double whileActive(long fromNanos, long toNanos) {
         double activeNanos = 0;
         double servedNanos = 0;
-        for (int i = BinarySearch.firstIndex(stretches, one -> one.time.toNanos() > fromNanos);
+        for (int i = BinarySearch.firstIndex(
+                        stretches, stretch -> stretch.time.toNanos() > fromNanos);
                 i < stretches.size() && stretches.get(i).time.fromNanos() < toNanos;
                 i++) {
             double nanos = (double) stretches.get(i).weight

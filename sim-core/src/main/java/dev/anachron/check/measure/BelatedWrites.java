@@ -53,10 +53,10 @@ public final class BelatedWrites extends AbstractMeasure implements CountedError
     private static List<Evidence> example(Operation write, History history) {
         Value value = written(write.command());
         List<Operation> reads = history.operations().stream()
-                .filter(one -> one.ok()
-                        && one.isRead()
-                        && one.invokedNanos() > write.returnedNanos()
-                        && one.command().key().equals(write.command().key()))
+                .filter(operation -> operation.ok()
+                        && operation.isRead()
+                        && operation.invokedNanos() > write.returnedNanos()
+                        && operation.command().key().equals(write.command().key()))
                 .toList();
         Operation missed = reads.stream()
                 .filter(read -> !read.value().equals(value))

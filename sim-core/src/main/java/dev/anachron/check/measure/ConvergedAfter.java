@@ -33,7 +33,7 @@ public final class ConvergedAfter extends AbstractMeasure {
     public double measure(Dossier run) {
         long calm = run.trace().lastEffectiveFaultNanos().orElse(SimTime.NEVER);
         List<Operation> operations = run.history().operations();
-        if (operations.isEmpty() || operations.get(operations.size() - 1).invokedNanos() < calm) {
+        if (operations.isEmpty() || operations.getLast().invokedNanos() < calm) {
             return Double.NaN;
         }
         long well = run.parts().stream()
@@ -68,7 +68,7 @@ public final class ConvergedAfter extends AbstractMeasure {
         if (times.isEmpty()) {
             return 0;
         }
-        Span<Noted> last = times.get(times.size() - 1);
+        Span<Noted> last = times.getLast();
         return last.ended() == null ? last.fromNanos() : SimTime.NEVER;
     }
 

@@ -24,7 +24,7 @@ public final class Deadline extends AbstractMeasure {
     @Override
     public double measure(Dossier run) {
         return run.history().operations().stream()
-                .mapToDouble(one -> SimTime.toMillis(ClientDeadline.nanos(one, run)))
+                .mapToDouble(operation -> SimTime.toMillis(ClientDeadline.nanos(operation, run)))
                 .max()
                 .orElse(Double.NaN);
     }

@@ -67,7 +67,7 @@ public final class DoubleClaims implements CountedErrors {
                     if (all.isEmpty() && first != null && !isOfSame(first, operation)) {
                         all.add(new Claim(null, first));
                     }
-                    if (all.stream().noneMatch(one -> isOfSame(one.took(), operation))) {
+                    if (all.stream().noneMatch(claim -> isOfSame(claim.took(), operation))) {
                         all.add(new Claim(looked, operation));
                     }
                 } else if (operation.command() instanceof Command.Write) {

@@ -82,7 +82,7 @@ public final class ElectionTimes {
     private static Found find(Dossier run) {
         if (run.timeline().leaderships().isEmpty()
                 && run.timeline().roles().stream()
-                        .anyMatch(one -> one.role().kind() == RoleKind.CANDIDATE)) {
+                        .anyMatch(role -> role.role().kind() == RoleKind.CANDIDATE)) {
             return new Found(List.of(run.endNanos()), true); // not even the first election ended
         }
         if (run.parts().stream()
@@ -96,10 +96,13 @@ public final class ElectionTimes {
         Iterator<ElectionTimes> inOrder = byShard.iterator();
         new Trace(run.trace().events().aboutLeaders(), "", run.trace().shards())
                 .deal(shard -> inOrder.next()::see);
-        List<Long> times = new ArrayList<>(
-                byShard.stream().flatMap(one -> one.times.stream()).toList());
+        List<Long> times = new ArrayList<>(byShard.stream()
+                .flatMap(electionTimes -> electionTimes.times.stream())
+                .toList());
         long openNanos = byShard.stream()
-                .mapToLong(one -> one.crashedNanos == NONE ? 0 : run.endNanos() - one.crashedNanos)
+                .mapToLong(electionTimes -> electionTimes.crashedNanos == NONE
+                        ? 0
+                        : run.endNanos() - electionTimes.crashedNanos)
                 .max()
                 .orElse(0);
         boolean unfinished = openNanos > 0 && times.stream().allMatch(nanos -> nanos < openNanos);
@@ -140,8 +143,8 @@ public final class ElectionTimes {
                 && delivered.message().type().equals(firstType)) {
             informed.add(delivered.to());
             if (nodes.stream()
-                    .allMatch(
-                            one -> informed.contains(one) || !survived(one, delivered.atNanos()))) {
+                    .allMatch(nodeId ->
+                            informed.contains(nodeId) || !survived(nodeId, delivered.atNanos()))) {
                 times.add(delivered.atNanos() - crashedNanos);
                 crashedNanos = NONE;
             }

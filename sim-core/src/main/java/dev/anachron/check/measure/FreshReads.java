@@ -44,7 +44,7 @@ public record FreshReads(long afterNanos) implements Measure {
             default -> SimTime.SECOND;
         };
         long nanos = StrictMath.round(Double.parseDouble(named.group(1)) * unit);
-        return Optional.of(new FreshReads(nanos)).filter(one -> one.name().equals(measure));
+        return Optional.of(new FreshReads(nanos)).filter(reads -> reads.name().equals(measure));
     }
 
     @Override

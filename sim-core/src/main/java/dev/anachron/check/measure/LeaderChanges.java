@@ -35,8 +35,7 @@ public final class LeaderChanges extends AbstractMeasure {
         List<RoleSpan> leaders = new ArrayList<>();
         for (RoleSpan role : shard.timeline().rolesAsNoted()) {
             if (role.leads()
-                    && (leaders.isEmpty()
-                            || role.epoch() >= leaders.get(leaders.size() - 1).epoch())) {
+                    && (leaders.isEmpty() || role.epoch() >= leaders.getLast().epoch())) {
                 leaders.add(role);
             }
         }
@@ -54,8 +53,8 @@ public final class LeaderChanges extends AbstractMeasure {
     /** A leader that hands over runs all the time, and votes for its successor. One that has failed does not. */
     private static boolean isHandOverAtStart(RoleSpan first, RoleSpan second, Dossier shard) {
         long untilNanos = shard.load().preferredLeaders().stream()
-                .filter(one -> one.node().equals(second.node()))
-                .mapToLong(one -> SimTime.plus(first.fromNanos(), one.handOverNanos()))
+                .filter(leader -> leader.node().equals(second.node()))
+                .mapToLong(leader -> SimTime.plus(first.fromNanos(), leader.handOverNanos()))
                 .findFirst()
                 .orElse(-1);
         for (Noted noted : shard.trace().events().noted(Fact.Voted.class)) {

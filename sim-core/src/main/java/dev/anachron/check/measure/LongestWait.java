@@ -20,13 +20,14 @@ public final class LongestWait extends AbstractMeasure {
     @Override
     public double measure(Dossier run) {
         return RequestAccount.of(run).stream()
-                .mapToDouble(one -> one.sent().max().millis())
+                .mapToDouble(account -> account.sent().max().millis())
                 .max()
                 .orElse(Double.NaN);
     }
 
     @Override
     public boolean isLowerBound(Dossier run, String clients) {
-        return RequestAccount.of(run).stream().anyMatch(one -> !one.unanswered().isEmpty());
+        return RequestAccount.of(run).stream()
+                .anyMatch(account -> !account.unanswered().isEmpty());
     }
 }

@@ -17,7 +17,8 @@ public final class MessagesPerOperation extends AbstractMeasure {
     public double measure(Dossier run) {
         Measuring measuring = run.load().measuring();
         long answered = run.history().operations().stream()
-                .filter(one -> one.ok() && measuring.window().contains(one.returnedNanos()))
+                .filter(operation ->
+                        operation.ok() && measuring.window().contains(operation.returnedNanos()))
                 .count();
         long sent = measuring.hasWindow()
                 ? run.load().messages()

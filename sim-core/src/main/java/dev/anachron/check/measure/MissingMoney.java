@@ -30,7 +30,7 @@ public final class MissingMoney extends AbstractMeasure {
                 ? LastBalances.missing(run)
                 : state.objects().values().stream()
                         .mapToLong(account -> balance(account.initial())
-                                - balance(account.values().get(0)))
+                                - balance(account.values().getFirst()))
                         .sum();
     }
 
@@ -41,7 +41,7 @@ public final class MissingMoney extends AbstractMeasure {
     @Override
     public Violation violation(Dossier run, String clients) {
         return run.trace().journal().isEmpty()
-                ? Violations.of(BankChecker.ALL.get(0), run)
+                ? Violations.of(BankChecker.ALL.getFirst(), run)
                 : Violation.Plain.MISSING_MONEY;
     }
 }

@@ -44,9 +44,9 @@ public record OkFraction(boolean ofWorstKind) implements Measure {
                 .flatMap(RequestAccount::requests)
                 .filter(OkFraction::counts)
                 .collect(Collectors.groupingBy(
-                        one -> ofWorstKind ? one.command().function() : "",
+                        operation -> ofWorstKind ? operation.command().function() : "",
                         TreeMap::new,
-                        Collectors.averagingInt(one -> one.ok() ? 1 : 0)))
+                        Collectors.averagingInt(operation -> operation.ok() ? 1 : 0)))
                 .values()
                 .stream()
                 .min(Double::compare)

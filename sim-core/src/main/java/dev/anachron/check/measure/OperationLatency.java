@@ -69,7 +69,7 @@ public record OperationLatency(
     /** The latency of this name, for whichever clients. */
     public static Optional<OperationLatency> named(String name) {
         String whole = SelectedMeasure.wholeOf(name);
-        return EVERY.stream().filter(one -> one.name().equals(whole)).findFirst();
+        return EVERY.stream().filter(latency -> latency.name().equals(whole)).findFirst();
     }
 
     @Override
@@ -156,7 +156,7 @@ public record OperationLatency(
         }
         Quantiles answered = counted(account);
         Quantiles all = answered.with(account.unfinished().stream()
-                .mapToLong(one -> RequestAccount.waitNanos(one, run.endNanos())));
+                .mapToLong(operation -> RequestAccount.waitNanos(operation, run.endNanos())));
         if (percentile == null) {
             return all.count() > CLEARLY_MORE * answered.count()
                     || all.meanMillis() > CLEARLY_MORE * answered.meanMillis();

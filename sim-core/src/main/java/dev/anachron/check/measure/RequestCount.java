@@ -16,8 +16,8 @@ public final class RequestCount extends AbstractMeasure implements ClientMeasure
             new RequestCount("offered", "were due", RequestAccount::offered);
     public static final RequestCount SKIPPED =
             new RequestCount("skipped", "a busy client did not send", RequestAccount::skipped);
-    public static final RequestCount ANSWERED =
-            new RequestCount("answered", "succeeded", one -> one.answered().size());
+    public static final RequestCount ANSWERED = new RequestCount(
+            "answered", "succeeded", account -> account.answered().size());
 
     /** The first is the sum of the others. */
     public static final List<RequestCount> ALL = List.of(
@@ -25,12 +25,15 @@ public final class RequestCount extends AbstractMeasure implements ClientMeasure
             SKIPPED,
             ANSWERED,
             new RequestCount(
-                    "refused", "were refused or aborted", one -> one.refused().size()),
-            new RequestCount("timed-out", "timed out", one -> one.timedOut().size()),
+                    "refused",
+                    "were refused or aborted",
+                    account -> account.refused().size()),
+            new RequestCount(
+                    "timed-out", "timed out", account -> account.timedOut().size()),
             new RequestCount(
                     "abandoned",
                     "were given up early, or were overdue at the end",
-                    one -> one.abandoned().size()),
+                    account -> account.abandoned().size()),
             new RequestCount(
                     "pending",
                     "were under way at the end, and not overdue",
@@ -48,9 +51,9 @@ public final class RequestCount extends AbstractMeasure implements ClientMeasure
     /** {@code 800 offered, 356 skipped, 444 answered}. */
     public static String text(Dossier run) {
         return ALL.stream()
-                .filter(one -> one == OFFERED || one.measure(run) > 0)
-                .map(one ->
-                        Digits.grouped((long) one.measure(run)) + " " + one.word.replace('-', ' '))
+                .filter(count -> count == OFFERED || count.measure(run) > 0)
+                .map(count -> Digits.grouped((long) count.measure(run)) + " "
+                        + count.word.replace('-', ' '))
                 .collect(Collectors.joining(", "));
     }
 

@@ -110,10 +110,10 @@ final class RequestSeries {
     }
 
     private int indexAfter(Operation request) {
-        return BinarySearch.firstIndex(requests, one -> one.id() > request.id());
+        return BinarySearch.firstIndex(requests, operation -> operation.id() > request.id());
     }
 
     private int indexFrom(long nanos) {
-        return BinarySearch.firstIndex(requests, one -> one.invokedNanos() >= nanos);
+        return BinarySearch.firstIndex(requests, operation -> operation.invokedNanos() >= nanos);
     }
 }

@@ -55,7 +55,7 @@ public final class ReturnedItems implements CountedErrors {
     @Override
     public List<Evidence> example(Dossier run) {
         return returned(run)
-                .map(one -> example(one.removal(), one.read()))
+                .map(item -> example(item.removal(), item.read()))
                 .findFirst()
                 .orElse(List.of());
     }
@@ -78,6 +78,6 @@ public final class ReturnedItems implements CountedErrors {
 
     @Override
     public Violation violation(Dossier run, String clients) {
-        return returned(run).<Violation>map(one -> one).findFirst().orElse(Violation.Plain.NONE);
+        return returned(run).<Violation>map(item -> item).findFirst().orElse(Violation.Plain.NONE);
     }
 }

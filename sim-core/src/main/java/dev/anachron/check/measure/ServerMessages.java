@@ -27,7 +27,7 @@ public final class ServerMessages extends AbstractMeasure {
             return Double.NaN;
         }
         Set<NodeId> clients = new TreeSet<>();
-        run.history().operations().forEach(one -> clients.add(one.client()));
+        run.history().operations().forEach(operation -> clients.add(operation.client()));
         long endNanos =
                 operations.stream().mapToLong(Operation::returnedNanos).max().orElseThrow();
         long sent = run.trace()

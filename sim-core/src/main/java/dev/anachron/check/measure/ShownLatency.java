@@ -14,11 +14,11 @@ public record ShownLatency(OperationLatency measure, RequestAccount account, boo
     /** The result is empty if the measure is no latency, or has nothing to measure. */
     public static Optional<ShownLatency> of(String name, Dossier run) {
         return OperationLatency.named(name)
-                .map(one -> new ShownLatency(
-                        one,
-                        RequestAccount.of(run, one.reads(), SelectedMeasure.clientsOf(name)),
-                        one.isLowerBound(run, SelectedMeasure.clientsOf(name))))
-                .filter(one -> one.counted().count() > 0);
+                .map(latency -> new ShownLatency(
+                        latency,
+                        RequestAccount.of(run, latency.reads(), SelectedMeasure.clientsOf(name)),
+                        latency.isLowerBound(run, SelectedMeasure.clientsOf(name))))
+                .filter(latency -> latency.counted().count() > 0);
     }
 
     /** The latencies of the requests that the measure counts. */

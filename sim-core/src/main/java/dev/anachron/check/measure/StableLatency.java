@@ -69,7 +69,7 @@ public record StableLatency(int percent) implements Measure {
                                 knownNanos.merge(item, operation.returnedNanos(), Math::min));
             }
         }
-        return SetItems.of(reads.get(reads.size() - 1).value()).items().stream()
+        return SetItems.of(reads.getLast().value()).items().stream()
                 .mapToLong(item -> lackedNanos(item, knownNanos.getOrDefault(item, 0L), reads)
                         / SimTime.MILLI);
     }

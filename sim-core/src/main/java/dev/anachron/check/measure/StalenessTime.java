@@ -53,10 +53,12 @@ public record StalenessTime(Percentile percentile) implements ClientMeasure {
     public List<Evidence> example(Dossier run, String clients) {
         double millis = measure(run, clients);
         return Staleness.measured(run, clients).stream()
-                .filter(one -> one.stale() && SimTime.toMillis(one.staleNanos()) == millis)
+                .filter(read -> read.stale() && SimTime.toMillis(read.staleNanos()) == millis)
                 .limit(1)
-                .map(one -> new Evidence(
-                        one.read().id(), one.read().invokedNanos(), one.read().text()))
+                .map(read -> new Evidence(
+                        read.read().id(),
+                        read.read().invokedNanos(),
+                        read.read().text()))
                 .toList();
     }
 

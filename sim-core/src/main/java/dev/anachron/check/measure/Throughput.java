@@ -33,9 +33,9 @@ public final class Throughput extends AbstractMeasure implements ClientMeasure {
         Predicate<NodeId> counted = run.load().measuring().clients(clients);
         Periods time = run.load().whileWorking(counted).within(new Interval(0, run.endNanos()));
         long answers = run.history().operations().stream()
-                .filter(one -> one.ok()
-                        && time.contains(one.returnedNanos())
-                        && counted.test(one.client()))
+                .filter(operation -> operation.ok()
+                        && time.contains(operation.returnedNanos())
+                        && counted.test(operation.client()))
                 .count();
         return answers * (double) SimTime.SECOND / time.nanos();
     }

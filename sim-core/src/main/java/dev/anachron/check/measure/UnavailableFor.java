@@ -23,8 +23,9 @@ public final class UnavailableFor extends AbstractMeasure {
     public double measure(Dossier run) {
         return run.byClient().isEmpty()
                 ? Double.NaN
-                : SimTime.toMillis(
-                        Outages.longest(run).map(one -> one.time().nanos()).orElse(0L));
+                : SimTime.toMillis(Outages.longest(run)
+                        .map(outage -> outage.time().nanos())
+                        .orElse(0L));
     }
 
     @Override

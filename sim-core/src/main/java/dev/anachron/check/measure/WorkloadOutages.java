@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
 final class WorkloadOutages implements ClientOutages {
     private static final Dossier.Question<LongSummaryStatistics> TIMELY_ANSWER_NANOS =
             run -> Outages.withoutIdleClients(run)
-                    .filter(one -> one.ok() && !Deadline.isMissed(one, run))
+                    .filter(client -> client.ok() && !Deadline.isMissed(client, run))
                     .mapToLong(Operation::returnedNanos)
                     .summaryStatistics();
 
@@ -138,7 +138,7 @@ final class WorkloadOutages implements ClientOutages {
         } else if (answerNanos != SimTime.NEVER) {
             return new Interval(fromNanos, answerNanos);
         }
-        Operation latest = requests.get(requests.size() - 1);
+        Operation latest = requests.getLast();
         int end = Deadline.isMissed(latest, run) ? requests.size() - 1 : indexOf(last);
         boolean neverServed = indexOf(misses.first()) == 0 && workload.contains(fromNanos);
         return new Interval(
@@ -210,8 +210,7 @@ final class WorkloadOutages implements ClientOutages {
         if (requests.isEmpty()) {
             return false;
         }
-        Interval asking =
-                new Interval(0, requests.get(requests.size() - 1).invokedNanos()).within(workload);
+        Interval asking = new Interval(0, requests.getLast().invokedNanos()).within(workload);
         double busyNanos = IntStream.range(0, requests.size())
                 .mapToDouble(i -> (double) timeOf(i).within(asking).nanos()
                         + ClientDeadline.nanos(requests.get(i), run))
@@ -220,7 +219,7 @@ final class WorkloadOutages implements ClientOutages {
     }
 
     private int indexOf(Operation request) {
-        return BinarySearch.firstIndex(requests, one -> one.id() >= request.id());
+        return BinarySearch.firstIndex(requests, operation -> operation.id() >= request.id());
     }
 
     /** An open client calls again while it waits, and the new request then shows whether it is served. */

@@ -76,7 +76,7 @@ record Accesses(
     ObjectKind kind(Dossier run) {
         return ofTransactions || changes.isEmpty()
                 ? ObjectKind.of(changes)
-                : run.kind(changes.get(0));
+                : run.kind(changes.getFirst());
     }
 
     boolean isInitial(Value value) {

@@ -41,7 +41,7 @@ final class Counter implements DataType {
                 }
             } else {
                 addPeriod(earlier, reset, change, additions);
-                additions.removeIf(one -> one.precedes(change));
+                additions.removeIf(addition -> addition.precedes(change));
                 earlier = Writes.lastToEnd(earlier, reset);
                 reset = change;
             }
@@ -68,9 +68,10 @@ final class Counter implements DataType {
     private Period period(Operation read) {
         int earliest = firstIndex(
                 periods,
-                one -> one.next == null || one.next.invokedNanos() >= read.returnedNanos());
+                period ->
+                        period.next == null || period.next.invokedNanos() >= read.returnedNanos());
         return periods.subList(earliest, periods.size()).stream()
-                .filter(one -> one.next == null || read.precedes(one.next))
+                .filter(period -> period.next == null || read.precedes(period.next))
                 .findFirst()
                 .orElseThrow();
     }

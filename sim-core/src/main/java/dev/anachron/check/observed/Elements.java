@@ -58,7 +58,7 @@ final class Elements implements DataType {
             if (value == null) {
                 resets.add(change);
                 Value.items(Objects.requireNonNull(Effect.of(change)))
-                        .forEach(one -> item(one).written = true);
+                        .forEach(item -> item(item).written = true);
             } else if (change.command() instanceof Command.Remove) {
                 item(value).removed.add(change);
             } else if (!Value.isEmpty(value)) {
@@ -144,7 +144,7 @@ final class Elements implements DataType {
         }
         missed.addAll(item.removed.between(addition, read));
         List<Operation> wholes = resets.between(addition, read);
-        wholes.stream().filter(one -> !missed.contains(one)).forEach(missed::add);
+        wholes.stream().filter(whole -> !missed.contains(whole)).forEach(missed::add);
         return missed.size() > before || !wholes.isEmpty();
     }
 
@@ -170,7 +170,7 @@ final class Elements implements DataType {
             Collection<Item> concerned = resets.size() > 0
                     ? items.values()
                     : missed.stream()
-                            .map(one -> item(Operations.item(one.command())))
+                            .map(operation -> item(Operations.item(operation.command())))
                             .distinct()
                             .toList();
             Set<Operation> still = new LinkedHashSet<>(missed(other, concerned));

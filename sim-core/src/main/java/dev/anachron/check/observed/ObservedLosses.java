@@ -123,7 +123,7 @@ public final class ObservedLosses {
     private void findAtAllNodes(ObservedObject object) {
         List<ObservedRead> reads = object.reads();
         Set<NodeId> unread = new TreeSet<>(
-                run.trace().shards().of(reads.get(0).read().command().key()).nodes());
+                run.trace().shards().of(reads.getFirst().read().command().key()).nodes());
         int from = reads.size();
         while (from > 0 && !unread.isEmpty()) {
             unread.remove(SettlingTimes.node(reads.get(--from).read()));
@@ -198,8 +198,8 @@ public final class ObservedLosses {
     private static boolean isOneSum(ObservedObject counter, List<Operation> reads) {
         Map<NodeId, Long> own = new LinkedHashMap<>();
         counter.acknowledged()
-                .forEach(one ->
-                        own.merge(SettlingTimes.node(one), Operations.delta(one), Long::sum));
+                .forEach(operation -> own.merge(
+                        SettlingTimes.node(operation), Operations.delta(operation), Long::sum));
         return reads.stream().map(Operation::value).distinct().count() == 1
                 && !reads.stream()
                         .allMatch(read -> read.value()
@@ -233,15 +233,15 @@ public final class ObservedLosses {
     private int firstFinalRead(ObservedObject object) {
         List<ObservedRead> reads = object.reads();
         if (run.history().circumstances().finalReadsNanos() != SimTime.NEVER || reads.isEmpty()) {
-            return firstIndex(reads, one -> run.history().isFinal(one.read()));
+            return firstIndex(reads, read -> run.history().isFinal(read.read()));
         }
-        Operation last = reads.get(reads.size() - 1).read();
+        Operation last = reads.getLast().read();
         boolean decides = !(object.type() instanceof Register)
                 && !object.accesses().ofTransactions()
-                && (object.acknowledged().allMatch(one -> one.precedes(last))
+                && (object.acknowledged().allMatch(operation -> operation.precedes(last))
                         || object.acknowledged()
-                                .anyMatch(one -> one.command() instanceof Command.Insert
-                                        && one.precedes(last)));
+                                .anyMatch(operation -> operation.command() instanceof Command.Insert
+                                        && operation.precedes(last)));
         return reads.size() - (decides ? 1 : 0);
     }
 
@@ -261,9 +261,7 @@ public final class ObservedLosses {
     /** A write that reads never showed again after a crash of its node or for a long time, although its loss is not proven. */
     public Optional<Missing> doubtful() {
         for (ObservedObject object : ObservedObject.of(run)) {
-            ObservedRead last = object.reads().isEmpty()
-                    ? null
-                    : object.reads().get(object.reads().size() - 1);
+            ObservedRead last = object.reads().isEmpty() ? null : object.reads().getLast();
             Operation write = last == null ? null : last.first();
             if (last != null
                     && write != null
@@ -290,9 +288,7 @@ public final class ObservedLosses {
 
     /** Whether the last read lacks nothing and follows the last crash, and no change can have hidden a loss. */
     private boolean isConfirmed(ObservedObject object) {
-        ObservedRead last = object.reads().isEmpty()
-                ? null
-                : object.reads().get(object.reads().size() - 1);
+        ObservedRead last = object.reads().isEmpty() ? null : object.reads().getLast();
         return last != null
                 && last.missed() == 0
                 && last.read().invokedNanos() > recovery().lastCrashNanos()
@@ -303,32 +299,32 @@ public final class ObservedLosses {
     private boolean mayHideLoss(ObservedObject object) {
         long troubleNanos = Stream.of(
                         run.timeline().faults().stream()
-                                .filter(one -> run.trace()
+                                .filter(span -> run.trace()
                                         .aftermath()
-                                        .hadEffect(one.began().fault()))
+                                        .hadEffect(span.began().fault()))
                                 .map(Span::fromNanos),
                         run.timeline().stops().stream()
-                                .filter(one -> run.trace()
+                                .filter(span -> run.trace()
                                         .aftermath()
-                                        .hadEffect(one.began().fault()))
+                                        .hadEffect(span.began().fault()))
                                 .map(Span::fromNanos),
                         object.reads().stream()
-                                .filter(one -> one.missed() > 0)
-                                .map(one -> one.read().invokedNanos()))
+                                .filter(read -> read.missed() > 0)
+                                .map(read -> read.read().invokedNanos()))
                 .flatMap(times -> times)
                 .min(Long::compare)
                 .orElse(SimTime.NEVER);
         return object.accesses().changes().size() > 1
                 && object.accesses().changes().stream()
-                        .filter(one -> one.latestEffectNanos() > troubleNanos)
-                        .anyMatch(one -> Effect.of(one) != null
-                                || one.command() instanceof Command.Remove
-                                || (one.command() instanceof Command.Add && !one.ok()));
+                        .filter(change -> change.latestEffectNanos() > troubleNanos)
+                        .anyMatch(change -> Effect.of(change) != null
+                                || change.command() instanceof Command.Remove
+                                || (change.command() instanceof Command.Add && !change.ok()));
     }
 
     /** Whether a read followed a write. */
     private static boolean wasTested(ObservedObject object) {
-        Operation last = object.reads().get(object.reads().size() - 1).read();
-        return object.acknowledged().anyMatch(one -> one.precedes(last));
+        Operation last = object.reads().getLast().read();
+        return object.acknowledged().anyMatch(operation -> operation.precedes(last));
     }
 }

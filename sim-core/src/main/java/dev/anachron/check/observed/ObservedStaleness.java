@@ -26,10 +26,10 @@ public final class ObservedStaleness {
         List<ObservedRead> all = of(run);
         return all
                 .subList(
-                        firstIndex(all, one -> one.read().id() >= read.id()),
-                        firstIndex(all, one -> one.read().id() > read.id()))
+                        firstIndex(all, observedRead -> observedRead.read().id() >= read.id()),
+                        firstIndex(all, observedRead -> observedRead.read().id() > read.id()))
                 .stream()
-                .flatMap(one -> Stream.ofNullable(one.first()))
+                .flatMap(observedRead -> Stream.ofNullable(observedRead.first()))
                 .min(Comparator.comparingLong(Operation::returnedNanos));
     }
 

@@ -160,8 +160,9 @@ final class SettlingTimes {
 
     private List<Long> freshReadsOf(String key) {
         return ObservedStaleness.of(run).stream()
-                .filter(one -> one.missed() == 0 && one.read().command().key().equals(key))
-                .map(one -> one.read().invokedNanos())
+                .filter(read ->
+                        read.missed() == 0 && read.read().command().key().equals(key))
+                .map(read -> read.read().invokedNanos())
                 .toList();
     }
 
@@ -199,9 +200,12 @@ final class SettlingTimes {
 
     private List<Operation> acknowledged(NodeId node, long afterNanos, long untilNanos) {
         List<Operation> all = acknowledgements.getOrDefault(node, List.of());
-        int first = firstIndex(all, one -> one.returnedNanos() > afterNanos);
+        int first = firstIndex(all, operation -> operation.returnedNanos() > afterNanos);
         return all.subList(
-                first, Math.max(first, firstIndex(all, one -> one.returnedNanos() > untilNanos)));
+                first,
+                Math.max(
+                        first,
+                        firstIndex(all, operation -> operation.returnedNanos() > untilNanos)));
     }
 
     private static boolean hasAny(List<Long> times, long afterNanos, long untilNanos) {

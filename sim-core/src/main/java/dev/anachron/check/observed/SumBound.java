@@ -38,25 +38,26 @@ final class SumBound {
         this.sign = sign;
         this.start = reset == null ? 0 : Operations.number(Effect.of(reset));
         this.required = steps(additions.stream()
-                .filter(one ->
-                        one.ok() && amount(one) > 0 && (reset == null || reset.precedes(one)))
+                .filter(addition -> addition.ok()
+                        && amount(addition) > 0
+                        && (reset == null || reset.precedes(addition)))
                 .sorted(Comparator.comparingLong(Operation::returnedNanos)));
-        this.allowed = steps(additions.stream().filter(one -> amount(one) < 0));
+        this.allowed = steps(additions.stream().filter(addition -> amount(addition) < 0));
         this.largest =
                 required.stream().mapToLong(step -> amount(step.change)).max().orElse(1);
     }
 
     private List<Step> steps(Stream<Operation> changes) {
         List<Step> steps = new ArrayList<>();
-        changes.forEachOrdered(one ->
-                steps.add(new Step(one, sum(steps, steps.size()) + amount(one))));
+        changes.forEachOrdered(change ->
+                steps.add(new Step(change, sum(steps, steps.size()) + amount(change))));
         return steps;
     }
 
     /** Whether a change in the other direction would explain a wrong sum, too, if it took effect twice. */
     boolean isAmbiguous(RequestLog requests) {
         return !allowed.isEmpty()
-                && requests.repeatsAddition(allowed.get(0).change.command().key(), -sign);
+                && requests.repeatsAddition(allowed.getFirst().change.command().key(), -sign);
     }
 
     /** The latest additions count as missed. */
@@ -82,8 +83,8 @@ final class SumBound {
     List<Operation> lacked(Operation read, Predicate<Operation> due) {
         List<Operation> candidates = required.stream()
                 .map(Step::change)
-                .filter(one -> one.precedes(read) && due.test(one))
-                .sorted(Comparator.comparingLong(one -> -amount(one)))
+                .filter(operation -> operation.precedes(read) && due.test(operation))
+                .sorted(Comparator.comparingLong(operation -> -amount(operation)))
                 .toList();
         long left = candidates.stream().mapToLong(this::amount).sum() - shown(read);
         int count = 0;

@@ -17,13 +17,13 @@ public final class Writes {
 
     /** Changes must come in the order of their calls. */
     public void add(Operation change) {
-        Operation before = all.isEmpty() ? change : all.get(all.size() - 1).lastToEnd;
+        Operation before = all.isEmpty() ? change : all.getLast().lastToEnd;
         all.add(new Entry(
                 change, before.latestEffectNanos() > change.latestEffectNanos() ? before : change));
     }
 
     public @Nullable Operation first() {
-        return all.isEmpty() ? null : all.get(0).change;
+        return all.isEmpty() ? null : all.getFirst().change;
     }
 
     /** Of the changes that a read may show, the one that can have taken effect last. */
@@ -51,10 +51,10 @@ public final class Writes {
 
     /** The number of changes that were called up to a moment. */
     private int calledBy(long nanos) {
-        if (all.isEmpty() || all.get(all.size() - 1).change.invokedNanos() <= nanos) {
+        if (all.isEmpty() || all.getLast().change.invokedNanos() <= nanos) {
             return all.size();
         }
-        return firstIndex(all, one -> one.change.invokedNanos() > nanos);
+        return firstIndex(all, entry -> entry.change.invokedNanos() > nanos);
     }
 
     static @Nullable Operation lastToEnd(@Nullable Operation one, @Nullable Operation other) {

@@ -154,9 +154,9 @@ final class AmbiguousAnswers {
                 found(index).stream()
                         .filter(value -> !value.equals(Value.NIL))
                         .map(value -> leaving(object, value))
-                        .filter(all -> !all.isEmpty()
-                                && slots[all.get(0)] == slots[all.get(all.size() - 1)])
-                        .mapToInt(all -> all.get(0))
+                        .filter(all ->
+                                !all.isEmpty() && slots[all.getFirst()] == slots[all.getLast()])
+                        .mapToInt(all -> all.getFirst())
                         .filter(change -> change != index)
                         .toArray();
             case COUNTER ->

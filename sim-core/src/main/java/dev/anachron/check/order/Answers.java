@@ -206,8 +206,8 @@ final class Answers {
         Operation read = on.operation(index);
         List<Operation> same =
                 on.knowledge().byStore() && !unique(index) ? leaving(read) : List.of();
-        int called =
-                BinarySearch.firstIndex(same, one -> one.invokedNanos() > read.returnedNanos());
+        int called = BinarySearch.firstIndex(
+                same, operation -> operation.invokedNanos() > read.returnedNanos());
         for (int at = called - 1; at >= 0; at--) {
             if (!on.keptBefore(same.get(at), on.operation(change))) {
                 return true;

@@ -96,8 +96,9 @@ public final class ClientOrder {
             for (int at = 0; at < own.size(); at++) {
                 SessionStep step = own.get(at);
                 steps[one][at] = step.answer() ? ~step.place() : step.place();
-                open[one] |=
-                        !step.operation().client().equals(own.get(0).operation().client());
+                open[one] |= !step.operation()
+                        .client()
+                        .equals(own.getFirst().operation().client());
             }
         }
         return new ClientOrder(operations.size(), steps, open);

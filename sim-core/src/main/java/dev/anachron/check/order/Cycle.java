@@ -78,7 +78,7 @@ public final class Cycle {
         List<Step> joined = new ArrayList<>();
         for (Step step : steps) {
             if (order.isJunction(step.from())) {
-                Step first = joined.remove(joined.size() - 1);
+                Step first = joined.removeLast();
                 joined.add(new Step(first.from(), step.to(), first.edge()));
             } else {
                 joined.add(step);

@@ -90,7 +90,8 @@ final class Deletions {
         if (object == null) {
             return read.version();
         }
-        int ended = firstIndex(object.byEnd, one -> one.endedNanos() >= read.returnedNanos());
+        int ended =
+                firstIndex(object.byEnd, deletion -> deletion.endedNanos() >= read.returnedNanos());
         return ended == 0 ? Version.NONE : object.newestEnded.get(ended - 1);
     }
 

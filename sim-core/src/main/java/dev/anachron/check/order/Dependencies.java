@@ -66,7 +66,8 @@ public final class Dependencies {
             run -> new DependenciesBuilder(run).build();
 
     private static final Question<Boolean> BY_STORE = run -> run.history().operations().stream()
-                    .anyMatch(one -> one.ok() && !one.version().equals(Version.NONE))
+                    .anyMatch(operation ->
+                            operation.ok() && !operation.version().equals(Version.NONE))
             && Replay.explains(run);
 
     final Operation[] operations;
@@ -285,8 +286,8 @@ public final class Dependencies {
         if (sourcesByStore == null) {
             sourcesByStore = knowledge.byStore()
                     && history.operations().stream()
-                            .anyMatch(one -> Effect.deletes(one.command())
-                                    || one.value().equals(Value.of(false)));
+                            .anyMatch(operation -> Effect.deletes(operation.command())
+                                    || operation.value().equals(Value.of(false)));
         }
         return sourcesByStore;
     }

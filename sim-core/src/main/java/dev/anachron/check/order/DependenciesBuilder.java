@@ -241,7 +241,8 @@ final class DependenciesBuilder {
         Elements elements = byObject.get(object.get(read)).elements();
         return elements != null
                 && !(kept.get(read).value() instanceof Value.Siblings siblings
-                        && siblings.values().stream().allMatch(one -> elements.shown(one) != null));
+                        && siblings.values().stream()
+                                .allMatch(value -> elements.shown(value) != null));
     }
 
     private int contents(int read) {

@@ -71,7 +71,7 @@ final class InvocationTimes {
             // An equal command with an unknown outcome may take effect this late.
             List<Call> open = unwritten.getOrDefault(request, List.of());
             if (!open.isEmpty()) {
-                return open.remove(open.size() - 1).invokedNanos;
+                return open.removeLast().invokedNanos;
             }
             lateRetries.put(written.version(), call.answeredNanos);
         }

@@ -30,8 +30,8 @@ final class ItemHistories {
                 && set.resets() == ObjectKind.Resets.NONE
                 && object.operations().stream()
                         .filter(Operation::isRead)
-                        .allMatch(one -> one.value() instanceof Value.Items
-                                || one.value().equals(Value.NIL));
+                        .allMatch(operation -> operation.value() instanceof Value.Items
+                                || operation.value().equals(Value.NIL));
     }
 
     /**
@@ -93,8 +93,8 @@ final class ItemHistories {
 
     private static Set<Value> differences(Set<Value> before, Set<Value> now) {
         Set<Value> news = new LinkedHashSet<>();
-        now.stream().filter(one -> !before.contains(one)).forEach(news::add);
-        before.stream().filter(one -> !now.contains(one)).forEach(news::add);
+        now.stream().filter(value -> !before.contains(value)).forEach(news::add);
+        before.stream().filter(value -> !now.contains(value)).forEach(news::add);
         return news;
     }
 

@@ -68,7 +68,7 @@ final class ItemPredecessors {
 
     private Stream<Verdict> breaches(History set) {
         List<Operation> possible = set.operations().stream()
-                .filter(one -> one.outcome() != Outcome.FAIL)
+                .filter(operation -> operation.outcome() != Outcome.FAIL)
                 .toList();
         for (Operation operation : possible) {
             if (operation.command() instanceof Command.Remove remove) {
@@ -77,7 +77,7 @@ final class ItemPredecessors {
         }
         SessionStep.byClient(possible).values().forEach(session -> session.forEach(this::learn));
         return possible.stream()
-                .filter(one -> one.ok() && one.isRead())
+                .filter(request -> request.ok() && request.isRead())
                 .flatMap(read -> Stream.ofNullable(breach(read)));
     }
 
@@ -116,8 +116,8 @@ final class ItemPredecessors {
             List<Insertion> all = insertions.getOrDefault(item, List.of());
             if (all.size() == 1) {
                 latest.merge(
-                        all.get(0).operation().client().owner(),
-                        all.get(0),
+                        all.getFirst().operation().client().owner(),
+                        all.getFirst(),
                         (one, other) -> one.predecessors() < other.predecessors() ? other : one);
             }
         }
@@ -130,7 +130,8 @@ final class ItemPredecessors {
                                     + due.since.get(at).text() + ": yet " + read.text()
                                     + ", without " + due.items.get(at).text() + ".",
                             Stream.of(due.since.get(at), seen.operation(), read)
-                                    .map(one -> TimedEvidence.of(one, OperationWords.USUAL))
+                                    .map(operation ->
+                                            TimedEvidence.of(operation, OperationWords.USUAL))
                                     .toList());
                 }
             }

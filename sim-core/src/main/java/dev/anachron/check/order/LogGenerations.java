@@ -136,11 +136,11 @@ final class LogGenerations {
         List<Operation> sources = writers.getOrDefault(answer.value(), List.of());
         if (answer.isRead()
                 && sources.size() == 1
-                && sources.get(0).invokedNanos() <= answer.returnedNanos()
+                && sources.getFirst().invokedNanos() <= answer.returnedNanos()
                 && !answer.value().equals(Value.NIL)) {
-            Entry entry = byOperation.get(sources.get(0).id());
+            Entry entry = byOperation.get(sources.getFirst().id());
             if (entry == null || entry.version().equals(answer.version())) {
-                return place(sources.get(0), answer);
+                return place(sources.getFirst(), answer);
             }
         }
         // Only reads show the version of a change that had no answer.

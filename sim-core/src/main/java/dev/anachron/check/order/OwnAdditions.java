@@ -55,7 +55,8 @@ final class OwnAdditions {
     static boolean explainReads(History object) {
         List<Operation> additions = object.operations().stream()
                 .filter(Operation::mayChange)
-                .sorted(Comparator.comparingLong(one -> Math.abs(Operations.delta(one))))
+                .sorted(Comparator.comparingLong(
+                        operation -> Math.abs(Operations.delta(operation))))
                 .toList();
         return ObjectKind.of(additions) instanceof ObjectKind.Counter counter
                 && counter.resets() == ObjectKind.Resets.NONE
@@ -90,7 +91,7 @@ final class OwnAdditions {
         for (Operation other : smallestFirst) {
             if (other.process() == Operation.BEFORE_ALL) {
                 acknowledged = acknowledged.plus(Operations.delta(other), false);
-            } else if (!other.sameClient(session.get(0).operation())) {
+            } else if (!other.sameClient(session.getFirst().operation())) {
                 allow(Operations.delta(other));
             }
         }

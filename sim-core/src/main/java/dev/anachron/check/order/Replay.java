@@ -76,14 +76,16 @@ final class Replay {
 
     private static boolean explains(List<Operation> operations, ObjectKind kind) {
         List<Operation> changes = operations.stream()
-                .filter(one -> one.ok()
-                        && !one.command().readsOnly()
-                        && !one.version().equals(Version.NONE))
+                .filter(operation -> operation.ok()
+                        && !operation.command().readsOnly()
+                        && !operation.version().equals(Version.NONE))
                 .sorted(Comparator.comparing(Operation::version))
                 .toList();
         boolean blind = kind instanceof ObjectKind.Register
-                && operations.stream().noneMatch(one -> one.command().conditional());
-        return operations.stream().noneMatch(one -> one.value() instanceof Value.Siblings)
+                && operations.stream()
+                        .noneMatch(operation -> operation.command().conditional());
+        return operations.stream()
+                        .noneMatch(operation -> operation.value() instanceof Value.Siblings)
                 && (blind || givesAnswers(operations, changes));
     }
 

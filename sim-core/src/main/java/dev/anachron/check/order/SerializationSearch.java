@@ -189,11 +189,11 @@ final class SerializationSearch {
             choices.add(next);
             while (next.tried == next.changes.length) {
                 retreat(next);
-                choices.remove(choices.size() - 1);
+                choices.removeLast();
                 if (choices.isEmpty()) {
                     return SearchResult.NONE;
                 }
-                next = choices.get(choices.size() - 1);
+                next = choices.getLast();
             }
             if (steps > budget || work.exhausted()) {
                 return SearchResult.OPEN;

@@ -53,7 +53,8 @@ public final class SessionSearch {
         }
         Verdict byViews = AmbiguousReads.settleBy(on, first, doubt, () -> switch (guarantee) {
             case MONOTONIC_READS, READ_YOUR_WRITES ->
-                on.history().byKey().values().stream().allMatch(one -> hasSums(one, guarantee))
+                on.history().byKey().values().stream()
+                                .allMatch(history -> hasSums(history, guarantee))
                         ? EXPLAINED
                         : new Serializations(STEPS).all(guarantee.views(on.whole()));
             case MONOTONIC_WRITES, WRITTEN_VALUES -> on.byWriters();

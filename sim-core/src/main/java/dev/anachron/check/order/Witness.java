@@ -70,7 +70,7 @@ public final class Witness {
         return witness.verdict(ways.stream().map(witness::told).collect(Collectors.joining("; "))
                 + ": the answer lacks "
                 + ways.stream()
-                        .map(way -> witness.brief(way.get(0).from()))
+                        .map(way -> witness.brief(way.getFirst().from()))
                         .collect(Collectors.joining(" or "))
                 + ".");
     }
@@ -107,11 +107,11 @@ public final class Witness {
             }
         }
         return appended.entrySet().stream()
-                .filter(one -> shown.getOrDefault(one.getKey(), 0) > one.getValue())
+                .filter(entry -> shown.getOrDefault(entry.getKey(), 0) > entry.getValue())
                 .findFirst()
-                .map(one -> one.getKey().text() + " was appended "
-                        + (one.getValue() == 1 ? "once" : one.getValue() + " times")
-                        + ", and is there " + shown.get(one.getKey()) + " times");
+                .map(entry -> entry.getKey().text() + " was appended "
+                        + (entry.getValue() == 1 ? "once" : entry.getValue() + " times")
+                        + ", and is there " + shown.get(entry.getKey()) + " times");
     }
 
     private Verdict cycle(List<Step> cycle) {
@@ -119,7 +119,7 @@ public final class Witness {
         cycle.forEach(this::name);
         reasoned.forEach(step -> open.add(step.edge()));
         String sentence = reasoned.size() == 1
-                ? oneRead(cycle, reasoned.get(0))
+                ? oneRead(cycle, reasoned.getFirst())
                 : reasoned.isEmpty() ? wholeCycle(cycle) : severalReads(cycle);
         justify();
         return verdict(sentence);
@@ -265,7 +265,7 @@ public final class Witness {
 
     /** Tells the steps in one sentence, from the last to the first. */
     private String told(List<Step> way) {
-        Step last = way.get(way.size() - 1);
+        Step last = way.getLast();
         StringBuilder text = new StringBuilder(text(last.to()));
         for (int i = way.size() - 1; i >= 0; i--) {
             Step step = way.get(i);

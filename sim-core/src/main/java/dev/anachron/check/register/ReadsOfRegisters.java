@@ -68,7 +68,9 @@ public abstract class ReadsOfRegisters extends AbstractChecker {
     private static Verdict invalid(Breach breach, OperationWords words) {
         return Verdict.invalid(
                 breach.sentence(words),
-                breach.operations().map(one -> TimedEvidence.of(one, words)).toList());
+                breach.operations()
+                        .map(operation -> TimedEvidence.of(operation, words))
+                        .toList());
     }
 
     /** Whether this is {@link #NOT_JUDGED}. */

@@ -80,7 +80,7 @@ final class Register {
     private Register(List<Operation> reads, List<Operation> writes, Map<Value, Operation> refused) {
         this.reads = reads;
         this.refused = refused;
-        this.firstWritten = writes.isEmpty() ? null : value(writes.get(0));
+        this.firstWritten = writes.isEmpty() ? null : value(writes.getFirst());
         this.endedBy = new Latest(
                 writes.stream().filter(Operation::ok).toList(),
                 Operation::returnedNanos,

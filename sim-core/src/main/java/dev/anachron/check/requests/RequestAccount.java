@@ -79,7 +79,7 @@ public record RequestAccount(
 
     /** Makes an account for each kind of operation that has a latency. */
     public static List<RequestAccount> of(Dossier run) {
-        return of(run, "").stream().filter(one -> one.sent.count() > 0).toList();
+        return of(run, "").stream().filter(account -> account.sent.count() > 0).toList();
     }
 
     /** Makes an account for each kind that a client, group or region offered; the empty name means all. */
@@ -88,7 +88,7 @@ public record RequestAccount(
                         ? Stream.of(OperationKind.READ, OperationKind.WRITE)
                         : Stream.of(OperationKind.values()))
                 .map(kind -> run.answer(new OfKind(kind, clients)))
-                .filter(one -> one.offered() > 0)
+                .filter(account -> account.offered() > 0)
                 .toList();
     }
 
@@ -99,7 +99,9 @@ public record RequestAccount(
 
     /** Gives the account of the reads, which is empty if there were none. */
     public static Optional<RequestAccount> ofReads(Dossier run) {
-        return of(run).stream().filter(one -> one.kind == OperationKind.READ).findFirst();
+        return of(run).stream()
+                .filter(account -> account.kind == OperationKind.READ)
+                .findFirst();
     }
 
     private static boolean hasOnlyReadsAndWrites(Dossier run) {
@@ -155,8 +157,8 @@ public record RequestAccount(
         List<Operation> overdue = overdue(open, ended.answered(), samples.size(), run);
         abandoned.addAll(overdue);
         int pending = open.size() - overdue.size();
-        Quantiles sent =
-                ended.plus(overdue.stream().map(one -> sample(one, run)).toList());
+        Quantiles sent = ended.plus(
+                overdue.stream().map(operation -> sample(operation, run)).toList());
 
         return new RequestAccount(
                 kind,
@@ -174,7 +176,7 @@ public record RequestAccount(
         List<NodeId> some =
                 run.byClient().keySet().stream().filter(clients).limit(2).toList();
         return some.size() == 1
-                ? run.byClient().getOrDefault(some.get(0), List.of())
+                ? run.byClient().getOrDefault(some.getFirst(), List.of())
                 : run.history().operations();
     }
 
@@ -187,11 +189,11 @@ public record RequestAccount(
 
         boolean backlog = open.size() > FEWEST
                 && MANY_PENDING_ONE_IN * open.size() >= ended + open.size()
-                && waitNanos(open.get(0), run.endNanos())
+                && waitNanos(open.getFirst(), run.endNanos())
                         > FAR_LONGER * took.meanMillis() * SimTime.MILLI;
         return open.stream()
-                .filter(one -> backlog
-                        || waitNanos(one, run.endNanos())
+                .filter(operation -> backlog
+                        || waitNanos(operation, run.endNanos())
                                 > FAR_LONGER * took.max().nanos())
                 .toList();
     }
@@ -256,7 +258,7 @@ public record RequestAccount(
     /** Lists the requests that were overdue when the run ended, and might have been answered later. */
     public List<Operation> unfinished() {
         return abandoned.stream()
-                .filter(one -> one.returnedNanos() == SimTime.NEVER)
+                .filter(operation -> operation.returnedNanos() == SimTime.NEVER)
                 .toList();
     }
 
@@ -268,16 +270,18 @@ public record RequestAccount(
     /** Tells what became of the requests of several kinds or variants together. */
     public static String fate(Stream<RequestAccount> accounts) {
         List<RequestAccount> all = accounts.toList();
-        if (all.stream().allMatch(one -> one.abandoned.isEmpty() && one.refused.isEmpty())) {
+        if (all.stream()
+                .allMatch(account -> account.abandoned.isEmpty() && account.refused.isEmpty())) {
             return "timed out";
         }
-        if (all.stream().allMatch(one -> one.unanswered().isEmpty())) {
+        if (all.stream().allMatch(account -> account.unanswered().isEmpty())) {
             return "failed";
         }
         // A client gives up before its timeout only on a refusal or an error.
         return all.stream()
-                        .allMatch(one -> one.refused.isEmpty()
-                                && one.abandoned.size() == one.unfinished().size())
+                        .allMatch(account -> account.refused.isEmpty()
+                                && account.abandoned.size()
+                                        == account.unfinished().size())
                 ? "got no answer"
                 : "got no result";
     }

@@ -62,7 +62,8 @@ final class SkippedRequests {
     /** The last request that its client had sent. */
     private static @Nullable Operation busyWith(LoadCounts.Skipped skipped, Dossier run) {
         List<Operation> all = run.byClient().getOrDefault(skipped.client(), List.of());
-        int next = BinarySearch.firstIndex(all, one -> one.invokedNanos() > skipped.atNanos());
+        int next = BinarySearch.firstIndex(
+                all, operation -> operation.invokedNanos() > skipped.atNanos());
         return next == 0 ? null : all.get(next - 1);
     }
 
@@ -88,7 +89,7 @@ final class SkippedRequests {
     }
 
     private static Sample estimate(long dueNanos, List<Operation> sent, Dossier run) {
-        int next = BinarySearch.firstIndex(sent, one -> one.invokedNanos() > dueNanos);
+        int next = BinarySearch.firstIndex(sent, operation -> operation.invokedNanos() > dueNanos);
         long leftNanos = next == 0
                 ? 0
                 : Math.min(sent.get(next - 1).returnedNanos(), run.endNanos()) - dueNanos;

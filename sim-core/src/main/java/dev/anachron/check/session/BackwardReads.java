@@ -38,7 +38,7 @@ record BackwardReads(Verdict verdict, List<Integer> reads) {
         }
         SortedMap<Integer, BackwardRead> all = byAnswers(part, on);
         SortedMap<Integer, BackwardRead> byVersions = new TreeMap<>();
-        versions.found().forEach(one -> byVersions.put(one.read().id(), one));
+        versions.found().forEach(read -> byVersions.put(read.read().id(), read));
         all.putAll(byVersions);
         return versions.decide(byValue)
                 ? new BackwardReads(versions.invalid(all.size()), List.copyOf(all.keySet()))
@@ -59,7 +59,7 @@ record BackwardReads(Verdict verdict, List<Integer> reads) {
         for (History object : part.byObject()) {
             if (!on.versionsGiveSums() || part.kind(object) instanceof ObjectKind.Register) {
                 OlderAnswers.in(object, part.kind(object), older)
-                        .forEach(one -> all.put(one.read().id(), one));
+                        .forEach(read -> all.put(read.read().id(), read));
             }
         }
         return all;

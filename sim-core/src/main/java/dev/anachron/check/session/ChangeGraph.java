@@ -83,7 +83,7 @@ final class ChangeGraph {
         changes.values().forEach(change -> visit(change, finished));
         for (Node root : finished) {
             List<Node> tied =
-                    component(root).stream().filter(one -> one.change != NONE).toList();
+                    component(root).stream().filter(node -> node.change != NONE).toList();
             if (tied.size() > 1) {
                 List<Integer> operations = path(tied.get(0), tied.get(1));
                 operations.addAll(path(tied.get(1), tied.get(0)));
@@ -142,7 +142,7 @@ final class ChangeGraph {
             operations.add(edge.operation());
             operations.add(edge.to().change);
         }
-        operations.removeIf(one -> one == NONE);
+        operations.removeIf(operation -> operation == NONE);
         return operations;
     }
 }

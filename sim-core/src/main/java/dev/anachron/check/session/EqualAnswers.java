@@ -44,7 +44,7 @@ final class EqualAnswers {
 
     private void addUp(History counter) {
         List<Operation> sorted = new ArrayList<>(counter.operations());
-        sorted.removeIf(one -> !one.ok() || !one.mayChange());
+        sorted.removeIf(operation -> !operation.ok() || !operation.mayChange());
         sorted.sort(Comparator.comparing(order::seen));
         long sum = 0;
         for (Operation change : sorted) {

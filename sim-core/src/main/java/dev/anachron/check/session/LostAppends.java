@@ -90,8 +90,8 @@ final class LostAppends {
 
     private static @Nullable Least lacking(Map<Object, Least> known, Map<Object, Integer> there) {
         return known.entrySet().stream()
-                .filter(one ->
-                        there.getOrDefault(one.getKey(), 0) < one.getValue().count())
+                .filter(entry ->
+                        there.getOrDefault(entry.getKey(), 0) < entry.getValue().count())
                 .map(Map.Entry::getValue)
                 .findFirst()
                 .orElse(null);

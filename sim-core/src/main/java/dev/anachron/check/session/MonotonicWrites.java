@@ -89,7 +89,7 @@ public final class MonotonicWrites extends OrderChecker {
             return Witness.circular(order);
         }
         if (!on.repeats().isEmpty()) {
-            return madeAgain(on, on.repeats().get(0));
+            return madeAgain(on, on.repeats().getFirst());
         }
         Verdict missing = ShownPredecessors.missing(order, Propagation.Rule.EARLIER_CHANGES);
         if (missing != null) {

@@ -19,8 +19,8 @@ public final class Occasions {
     /** Whether all operations are reads and writes that the store has ordered. */
     private static final Dossier.Question<Boolean> PLAIN = run -> Dependencies.isByStore(run)
             && run.history().operations().stream()
-                    .allMatch(one -> one.command() instanceof Command.Read
-                            || one.command() instanceof Command.Write);
+                    .allMatch(operation -> operation.command() instanceof Command.Read
+                            || operation.command() instanceof Command.Write);
 
     private Occasions() {}
 
@@ -39,9 +39,11 @@ public final class Occasions {
 
     public static boolean exist(String model, Dossier run) {
         History history = run.history();
-        Predicate<Operation> read = one -> one.ok() && one.command().answers();
-        Predicate<Operation> change = one -> one.ok() && !one.command().readsOnly();
-        Predicate<Operation> found = read.and(one -> !one.value().equals(Value.NIL));
+        Predicate<Operation> read =
+                operation -> operation.ok() && operation.command().answers();
+        Predicate<Operation> change =
+                operation -> operation.ok() && !operation.command().readsOnly();
+        Predicate<Operation> found = read.and(operation -> !operation.value().equals(Value.NIL));
         return switch (model) {
             case "read-your-writes" -> Sessions.follows(history, change, read, true);
             case "monotonic-reads" -> Sessions.follows(history, found, read, true);

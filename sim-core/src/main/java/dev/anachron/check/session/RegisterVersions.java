@@ -26,7 +26,7 @@ final class RegisterVersions {
         // Numbers do not order the changes of a store that keeps siblings.
         boolean numbered = part.history().circumstances().leaderless()
                 && part.history().operations().stream()
-                        .noneMatch(one -> one.value() instanceof Value.Siblings);
+                        .noneMatch(operation -> operation.value() instanceof Value.Siblings);
         for (int i = 0; numbered && i < on.size(); i++) {
             Operation operation = on.operation(i);
             if (on.isRegister(on.object(i)) && on.isChange(i)) {

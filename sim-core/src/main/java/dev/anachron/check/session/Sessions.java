@@ -35,11 +35,12 @@ public final class Sessions {
 
     /** Any answer counts as a read, and a conditional change or a dequeue is both at once. */
     static boolean changeAfterRead(History history) {
-        return follows(history, one -> one.command().answers(), Sessions::change, false)
+        return follows(history, operation -> operation.command().answers(), Sessions::change, false)
                 || history.operations().stream()
                         .filter(Sessions::change)
                         .map(Operation::command)
-                        .anyMatch(one -> one.conditional() || one instanceof Command.Dequeue);
+                        .anyMatch(command ->
+                                command.conditional() || command instanceof Command.Dequeue);
     }
 
     /** A search finds an order even if no answer could have broken the guarantee. */

@@ -42,7 +42,7 @@ public final class Atomicity {
         List<Atomicity> registers = new ArrayList<>();
         Set<String> linearizable = Linearizable.registers(run);
         for (History ofKey : run.byObject()) {
-            if (linearizable.contains(ofKey.operations().get(0).command().key())) {
+            if (linearizable.contains(ofKey.operations().getFirst().command().key())) {
                 registers.add(LINEARIZABLE);
                 continue;
             }
@@ -125,7 +125,8 @@ public final class Atomicity {
 
     /** The number of values that some client knew before a moment. */
     private int toldBefore(long nanos) {
-        return BinarySearch.firstIndex(clusters.inOrder(), one -> one.firstReturnNanos() >= nanos);
+        return BinarySearch.firstIndex(
+                clusters.inOrder(), cluster -> cluster.firstReturnNanos() >= nanos);
     }
 
     /**

@@ -63,7 +63,7 @@ final class DivergedLogs extends ObjectCommits {
         void addBetween(long position, long fromNanos, long beforeNanos, List<Missed> parts) {
             if (commits.isEmpty()
                     || latestNanos.get(commits.size() - 1) < fromNanos
-                    || earliestNanos.get(0) >= beforeNanos) {
+                    || earliestNanos.getFirst() >= beforeNanos) {
                 return;
             }
             int from = Math.max(
@@ -88,8 +88,8 @@ final class DivergedLogs extends ObjectCommits {
             return some.isEmpty()
                     ? Missed.NOTHING
                     : Missed.of(some.stream()
-                            .filter(one ->
-                                    one.atNanos() >= fromNanos && one.atNanos() < beforeNanos)
+                            .filter(commit ->
+                                    commit.atNanos() >= fromNanos && commit.atNanos() < beforeNanos)
                             .toList());
         }
     }

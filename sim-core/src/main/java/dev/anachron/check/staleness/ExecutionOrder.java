@@ -38,8 +38,9 @@ final class ExecutionOrder {
     static List<Execution> withoutLeader(List<WriteOrder.Write> writes, History object) {
         Map<Call, Operation> calls = new LinkedHashMap<>();
         object.operations()
-                .forEach(one -> calls.putIfAbsent(
-                        new Call(one.client(), one.invokedNanos(), one.command()), one));
+                .forEach(operation -> calls.putIfAbsent(
+                        new Call(operation.client(), operation.invokedNanos(), operation.command()),
+                        operation));
         Map<Call, WriteOrder.Write> firsts = new LinkedHashMap<>();
         writes.forEach(write -> firsts.merge(
                 Call.of(write),
@@ -144,7 +145,7 @@ final class ExecutionOrder {
         private static @Nullable Operation latest(
                 Map<Command, List<Operation>> calls, Commit commit) {
             List<Operation> equal = calls.getOrDefault(commit.command(), List.of());
-            int begun = firstIndex(equal, one -> one.invokedNanos() > commit.atNanos());
+            int begun = firstIndex(equal, operation -> operation.invokedNanos() > commit.atNanos());
             return begun == 0 ? null : equal.get(begun - 1);
         }
     }

@@ -40,8 +40,9 @@ final class Executions {
     /** Groups changes, and keeps their order. */
     static Map<Value, Executions> by(Function<Execution, Value> value, List<Execution> changes) {
         Map<Value, List<Execution>> lists = new LinkedHashMap<>();
-        changes.forEach(one ->
-                lists.computeIfAbsent(value.apply(one), _ -> new ArrayList<>()).add(one));
+        changes.forEach(
+                execution -> lists.computeIfAbsent(value.apply(execution), _ -> new ArrayList<>())
+                        .add(execution));
         Map<Value, Executions> groups = new LinkedHashMap<>();
         lists.forEach((key, own) -> groups.put(key, new Executions(own)));
         return groups;
@@ -74,7 +75,9 @@ final class Executions {
     /** Those after a change that were committed before a read began. Null is the start. */
     List<Execution> between(@Nullable Execution earlier, Operation read) {
         List<Execution> found = new ArrayList<>();
-        int next = earlier == null ? 0 : firstIndex(all, one -> one.rank() > earlier.rank());
+        int next = earlier == null
+                ? 0
+                : firstIndex(all, execution -> execution.rank() > earlier.rank());
         for (; firstCommitNanos[next] < read.invokedNanos(); next++) {
             if (all.get(next).committedNanos() < read.invokedNanos()) {
                 found.add(all.get(next));

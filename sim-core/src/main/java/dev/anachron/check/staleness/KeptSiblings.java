@@ -117,9 +117,9 @@ final class KeptSiblings extends NoLeader {
         int allFrom = firstCalledAfter(endedNanos, from, to);
         List<Commit> overlapping = new ArrayList<>(commits.subList(from, allFrom));
         overlapping.stream()
-                .filter(one -> values.contains(left(one)))
-                .forEach(one -> shown.add(write(one)));
-        overlapping.removeIf(one -> isReplaced(write(one), shown, read));
+                .filter(commit -> values.contains(left(commit)))
+                .forEach(commit -> shown.add(write(commit)));
+        overlapping.removeIf(commit -> isReplaced(write(commit), shown, read));
         return Missed.together(
                 List.of(Missed.inOrder(overlapping), Missed.inOrder(commits.subList(allFrom, to))));
     }

@@ -38,7 +38,7 @@ final class LeaderlessCommits extends CommitTimes {
             }
         }
         for (History object : part.byObject()) {
-            String key = object.operations().get(0).command().key();
+            String key = object.operations().getFirst().command().key();
             List<WriteOrder.Write> own = writes.getOrDefault(key, List.of());
             if (own.stream().anyMatch(write -> write.what().past() != null)) {
                 byKey.put(key, new KeptSiblings(part.kind(key), own, order, object));

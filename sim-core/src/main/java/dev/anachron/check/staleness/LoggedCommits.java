@@ -179,7 +179,7 @@ final class LoggedCommits extends CommitTimes {
         Predicate<Version> discarded = entry -> isDiscarded(entry, firstPositions);
         Map<String, ObjectCommits> byKey = new LinkedHashMap<>();
         for (History object : part.byObject()) {
-            String key = object.operations().get(0).command().key();
+            String key = object.operations().getFirst().command().key();
             List<Commit> commits = changes.getOrDefault(key, List.of());
             List<Commit> others =
                     List.copyOf(rivals.getOrDefault(key, new LinkedHashMap<>()).values());
@@ -257,10 +257,11 @@ final class LoggedCommits extends CommitTimes {
                 ? Missed.NOTHING
                 : Missed.of(object.commits.subList(
                         firstIndex(
-                                object.commits, one -> one.entry().compareTo(write.version()) >= 0),
+                                object.commits,
+                                commit -> commit.entry().compareTo(write.version()) >= 0),
                         firstIndex(
                                 object.commits,
-                                one -> one.entry().compareTo(write.version()) > 0)));
+                                commit -> commit.entry().compareTo(write.version()) > 0)));
     }
 
     @Override

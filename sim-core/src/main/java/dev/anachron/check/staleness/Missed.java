@@ -33,7 +33,7 @@ record Missed(Supplier<List<Commit>> commits, long sinceNanos, int count) {
     static Missed inOrder(List<Commit> commits, int count) {
         return commits.isEmpty()
                 ? NOTHING
-                : new Missed(() -> commits, commits.get(0).atNanos(), count);
+                : new Missed(() -> commits, commits.getFirst().atNanos(), count);
     }
 
     /** The changes of all parts, one part after the other. */

@@ -52,7 +52,7 @@ final class MissedAdditions {
         }
 
         int countBefore(long nanos) {
-            return firstIndex(additions, one -> moment.applyAsLong(one) >= nanos);
+            return firstIndex(additions, execution -> moment.applyAsLong(execution) >= nanos);
         }
 
         /** Those of the instant in which a read ended that it may show. */
@@ -62,7 +62,7 @@ final class MissedAdditions {
                             countBefore(read.returnedNanos()),
                             countBefore(read.returnedNanos() + 1))
                     .stream()
-                    .filter(one -> one.mayBeShownBy(read));
+                    .filter(execution -> execution.mayBeShownBy(read));
         }
     }
 
@@ -75,12 +75,16 @@ final class MissedAdditions {
 
         Direction(int sign, List<Execution> all) {
             this.sign = sign;
-            List<Execution> own =
-                    all.stream().filter(one -> sign * delta(one) > 0).toList();
+            List<Execution> own = all.stream()
+                    .filter(execution -> sign * delta(execution) > 0)
+                    .toList();
             committed = new Sums(
                     own.stream().filter(Execution::isCommitted), Execution::committedNanos);
             begun = new Sums(own.stream(), Execution::beganNanos);
-            largest = own.stream().mapToLong(one -> sign * delta(one)).max().orElse(1);
+            largest = own.stream()
+                    .mapToLong(execution -> sign * delta(execution))
+                    .max()
+                    .orElse(1);
         }
 
         /** The sum of those that a read may show. */
@@ -110,15 +114,16 @@ final class MissedAdditions {
     }
 
     MissedAdditions(List<Execution> changes) {
-        List<Execution> all = changes.stream().filter(one -> delta(one) != 0).toList();
+        List<Execution> all =
+                changes.stream().filter(execution -> delta(execution) != 0).toList();
         up = new Direction(1, all);
         down = new Direction(-1, all);
         committed =
                 new Sums(all.stream().filter(Execution::isCommitted), Execution::committedNanos);
         withZeros = new Sums(
                 changes.stream().filter(Execution::isCommitted), Execution::committedNanos);
-        neverCommitted =
-                new Sums(all.stream().filter(one -> !one.isCommitted()), Execution::beganNanos);
+        neverCommitted = new Sums(
+                all.stream().filter(execution -> !execution.isCommitted()), Execution::beganNanos);
     }
 
     private static long delta(Execution addition) {
@@ -145,14 +150,14 @@ final class MissedAdditions {
         }
         List<Execution> optional = new ArrayList<>(neverCommitted.additions.subList(
                 0, neverCommitted.countBefore(read.returnedNanos() + 1)));
-        optional.removeIf(one -> !one.mayBeShownBy(read));
+        optional.removeIf(execution -> !execution.mayBeShownBy(read));
         for (int i = due; optional.size() < undecided; i++) {
             if (committed.additions.get(i).mayBeShownBy(read)) {
                 optional.add(committed.additions.get(i));
             }
         }
         SortedSet<Long> possible = new TreeSet<>(List.of(committed.sums[due]));
-        optional.forEach(one -> addEachWith(delta(one), possible));
+        optional.forEach(execution -> addEachWith(delta(execution), possible));
         int first = due;
         while (!possible.contains(sum) && first > 0 && possible.size() <= MOST_SUMS) {
             addEachWith(-delta(committed.additions.get(--first)), possible);

@@ -42,7 +42,8 @@ final class MissedItems implements ObjectCommits.Comparison {
         boolean isOpen;
 
         Item(List<Execution> changes) {
-            added = new Executions(changes.stream().filter(one -> !removes(one)).toList());
+            added = new Executions(
+                    changes.stream().filter(execution -> !removes(execution)).toList());
             removed =
                     new Executions(changes.stream().filter(MissedItems::removes).toList());
         }
@@ -62,7 +63,7 @@ final class MissedItems implements ObjectCommits.Comparison {
         }
         byItem.forEach((value, own) -> items.put(value, new Item(own)));
         deletions = new Executions(
-                changes.stream().filter(one -> one.item() == null).toList());
+                changes.stream().filter(execution -> execution.item() == null).toList());
         byCommit = changes.stream()
                 .filter(Execution::isCommitted)
                 .sorted(Comparator.comparingLong(Execution::committedNanos))

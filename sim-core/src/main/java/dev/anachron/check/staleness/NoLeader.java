@@ -169,7 +169,8 @@ sealed class NoLeader extends ObjectCommits permits KeptSiblings {
 
     final Executions writesOf(Value value) {
         if (writesByValue.isEmpty()) {
-            writesByValue.putAll(Executions.by(one -> left(one.commit()), executions.get()));
+            writesByValue.putAll(
+                    Executions.by(execution -> left(execution.commit()), executions.get()));
         }
         return writesByValue.getOrDefault(value, Executions.NONE);
     }

@@ -86,7 +86,8 @@ abstract sealed class ObjectCommits permits OneLog, DivergedLogs, NoLeader {
 
     boolean mayHaveEqualValue(Version source, Value value) {
         List<Commit> equal = leaving(value);
-        return equal.size() > 1 || (equal.size() == 1 && !equal.get(0).entry().equals(source));
+        return equal.size() > 1
+                || (equal.size() == 1 && !equal.getFirst().entry().equals(source));
     }
 
     /** Whether the store has merged a change with a removal that overlapped it, and kept the change. */

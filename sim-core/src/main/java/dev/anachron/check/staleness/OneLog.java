@@ -39,7 +39,7 @@ final class OneLog extends ObjectCommits {
     @Override
     boolean mayHaveEqualValue(Version source, Value value) {
         List<Commit> equal = leaving(value);
-        return !equal.isEmpty() && source.precedes(equal.get(equal.size() - 1).entry());
+        return !equal.isEmpty() && source.precedes(equal.getLast().entry());
     }
 
     @Override

@@ -56,7 +56,7 @@ public final class Staleness {
         }
         Predicate<NodeId> clients = measuring.clients(name);
         return of(run).stream()
-                .filter(one -> clients.test(one.read().client()) && run.counts(one.read()))
+                .filter(read -> clients.test(read.read().client()) && run.counts(read.read()))
                 .toList();
     }
 
@@ -65,7 +65,8 @@ public final class Staleness {
         return !of(run).isEmpty()
                 || (!run.clientsOnly()
                         && run.history().operations().stream()
-                                .noneMatch(one -> one.ok() && one.command().readsOnly()));
+                                .noneMatch(operation ->
+                                        operation.ok() && operation.command().readsOnly()));
     }
 
     /** Whether the times of commits are known, and not only the history. */
@@ -85,7 +86,7 @@ public final class Staleness {
         List<ReadStaleness> reads = new ArrayList<>();
         run.parts().forEach(part -> add(part, reads));
         if (run.parts().size() > 1) {
-            reads.sort(Comparator.comparingInt(one -> one.read().id()));
+            reads.sort(Comparator.comparingInt(read -> read.read().id()));
         }
         return Collections.unmodifiableList(reads);
     }

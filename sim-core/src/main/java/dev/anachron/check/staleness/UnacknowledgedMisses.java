@@ -23,7 +23,7 @@ public final class UnacknowledgedMisses {
         Set<Integer> stale = new LinkedHashSet<>();
         Staleness.measured(run, "").stream()
                 .filter(ReadStaleness::stale)
-                .forEach(one -> stale.add(one.read().id()));
+                .forEach(read -> stale.add(read.read().id()));
         return stale.isEmpty() || !Staleness.usesVersions(run)
                 ? 0
                 : run.parts().stream().mapToLong(part -> count(part, stale)).sum();
@@ -32,8 +32,8 @@ public final class UnacknowledgedMisses {
     private static long count(Dossier part, Set<Integer> stale) {
         Set<Integer> evident = new LinkedHashSet<>();
         ObservedStaleness.of(part).stream()
-                .filter(one -> one.missed() > 0)
-                .forEach(one -> evident.add(one.read().id()));
+                .filter(read -> read.missed() > 0)
+                .forEach(read -> evident.add(read.read().id()));
         Map<Write, Long> acknowledgedNanos = new LinkedHashMap<>();
         for (Operation one : part.history().operations()) {
             if (one.ok() && !one.command().readsOnly()) {

@@ -47,7 +47,8 @@ final class AnomalyText {
 
     Verdict of(Anomaly anomaly) {
         Map<Integer, Set<Integer>> proof = new LinkedHashMap<>();
-        anomaly.transactions().forEach(one -> proof.put(one, everything(one)));
+        anomaly.transactions()
+                .forEach(transaction -> proof.put(transaction, everything(transaction)));
         List<Evidence> evidence = evidence(proof);
         return Verdict.invalid(
                 anomaly.what().text() + ": "
@@ -163,7 +164,7 @@ final class AnomalyText {
             cycles.add(shortened(step.otherwise()));
             reason.append(order(puzzle, step.earlier(), step.later()))
                     .append("; otherwise ")
-                    .append(told(cycles.get(cycles.size() - 1), names))
+                    .append(told(cycles.getLast(), names))
                     .append(". ");
         }
         Cycle before = shortened(proof.before());

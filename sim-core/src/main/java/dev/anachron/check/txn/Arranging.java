@@ -82,7 +82,7 @@ final class Arranging {
 
     private static List<BitSet> copy(List<BitSet> later) {
         List<BitSet> copy = new ArrayList<>(later.size());
-        later.forEach(one -> copy.add((BitSet) one.clone()));
+        later.forEach(set -> copy.add((BitSet) set.clone()));
         return copy;
     }
 

@@ -75,7 +75,9 @@ final class Attempts {
             explain(all.get(i), predicateReads);
         }
         implyReads();
-        all.stream().filter(one -> one.outcome() != Outcome.OK).forEach(Attempt::listWrites);
+        all.stream()
+                .filter(attempt -> attempt.outcome() != Outcome.OK)
+                .forEach(Attempt::listWrites);
         this.ordered = WriteIds.assign(all, unwritten.values());
     }
 
@@ -150,12 +152,13 @@ final class Attempts {
         String key = computed.key;
         Written written = new Written(key, false, value);
         List<Write> writes = byValue.getOrDefault(written, List.of()).stream()
-                .filter(one -> !one.attempt.equals(attempt) && one.attempt.tookEffect())
-                .filter(one -> one.attempt.operation().ok() || one.write.seen)
+                .filter(candidate ->
+                        !candidate.attempt.equals(attempt) && candidate.attempt.tookEffect())
+                .filter(candidate -> candidate.attempt.operation().ok() || candidate.write.seen)
                 .map(Candidate::write)
                 .toList();
         List<Write> previous = writes.stream()
-                .filter(one -> one.version == computed.version - 1)
+                .filter(write -> write.version == computed.version - 1)
                 .toList();
         Value first = initial.get(key);
         boolean initially =
@@ -163,8 +166,8 @@ final class Attempts {
         boolean alone = first != null
                 && writes.size() + (initially ? 1 : 0) == 1
                 && byValue.getOrDefault(new Written(key, false, Write.UNKNOWN), List.of()).stream()
-                        .noneMatch(one -> one.attempt.outcome() == Outcome.INFO
-                                && one.write.value.equals(Write.UNKNOWN));
+                        .noneMatch(candidate -> candidate.attempt.outcome() == Outcome.INFO
+                                && candidate.write.value.equals(Write.UNKNOWN));
         if (previous.size() == 1 && computed.version > 1) {
             attempt.implied.add(new MicroOperation(Kind.READ, key, value, previous));
         } else if (first != null && initially && (alone || computed.version == 1)) {
@@ -258,21 +261,24 @@ final class Attempts {
                     written, _ -> new Write(written.key, written.appends, written.value, 0, 0));
         }
         Write write = candidates.size() == 1
-                ? candidates.get(0).write
+                ? candidates.getFirst().write
                 : byVersion.get(new Versioned(written, version));
         if (write == null || taken.contains(write)) {
             write = candidates.stream()
-                    .min(Comparator.comparing((Candidate one) -> taken.contains(one.write))
-                            .thenComparing(one -> one.attempt.outcome() == Outcome.FAIL)
-                            .thenComparingLong(one -> one.write.version == 0
+                    .min(Comparator.comparing(
+                                    (Candidate candidate) -> taken.contains(candidate.write))
+                            .thenComparing(candidate -> candidate.attempt.outcome() == Outcome.FAIL)
+                            .thenComparingLong(candidate -> candidate.write.version == 0
                                     ? 0
-                                    : Math.abs(one.write.version - version))
+                                    : Math.abs(candidate.write.version - version))
                             // A list is explained from its end.
-                            .thenComparingInt(one -> written.appends ? -one.write.index : 0))
+                            .thenComparingInt(
+                                    candidate -> written.appends ? -candidate.write.index : 0))
                     .orElseThrow()
                     .write;
             long equallyLikely = candidates.stream()
-                    .filter(one -> one.write.version == 0 && one.attempt.outcome() == Outcome.INFO)
+                    .filter(candidate -> candidate.write.version == 0
+                            && candidate.attempt.outcome() == Outcome.INFO)
                     .map(Candidate::attempt)
                     .distinct()
                     .count();

@@ -106,8 +106,8 @@ public final class BankChecker extends AbstractChecker {
         boolean wrong = name().equals(Balances.TOTAL) && verdict.status() == Status.INVALID;
         return Violations.marked(
                 wrong
-                        ? explained(run, verdict.reason(), reads.get(reads.size() - 1))
-                                .or(() -> explained(run, verdict.reason(), reads.get(0)))
+                        ? explained(run, verdict.reason(), reads.getLast())
+                                .or(() -> explained(run, verdict.reason(), reads.getFirst()))
                                 .orElse(Verdict.invalid(verdict.reason(), reads))
                         : verdict,
                 wrong ? Violation.Conflict.Kind.WRONG_TOTAL : Violation.Conflict.Kind.OVERDRAFT,
@@ -166,7 +166,7 @@ public final class BankChecker extends AbstractChecker {
                 .map(value -> value.equals(Value.NIL) ? Value.of(0) : value)
                 .distinct()
                 .toList();
-        return first.size() == 1 && first.get(0) instanceof Value.Int ? first.get(0) : null;
+        return first.size() == 1 && first.getFirst() instanceof Value.Int ? first.getFirst() : null;
     }
 
     private static Transactions balances(List<Operation> reads, @Nullable Value initial) {

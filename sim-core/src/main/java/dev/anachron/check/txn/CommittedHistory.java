@@ -47,11 +47,11 @@ public final class CommittedHistory {
         if (commits.isEmpty()) {
             return one;
         }
-        Value answer = one.ok() ? one.value() : commits.get(0).answer;
+        Value answer = one.ok() ? one.value() : commits.getFirst().answer;
         if (commits.stream().anyMatch(commit -> !commit.answer.equals(answer))) {
             return one;
         }
-        long atNanos = commits.get(0).atNanos;
+        long atNanos = commits.getFirst().atNanos;
         return new Operation(
                 one.id(),
                 one.client(),

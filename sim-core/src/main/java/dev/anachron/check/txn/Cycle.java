@@ -34,17 +34,17 @@ record Cycle(List<Step> steps) {
     private static List<Step> joined(List<Step> steps) {
         List<Step> joined = new ArrayList<>();
         for (Step step : steps) {
-            Step last = joined.isEmpty() ? null : joined.get(joined.size() - 1);
+            Step last = joined.isEmpty() ? null : joined.getLast();
             if (last != null && last.goesOnWith(step)) {
                 joined.set(joined.size() - 1, new Step(last.from(), step.to(), step.label()));
             } else {
                 joined.add(step);
             }
         }
-        Step last = joined.get(joined.size() - 1);
-        if (joined.size() > 1 && last.goesOnWith(joined.get(0))) {
-            joined.set(0, new Step(last.from(), joined.get(0).to(), last.label()));
-            joined.remove(joined.size() - 1);
+        Step last = joined.getLast();
+        if (joined.size() > 1 && last.goesOnWith(joined.getFirst())) {
+            joined.set(0, new Step(last.from(), joined.getFirst().to(), last.label()));
+            joined.removeLast();
         }
         return List.copyOf(joined);
     }
@@ -57,7 +57,7 @@ record Cycle(List<Step> steps) {
     Cycle told(Predicate<Step> single) {
         List<Step> told = new ArrayList<>();
         for (Step step : steps) {
-            Step last = told.isEmpty() ? null : told.get(told.size() - 1);
+            Step last = told.isEmpty() ? null : told.getLast();
             if (last != null
                     && last.why() == Edge.WW
                     && last.label() == step.label()

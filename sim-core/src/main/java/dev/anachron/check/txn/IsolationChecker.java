@@ -48,7 +48,7 @@ public final class IsolationChecker implements Checker {
     /** Whether a run's clients asked for transactions. */
     public static boolean judges(History history) {
         return !history.operations().isEmpty()
-                && history.operations().get(0).command() instanceof Command.Transaction;
+                && history.operations().getFirst().command() instanceof Command.Transaction;
     }
 
     @Override

@@ -65,8 +65,9 @@ public final class OverwrittenUpdates {
             });
         }
         byObject.forEach((key, updates) -> {
-            if (updates.values().stream().allMatch(one -> one.last.kind() == Action.Kind.APPEND)) {
-                followList(updates, state.values(key).get(0));
+            if (updates.values().stream()
+                    .allMatch(update -> update.last.kind() == Action.Kind.APPEND)) {
+                followList(updates, state.values(key).getFirst());
             } else {
                 followReads(updates);
             }

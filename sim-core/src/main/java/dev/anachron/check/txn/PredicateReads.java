@@ -39,7 +39,8 @@ public final class PredicateReads {
         }
         long sum = sum(actions);
         long looks = Recorded.statements(operation).stream()
-                .takeWhile(one -> !(one instanceof Statement.OnlyIf only) || only.allows(sum))
+                .takeWhile(statement ->
+                        !(statement instanceof Statement.OnlyIf only) || only.allows(sum))
                 .filter(Statement.ReadAll.class::isInstance)
                 .count();
         return looks == 0 ? Integer.MAX_VALUE : (int) ((answers + looks - 1) / looks);

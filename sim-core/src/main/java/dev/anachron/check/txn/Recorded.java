@@ -161,7 +161,7 @@ public final class Recorded {
             int[] items = micro.writes().stream().mapToInt(this::value).toArray();
             builder.addList(micro.kind(), key, items, items.length);
         } else if (!micro.writes().isEmpty()) {
-            builder.add(micro.kind(), key, value(micro.writes().get(0)));
+            builder.add(micro.kind(), key, value(micro.writes().getFirst()));
         } else {
             if (!micro.value().equals(Value.NIL)) {
                 builder.values().callNothing(micro.value().text());

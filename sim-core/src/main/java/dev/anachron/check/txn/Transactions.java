@@ -260,7 +260,7 @@ public final class Transactions {
 
     /** The number of transactions with this outcome. */
     public long count(Outcome how) {
-        return Arrays.stream(outcome).filter(one -> one == how).count();
+        return Arrays.stream(outcome).filter(outcome -> outcome == how).count();
     }
 
     /** Whether it is known to have committed, and what it read. */

@@ -182,6 +182,6 @@ final class VersionOrderProblem {
 
     /** By version, the versions that certainly come later. */
     List<BitSet> sure() {
-        return sure.stream().map(one -> (BitSet) one.clone()).toList();
+        return sure.stream().map(set -> (BitSet) set.clone()).toList();
     }
 }

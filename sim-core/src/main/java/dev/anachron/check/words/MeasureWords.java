@@ -122,7 +122,7 @@ public record MeasureWords(String noun, String singular, String clause) {
             return exact;
         }
         var found = ALL.entrySet().stream()
-                .filter(one -> whole.matches(one.getKey()))
+                .filter(entry -> whole.matches(entry.getKey()))
                 .findFirst()
                 .orElseThrow();
         UnaryOperator<String> filled =

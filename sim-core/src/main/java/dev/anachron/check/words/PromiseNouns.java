@@ -40,7 +40,7 @@ public final class PromiseNouns {
     /** The name of the promise with this noun, which may have hyphens for its spaces; any other text as it is. */
     public static String name(String written) {
         return NOUNS.entrySet().stream()
-                .filter(one -> one.getValue().equalsIgnoreCase(written.replace('-', ' ')))
+                .filter(entry -> entry.getValue().equalsIgnoreCase(written.replace('-', ' ')))
                 .map(Map.Entry::getKey)
                 .findFirst()
                 .orElse(written);

@@ -31,7 +31,7 @@ final class Connections implements ConnectionPool {
 
     /** The oldest first, so that few connections carry most operations. */
     private final Queue<SimProcess> idle =
-            new PriorityQueue<>(Comparator.comparingInt(one -> one.party.index()));
+            new PriorityQueue<>(Comparator.comparingInt(process -> process.party.index()));
 
     private int process;
 

@@ -29,7 +29,7 @@ public record FinalPhase(
 
     private void readEverywhere() {
         List<Command> reads = history.operations().stream()
-                .flatMap(one -> readsOf(one.command()))
+                .flatMap(operation -> readsOf(operation.command()))
                 .distinct()
                 .toList();
         Shards shards = setup.cluster().shards();

@@ -29,8 +29,8 @@ public final class LocalValues {
     public void use(Command command) {
         if (command instanceof Command.Transaction transaction) {
             transaction.statements().stream()
-                    .filter(one -> one.writes() || one instanceof Statement.Read)
-                    .forEach(one -> use(one.target()));
+                    .filter(statement -> statement.writes() || statement instanceof Statement.Read)
+                    .forEach(statement -> use(statement.target()));
         } else if (!command.locks()) {
             use(command.key());
         }

@@ -161,7 +161,7 @@ public final class Nodes {
                     context,
                     cluster.shards(),
                     new ClientLinks(setup).ofRouter(process.id),
-                    cluster.service(cluster.shards().all().get(0)).writesAnywhere(),
+                    cluster.service(cluster.shards().all().getFirst()).writesAnywhere(),
                     shared.sender().tcp(),
                     client -> insistence.getOrDefault(client, Insistence.USUAL));
         }

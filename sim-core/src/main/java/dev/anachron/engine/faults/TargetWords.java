@@ -75,7 +75,7 @@ final class TargetWords {
     /** The word for a role in the shard of a node; without the shard if there is only one. */
     String beside(NodeId node, String role) {
         Shards shards = cluster.shards();
-        Shard own = shards.routers().contains(node) ? shards.all().get(0) : shards.of(node);
+        Shard own = shards.routers().contains(node) ? shards.all().getFirst() : shards.of(node);
         return shards.divided() ? Targets.of(role, own.name()) : role;
     }
 

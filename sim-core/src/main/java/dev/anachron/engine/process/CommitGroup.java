@@ -41,7 +41,7 @@ final class CommitGroup {
         if (hasJustOpened()) {
             room = waiting;
         }
-        Effects latest = handlers.get(handlers.size() - 1);
+        Effects latest = handlers.getLast();
         for (int i = 0; i < latest.timerCount; i++) {
             timers.cancel(latest.timers[i]);
         }

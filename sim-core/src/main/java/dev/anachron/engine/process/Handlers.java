@@ -112,7 +112,7 @@ public final class Handlers {
 
     void apply(CommitGroup group) {
         if (group.handlers.size() == 1) {
-            apply(group.handlers.get(0));
+            apply(group.handlers.getFirst());
         } else {
             group.combineMessages(process.life.node());
             context.sender().inOneBatch(() -> group.handlers.forEach(this::apply));

@@ -20,8 +20,8 @@ import java.util.function.Function;
 record Interleaving(RandomStream root, NodeId process) {
     /** Takes time linear in the number of messages. */
     List<Delivery> of(List<Delivery> messages) {
-        return merged(split(messages, one -> one.from.owner()).stream()
-                .map(ofParty -> merged(split(ofParty, one -> one.from)))
+        return merged(split(messages, delivery -> delivery.from.owner()).stream()
+                .map(ofParty -> merged(split(ofParty, delivery -> delivery.from)))
                 .toList());
     }
 
@@ -38,7 +38,7 @@ record Interleaving(RandomStream root, NodeId process) {
     private List<Delivery> merged(List<List<Delivery>> queues) {
         if (queues.size() < 2) {
             // Without a choice there is no stream, which would be in the hash.
-            return queues.isEmpty() ? List.of() : queues.get(0);
+            return queues.isEmpty() ? List.of() : queues.getFirst();
         }
         RandomStream random = root.child("wake").child(process.name());
         List<Iterator<Delivery>> ready = new ArrayList<>();
@@ -48,8 +48,8 @@ record Interleaving(RandomStream root, NodeId process) {
             int drawn = random.nextInt(ready.size());
             merged.add(ready.get(drawn).next());
             if (!ready.get(drawn).hasNext()) {
-                ready.set(drawn, ready.get(ready.size() - 1));
-                ready.remove(ready.size() - 1);
+                ready.set(drawn, ready.getLast());
+                ready.removeLast();
             }
         }
         return merged;

@@ -128,7 +128,7 @@ public final class ProcessDisk {
 
     /** Ends the effects of a fault on later writes. */
     public void mend(int fault) {
-        slow.removeIf(one -> one.fault == fault);
+        slow.removeIf(slowness -> slowness.fault == fault);
         records.mend(fault);
         stalledBy = stalledBy.without(fault);
         fullBy = fullBy.without(fault);

@@ -56,8 +56,8 @@ public final class Processes {
     /** The nodes and clients, without further connections. */
     public List<NodeId> parties() {
         return all().stream()
-                .takeWhile(one -> !one.isConnection)
-                .map(one -> one.id)
+                .takeWhile(process -> !process.isConnection)
+                .map(process -> process.id)
                 .toList();
     }
 }

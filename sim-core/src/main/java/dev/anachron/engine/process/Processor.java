@@ -151,6 +151,6 @@ public final class Processor {
     }
 
     public void slowNoMore(int fault) {
-        slow.removeIf(one -> one.fault == fault);
+        slow.removeIf(slowness -> slowness.fault == fault);
     }
 }

@@ -182,7 +182,7 @@ public final class SimClock implements LocalClock {
         if (paces.isEmpty()) {
             setPace(own.driftPpb(), by);
         } else {
-            Pace left = paces.get(paces.size() - 1);
+            Pace left = paces.getLast();
             setPace(left.driftPpb(), left.by());
         }
     }

@@ -28,7 +28,7 @@ public final class Timers {
 
     private static final Comparator<Timeout> BY_LENGTH = Comparator.comparingLong(
                     Timeout::lengthNanos)
-            .thenComparingLong(one -> -one.generation);
+            .thenComparingLong(timeout -> -timeout.generation);
 
     private final Party party;
     private final SimClock clock;
@@ -172,7 +172,8 @@ public final class Timers {
     /** An earlier setting that waits in the inbox stays there, disarmed. */
     private Timeout replace(Timer timer) {
         if (timeouts.size() > pruneAt) {
-            timeouts.values().removeIf(one -> !one.armed && one.atNanos() == SimTime.NEVER);
+            timeouts.values()
+                    .removeIf(timeout -> !timeout.armed && timeout.atNanos() == SimTime.NEVER);
             pruneAt = 2 * timeouts.size() + 8;
         }
         Timeout fresh = new Timeout(timer);
@@ -204,30 +205,31 @@ public final class Timers {
     /** The timer of that name that is due first is due now; returns whether there is one. */
     public boolean timeout(String name) {
         Optional<Timeout> first = running()
-                .filter(one -> name.isEmpty() || (one.timer.text() + " ").startsWith(name + " "))
-                .min(Comparator.comparingLong(one -> one.dueNanos));
-        first.ifPresent(one -> {
-            one.localDueNanos = clock.monotonicNanos();
-            one.properlyDueNanos = loop.nowNanos();
-            one.dueAt(loop.nowNanos());
+                .filter(timeout ->
+                        name.isEmpty() || (timeout.timer.text() + " ").startsWith(name + " "))
+                .min(Comparator.comparingLong(timeout -> timeout.dueNanos));
+        first.ifPresent(timeout -> {
+            timeout.localDueNanos = clock.monotonicNanos();
+            timeout.properlyDueNanos = loop.nowNanos();
+            timeout.dueAt(loop.nowNanos());
         });
         return first.isPresent();
     }
 
     /** The run is over: timers that a slow or frozen clock has kept from ringing are late. */
     public void countPending() {
-        running().forEach(one -> clock.rangNot(one.dueNanos, one.properlyDueNanos));
+        running().forEach(timeout -> clock.rangNot(timeout.dueNanos, timeout.properlyDueNanos));
     }
 
     void clockChanged() {
-        running().forEach(one -> one.dueAt(clock.trueAt(one.localDueNanos)));
+        running().forEach(timeout -> timeout.dueAt(clock.trueAt(timeout.localDueNanos)));
     }
 
     /** In the order of setting. */
     private Stream<Timeout> running() {
         return timeouts.values().stream()
-                .filter(one -> one.armed && !one.waiting)
-                .sorted(Comparator.comparingLong(one -> one.generation));
+                .filter(timeout -> timeout.armed && !timeout.waiting)
+                .sorted(Comparator.comparingLong(timeout -> timeout.generation));
     }
 
     /** The traced timer that was set for the longest time, and of several the first; null if none is known. */

@@ -44,11 +44,11 @@ public final class FactStory {
 
     /** Tells of some facts; the last one broke the invariant. */
     public static List<Claim> of(List<Noted> shown, StoryBuilder story) {
-        Noted last = shown.get(shown.size() - 1);
+        Noted last = shown.getLast();
         FactStory teller = new FactStory(story);
         return teller.end(
                 shown,
-                shown.size() == 1 ? teller.ofOne(last) : teller.ofTwo(shown.get(0), last),
+                shown.size() == 1 ? teller.ofOne(last) : teller.ofTwo(shown.getFirst(), last),
                 conclusion(shown));
     }
 
@@ -83,7 +83,7 @@ public final class FactStory {
                 && shown.size() == broken.facts().size()
                 && !story.trace().shards().divided();
         List<? extends Claim> steps =
-                known ? ofStep(rule, shown.get(0), shown.get(shown.size() - 1)) : List.of();
+                known ? ofStep(rule, shown.getFirst(), shown.getLast()) : List.of();
         return end(
                 shown,
                 steps,

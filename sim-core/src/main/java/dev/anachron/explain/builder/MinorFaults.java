@@ -34,10 +34,11 @@ final class MinorFaults {
         }
         Step.Processes some = (Step.Processes) step;
         return story.all(ConsensusClaim.Decision.class)
-                        .anyMatch(one -> some.nodes().contains(one.noted().node())
-                                && (one instanceof ConsensusClaim.Forgot forgot
+                        .anyMatch(decision -> some.nodes()
+                                        .contains(decision.noted().node())
+                                && (decision instanceof ConsensusClaim.Forgot forgot
                                         ? forgot.crashNanos() == some.atNanos()
-                                        : some.atNanos() <= one.noted().atNanos()))
+                                        : some.atNanos() <= decision.noted().atNanos()))
                 ? 1
                 : 2;
     }

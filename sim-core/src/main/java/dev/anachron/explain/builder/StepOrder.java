@@ -102,7 +102,7 @@ final class StepOrder {
             return fault.event();
         } else if (step instanceof Step.Processes some) {
             return new ProcessChanged(
-                    some.atNanos(), some.nodes().get(0), some.change(), null, some.fault());
+                    some.atNanos(), some.nodes().getFirst(), some.change(), null, some.fault());
         } else if (step instanceof ReplicationClaim.Made made) {
             return made.noted();
         }

@@ -140,7 +140,7 @@ public final class StoryBuilder {
         decisions()
                 .steps(latestNanos(untilNanos), conclusion instanceof Conclusion.Lost)
                 .forEach(this::add);
-        told().all(ConsensusClaim.Decision.class).forEach(one -> goBackFrom(one.noted()));
+        told().all(ConsensusClaim.Decision.class).forEach(decision -> goBackFrom(decision.noted()));
         decisions().rule().ifPresent(this::add);
         addDisturbedCauses();
         addFaults(sinceNanos, untilNanos);
@@ -176,7 +176,7 @@ public final class StoryBuilder {
         kept.all(Step.Disturbed.class)
                 .flatMap(late -> WakeOrder.of(late.message(), this).overtaker().stream())
                 .filter(order -> kept.all(Step.Disturbed.class)
-                        .noneMatch(one -> one.message().equals(order.message())))
+                        .noneMatch(disturbed -> disturbed.message().equals(order.message())))
                 .forEach(this::add);
     }
 
@@ -277,7 +277,7 @@ public final class StoryBuilder {
                         LinkedHashMap::new,
                         Collectors.toList()));
         for (List<ProcessChanged> changes : last(List.copyOf(together.values()), CHANGES_AT_MOST)) {
-            ProcessChanged first = changes.get(0);
+            ProcessChanged first = changes.getFirst();
             add(new Step.Processes(
                     first.atNanos(),
                     first.change(),

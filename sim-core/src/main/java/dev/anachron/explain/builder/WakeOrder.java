@@ -26,16 +26,16 @@ record WakeOrder(StoryBuilder story, Delivered message, List<Delivered> waited) 
     static WakeOrder of(Delivered message, StoryBuilder story) {
         List<Delivered> waited = story.trace()
                 .of(ProcessChanged.class)
-                .filter(one -> one.change() == ProcessChanged.Change.RESUMED
-                        && one.node().equals(message.to())
-                        && one.atNanos() > message.arrivedNanos()
-                        && one.atNanos() <= message.atNanos())
+                .filter(processChanged -> processChanged.change() == ProcessChanged.Change.RESUMED
+                        && processChanged.node().equals(message.to())
+                        && processChanged.atNanos() > message.arrivedNanos()
+                        && processChanged.atNanos() <= message.atNanos())
                 .reduce((one, last) -> last)
                 .map(woke -> story.trace()
                         .of(Delivered.class)
-                        .filter(one -> one.to().equals(message.to())
-                                && one.arrivedNanos() < woke.atNanos()
-                                && one.atNanos() >= woke.atNanos())
+                        .filter(delivered -> delivered.to().equals(message.to())
+                                && delivered.arrivedNanos() < woke.atNanos()
+                                && delivered.atNanos() >= woke.atNanos())
                         .toList())
                 .orElse(List.of());
         return new WakeOrder(story, message, waited);
@@ -47,18 +47,18 @@ record WakeOrder(StoryBuilder story, Delivered message, List<Delivered> waited) 
      */
     Optional<Delivered> next() {
         List<Delivered> later = waited.stream()
-                .dropWhile(one -> !one.equals(message))
-                .filter(one -> !one.from().equals(message.from()))
+                .dropWhile(delivered -> !delivered.equals(message))
+                .filter(delivered -> !delivered.from().equals(message.from()))
                 .sorted(Comparator.comparingLong(Delivered::arrivedNanos))
                 .toList();
         List<NodeId> nodes = story.nodes();
         RoleSpan own = story.timeline().role(message.to(), message.atNanos() - 1);
         return Stream.<Predicate<Delivered>>of(
-                        one -> own != null && namesLaterEpoch(one, own),
-                        one -> nodes.contains(one.from()) && bringsChange(one),
-                        one -> isFollowed(one) || isToldRequest(one),
-                        one -> nodes.contains(one.from())
-                                && one.arrivedNanos() < message.arrivedNanos())
+                        delivered -> own != null && namesLaterEpoch(delivered, own),
+                        delivered -> nodes.contains(delivered.from()) && bringsChange(delivered),
+                        delivered -> isFollowed(delivered) || isToldRequest(delivered),
+                        delivered -> nodes.contains(delivered.from())
+                                && delivered.arrivedNanos() < message.arrivedNanos())
                 .flatMap(matters -> later.stream().filter(matters).findFirst().stream())
                 .findFirst();
     }
@@ -66,10 +66,10 @@ record WakeOrder(StoryBuilder story, Delivered message, List<Delivered> waited) 
     /** Says that another request of the story came first, although it had arrived later. */
     Optional<Step.Disturbed> overtaker() {
         return waited.stream()
-                .takeWhile(one -> !one.equals(message))
-                .filter(one -> !one.from().equals(message.from())
-                        && one.arrivedNanos() > message.arrivedNanos()
-                        && isToldRequest(one))
+                .takeWhile(delivered -> !delivered.equals(message))
+                .filter(delivered -> !delivered.from().equals(message.from())
+                        && delivered.arrivedNanos() > message.arrivedNanos()
+                        && isToldRequest(delivered))
                 .findFirst()
                 .flatMap(first -> story.trace()
                         .of(Sent.class)
@@ -83,9 +83,9 @@ record WakeOrder(StoryBuilder story, Delivered message, List<Delivered> waited) 
         return story.told()
                 .all(Claim.OfOperation.class)
                 .map(Claim.OfOperation::operation)
-                .anyMatch(one -> one.client().equals(request.from())
-                        && one.invokedNanos() <= request.arrivedNanos()
-                        && request.atNanos() <= one.returnedNanos());
+                .anyMatch(operation -> operation.client().equals(request.from())
+                        && operation.invokedNanos() <= request.arrivedNanos()
+                        && request.atNanos() <= operation.returnedNanos());
     }
 
     private static boolean namesLaterEpoch(Delivered other, RoleSpan own) {

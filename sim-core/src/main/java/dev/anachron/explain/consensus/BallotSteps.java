@@ -70,7 +70,7 @@ public final class BallotSteps {
         if (quorums.size() < 2 || acceptances(all).findAny().isEmpty()) {
             return steps;
         }
-        Quorum earlier = quorums.get(0);
+        Quorum earlier = quorums.getFirst();
         List<Noted> kept = acceptances(all)
                 .filter(noted -> value(noted).equals(value(earlier.noted()))
                         && ballot(noted) >= earlier.ballot())
@@ -85,7 +85,7 @@ public final class BallotSteps {
             ProposalSteps proposals = new ProposalSteps(facts);
             steps.addAll(
                     ballot(rival.get()) == earlier.ballot()
-                            ? proposals.ofOneBallot(kept.get(0), rival.get())
+                            ? proposals.ofOneBallot(kept.getFirst(), rival.get())
                             : proposals.ofHigherBallot(kept, rival.get()));
         }
         quorums.forEach(quorum -> miscounted(quorum).ifPresent(steps::add));

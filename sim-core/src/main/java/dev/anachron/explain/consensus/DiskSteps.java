@@ -66,7 +66,7 @@ public record DiskSteps(NodeFacts facts) {
                         .map(Span::began)
                         .filter(strike -> mayLoseData(strike, crash)))
                 .toList();
-        return suspects.size() == 1 ? suspects.get(0) : null;
+        return suspects.size() == 1 ? suspects.getFirst() : null;
     }
 
     private boolean mayLoseData(FaultChanged strike, Span<ProcessChanged> crash) {

@@ -63,7 +63,7 @@ public record LogSteps(NodeFacts facts) {
             Optional.ofNullable(commit).flatMap(this::shortfall).ifPresent(steps::add);
             if (new Claims(steps).has(ConsensusClaim.Members.class)) {
                 Stream.concat(successor.stream(), Stream.ofNullable(commit).map(Committed::noted))
-                        .forEach(one -> facts.members(one).ifPresent(steps::add));
+                        .forEach(noted -> facts.members(noted).ifPresent(steps::add));
             }
         }
         if (steps.isEmpty() && commit != null && commit.old()) {

@@ -135,7 +135,7 @@ public record ProposalSteps(NodeFacts facts) {
         List<Replies.Reply> round = round(replies, rival);
         Noted decision = proposal.began() instanceof Noted role ? role : rival;
         List<Replies.Reply> promises = round.stream()
-                .filter(reply -> reply.type().equals(round.get(round.size() - 1).type())
+                .filter(reply -> reply.type().equals(round.getLast().type())
                         && replies.flaw(reply, round, decision).isEmpty())
                 .toList();
         List<Claim> steps = new ArrayList<>();
@@ -186,7 +186,7 @@ public record ProposalSteps(NodeFacts facts) {
                 forgot(accepted, reply.sent().atNanos()).ifPresent(steps::add);
                 steps.add(new Reported(message.atNanos(), message, accepted, false));
             } else if (steps.isEmpty() && accepted == null && !its.isEmpty()) {
-                steps.add(brokePromise(its.get(0), ballot, reply.sent().atNanos()));
+                steps.add(brokePromise(its.getFirst(), ballot, reply.sent().atNanos()));
             }
         }
         return Collections.unmodifiableList(steps);

@@ -138,7 +138,7 @@ final class Replies {
                         DescriptionSearch.saysNumber(reply.message().message(), era, epoch))
                 .toList();
         return named.stream()
-                .filter(reply -> reply.type().equals(named.get(named.size() - 1).type()))
+                .filter(reply -> reply.type().equals(named.getLast().type()))
                 .toList();
     }
 

@@ -60,14 +60,15 @@ public record VoteSteps(NodeFacts facts) {
         List<Replies.Reply> round = replies.round(role.era(), role.epoch());
         return round.stream()
                 .flatMap(reply -> replies.flaw(reply, round, election).stream())
-                .filter(one -> one.decided() || one.flaw() != Miscounted.Flaw.REFUSAL)
+                .filter(miscounted ->
+                        miscounted.decided() || miscounted.flaw() != Miscounted.Flaw.REFUSAL)
                 .reduce((one, later) -> later);
     }
 
     /** How several nodes came to lead one epoch. */
     public List<Claim> ofRivals(List<Noted> elections) {
         List<Claim> steps = new ArrayList<>();
-        Noted last = elections.get(elections.size() - 1);
+        Noted last = elections.getLast();
         List<NodeId> rivals = elections.stream().map(Noted::node).toList();
         Map<NodeId, Noted> firsts = new TreeMap<>();
         for (Noted vote : facts.upTo(last)

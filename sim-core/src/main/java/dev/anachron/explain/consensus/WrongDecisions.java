@@ -77,13 +77,13 @@ public record WrongDecisions(NodeFacts facts, Claims story) {
     /** The rule that a node gave for a decision of the story, or else for a change of members before an election. */
     public Optional<Claim> rule() {
         List<Reason> rules = facts.part().trace().reasons().stream()
-                .filter(one -> one.kind() == Reason.Kind.ACTS)
+                .filter(reason -> reason.kind() == Reason.Kind.ACTS)
                 .toList();
         if (rules.isEmpty() || story.has(ReplicationClaim.Rule.class)) {
             return Optional.empty();
         }
         List<Noted> decisions = story.all(Decision.class)
-                .filter(one -> one instanceof Elected || one instanceof Quorum)
+                .filter(decision -> decision instanceof Elected || decision instanceof Quorum)
                 .map(Decision::noted)
                 .toList();
         List<Noted> changes = story.last(Elected.class).stream()
@@ -170,13 +170,13 @@ public record WrongDecisions(NodeFacts facts, Claims story) {
         if (step instanceof Step.Stated stated) {
             Noted noted = stated.noted();
             return story.all(Decision.class)
-                            .anyMatch(one ->
-                                    one.noted().equals(noted) && !(one instanceof Miscounted))
+                            .anyMatch(decision -> decision.noted().equals(noted)
+                                    && !(decision instanceof Miscounted))
                     || (noted.fact() instanceof Fact.Voted
                             && !story.has(VotedTwice.class)
                             && story.all(Elected.class)
-                                    .anyMatch(one -> one.voters().contains(noted.node())
-                                            && NodeFacts.epoch(one.noted())
+                                    .anyMatch(elected -> elected.voters().contains(noted.node())
+                                            && NodeFacts.epoch(elected.noted())
                                                     == NodeFacts.epoch(noted)));
         } else if (step instanceof ReplicationClaim.Gone gone) {
             return (gone.event() instanceof Noted
@@ -185,7 +185,7 @@ public record WrongDecisions(NodeFacts facts, Claims story) {
                                             && !story.first(ReplicationClaim.Gone.class)
                                                     .equals(Optional.of(gone)))))
                     || story.all(Removed.class)
-                            .anyMatch(one -> one.noted().equals(gone.event())
+                            .anyMatch(removed -> removed.noted().equals(gone.event())
                                     && gone.nodes().size() == 1);
         } else if (step instanceof ReplicationClaim.Made
                 || step instanceof ReplicationClaim.Holders) {
@@ -195,9 +195,10 @@ public record WrongDecisions(NodeFacts facts, Claims story) {
             return (how == null || how.effect() != Disturbance.Effect.ALTERED)
                     && (story.has(Proposed.class)
                             || story.all(Miscounted.class)
-                                    .anyMatch(one -> one.reply().equals(late.message())));
+                                    .anyMatch(miscounted ->
+                                            miscounted.reply().equals(late.message())));
         } else if (step instanceof ReplicationClaim.ElectedWithout) {
-            return story.all(Elected.class).anyMatch(one -> one.lacked() != null);
+            return story.all(Elected.class).anyMatch(elected -> elected.lacked() != null);
         }
         return step instanceof Step.Outdated
                 ? story.has(Miscounted.class) || story.has(Quorum.class)

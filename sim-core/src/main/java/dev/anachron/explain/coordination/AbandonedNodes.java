@@ -31,12 +31,12 @@ final class AbandonedNodes {
         }
         long middleNanos = fromNanos + (toNanos - fromNanos) / 2;
         return run.history().operations().stream()
-                .filter(one -> one.client().equals(client)
-                        && one.command() instanceof Command.Acquire
-                        && one.invokedNanos() <= middleNanos
-                        && one.returnedNanos() >= toNanos)
+                .filter(operation -> operation.client().equals(client)
+                        && operation.command() instanceof Command.Acquire
+                        && operation.invokedNanos() <= middleNanos
+                        && operation.returnedNanos() >= toNanos)
                 .findFirst()
-                .map(one -> one.command().key())
+                .map(operation -> operation.command().key())
                 .flatMap(lock -> abandoned(
                                 lock, queue(lock, middleNanos, toNanos, run.trace()), toNanos, run)
                         .or(() -> timedOut(lock, middleNanos, toNanos, run.trace())
@@ -69,8 +69,8 @@ final class AbandonedNodes {
         if (queue.isEmpty()) {
             return Optional.empty();
         }
-        Fact.Apply head = (Fact.Apply) queue.get(0).fact();
-        ZnodeRequest creation = creation(queue.get(0));
+        Fact.Apply head = (Fact.Apply) queue.getFirst().fact();
+        ZnodeRequest creation = creation(queue.getFirst());
         Command release = new Command.Release(lock, head.entry().position());
         boolean stillListed = run.trace()
                 .of(Noted.class)
@@ -82,12 +82,12 @@ final class AbandonedNodes {
                         && (asked.verb() == ZnodeRequest.Verb.DELETE
                                 || asked.verb() == ZnodeRequest.Verb.END));
         return run.history().operations().stream()
-                .filter(one -> one.ok()
-                        && one.command().equals(release)
-                        && one.returnedNanos() < untilNanos)
+                .filter(operation -> operation.ok()
+                        && operation.command().equals(release)
+                        && operation.returnedNanos() < untilNanos)
                 .findFirst()
-                .<Claim>map(one ->
-                        new CoordinationClaim.NotDeleted(one.returnedNanos(), one, untilNanos))
+                .<Claim>map(operation -> new CoordinationClaim.NotDeleted(
+                        operation.returnedNanos(), operation, untilNanos))
                 .or(() -> queue.stream()
                         .skip(1)
                         .filter(noted -> creation.equals(creation(noted)))

@@ -57,7 +57,7 @@ public final class LockStory {
     private static List<Claim> tell(
             Operation write, Hold own, List<Noted> taken, Holds holds, StoryBuilder story) {
         History history = story.part.history();
-        Noted late = taken.get(taken.size() - 1);
+        Noted late = taken.getLast();
         Noted newer = taken.stream()
                 .filter(noted -> noted.node().equals(late.node())
                         && FencedWrites.command(noted).token() > own.token())
@@ -77,9 +77,9 @@ public final class LockStory {
         for (Hold hold : next == null ? List.of(own) : List.of(own, next)) {
             story.state(hold.given());
             since(hold, history)
-                    .filter(one -> one.ok()
-                            && one.isRead()
-                            && one.command().key().equals(write.command().key()))
+                    .filter(operation -> operation.ok()
+                            && operation.isRead()
+                            && operation.command().key().equals(write.command().key()))
                     .findFirst()
                     .ifPresent(read ->
                             story.add(new Step.Seen(read.returnedNanos(), read, null, List.of())));
@@ -96,10 +96,10 @@ public final class LockStory {
         long endNanos = story.latestNanos(0);
         Optional<Step.Taken> second = Stream.ofNullable(next)
                 .flatMap(hold -> since(hold, history)
-                        .filter(one -> one.command() instanceof Command.Write other
+                        .filter(operation -> operation.command() instanceof Command.Write other
                                 && other.token() == hold.token()))
                 .findFirst()
-                .flatMap(one -> taking(one, story))
+                .flatMap(operation -> taking(operation, story))
                 .filter(step -> step.atNanos() <= endNanos);
         second.ifPresent(story::add);
         return story.end(
@@ -126,8 +126,8 @@ public final class LockStory {
     /** The operations of a holder since it was given the lock. */
     private static Stream<Operation> since(Hold hold, History history) {
         return history.operations().stream()
-                .filter(one -> one.client().equals(hold.client())
-                        && one.invokedNanos() >= hold.given().atNanos());
+                .filter(operation -> operation.client().equals(hold.client())
+                        && operation.invokedNanos() >= hold.given().atNanos());
     }
 
     private static void tellOtherWrites(
@@ -175,7 +175,7 @@ public final class LockStory {
                 ? null
                 : story.trace()
                         .of(Delivered.class)
-                        .filter(one -> one.number() == ended.cause())
+                        .filter(delivered -> delivered.number() == ended.cause())
                         .findFirst()
                         .orElse(null);
         if (input != null

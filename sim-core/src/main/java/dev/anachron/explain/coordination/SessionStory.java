@@ -25,7 +25,7 @@ public final class SessionStory {
 
     /** Tells of the facts of the verdict; the last one broke the promise. */
     public static List<Claim> of(List<Noted> facts, StoryBuilder story) {
-        Noted last = facts.get(facts.size() - 1);
+        Noted last = facts.getLast();
         if (last.fact() instanceof Fact.SessionEnds) {
             return ofEarlyEnd(last, story);
         }
@@ -46,7 +46,7 @@ public final class SessionStory {
         tellAnswers(facts, story);
         facts.forEach(story::goBackFrom);
         return story.end(
-                recent.isEmpty() ? 0 : recent.get(0).atNanos(),
+                recent.isEmpty() ? 0 : recent.getFirst().atNanos(),
                 last.atNanos(),
                 facts.size() > 1 ? new Conclusion.Broken(last.atNanos(), facts) : null);
     }
@@ -66,21 +66,24 @@ public final class SessionStory {
             Noted noted = (Noted) event;
             if (noted.fact() instanceof Fact.Informed
                     && !links.isEmpty()
-                    && links.get(0).input() instanceof Delivered answer) {
+                    && links.getFirst().input() instanceof Delivered answer) {
                 story.add(new Step.Informed(noted.atNanos(), noted, answer.from()));
                 story.trace()
                         .of(Delivered.class)
-                        .takeWhile(one -> one.atNanos() < noted.atNanos())
-                        .filter(one -> one.atNanos() > facts.get(0).atNanos()
-                                && one.from().equals(noted.node())
-                                && one.to().equals(answer.from())
-                                && one.message() instanceof SessionMessage.Connect)
+                        .takeWhile(delivered -> delivered.atNanos() < noted.atNanos())
+                        .filter(delivered ->
+                                delivered.atNanos() > facts.getFirst().atNanos()
+                                        && delivered.from().equals(noted.node())
+                                        && delivered.to().equals(answer.from())
+                                        && delivered.message() instanceof SessionMessage.Connect)
                         .reduce((one, later) -> later)
-                        .ifPresent(one -> story.add(new CoordinationClaim.Connected(
-                                one.atNanos(),
-                                one.from(),
-                                one.to(),
-                                ((SessionMessage.Connect) one.message()).seen().position())));
+                        .ifPresent(delivered -> story.add(new CoordinationClaim.Connected(
+                                delivered.atNanos(),
+                                delivered.from(),
+                                delivered.to(),
+                                ((SessionMessage.Connect) delivered.message())
+                                        .seen()
+                                        .position())));
             }
         });
     }

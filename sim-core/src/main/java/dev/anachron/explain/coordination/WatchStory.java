@@ -30,13 +30,13 @@ public final class WatchStory {
     public static List<Claim> ofCopy(Operation read, StoryBuilder story) {
 
         List<Operation> writes = story.part.history().operations().stream()
-                .filter(one -> one.ok()
-                        && !one.isRead()
-                        && one.precedes(read)
-                        && one.command().key().equals(read.command().key()))
+                .filter(operation -> operation.ok()
+                        && !operation.isRead()
+                        && operation.precedes(read)
+                        && operation.command().key().equals(read.command().key()))
                 .toList();
         Optional<Operation> missed = writes.stream()
-                .filter(one -> read.version().precedes(one.version()))
+                .filter(write -> read.version().precedes(write.version()))
                 .findFirst();
         List<Claim> contacts = missed.isEmpty()
                 ? List.of()
@@ -46,10 +46,11 @@ public final class WatchStory {
         }
         Operation write = missed.orElseThrow();
         StoryBuilder.last(writes.subList(0, writes.indexOf(write) + 1), 2)
-                .forEach(one -> story.add(new Step.Acknowledged(one.returnedNanos(), one)));
+                .forEach(operation ->
+                        story.add(new Step.Acknowledged(operation.returnedNanos(), operation)));
         contacts.forEach(story::add);
         story.add(new CoordinationClaim.OldCopy(
-                read.returnedNanos(), read, write, why(read, contacts.get(contacts.size() - 1))));
+                read.returnedNanos(), read, write, why(read, contacts.getLast())));
         return story.end(write.invokedNanos(), read.returnedNanos(), null);
     }
 
@@ -102,7 +103,7 @@ public final class WatchStory {
             return List.of();
         }
         Wakings.Waking most = Collections.max(
-                all, Comparator.comparingInt(one -> one.clients().size()));
+                all, Comparator.comparingInt(waking -> waking.clients().size()));
         List<Claim> steps = SessionSteps.of(story.part);
         StoryBuilder.last(
                         steps.subList(0, steps.indexOf(new Step.Woken(most.atNanos(), most)) + 1),
@@ -110,7 +111,7 @@ public final class WatchStory {
                 .forEach(story::add);
         story.add(new CoordinationClaim.Herd(
                 most.atNanos(),
-                all.stream().mapToLong(one -> one.clients().size()).sum(),
+                all.stream().mapToLong(waking -> waking.clients().size()).sum(),
                 most.clients().size()));
         return story.end(0, most.atNanos(), null);
     }

@@ -50,9 +50,9 @@ final class BelievedAnswers {
                 .filter(got -> got.atNanos() >= operation.returnedNanos())
                 .toList();
         if (!late.isEmpty()) {
-            Value truth = value(late.get(0));
+            Value truth = value(late.getFirst());
             story.add(new ReplicationClaim.Contradicted(
-                    late.get(0).atNanos(),
+                    late.getFirst().atNanos(),
                     operation,
                     senders(late.stream().filter(got -> value(got).equals(truth))),
                     truth));

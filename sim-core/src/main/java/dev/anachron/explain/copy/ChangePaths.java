@@ -291,12 +291,12 @@ final class ChangePaths {
         CausalGraph.causes(story.trace().events(), facts).forEach((event, links) -> {
             Noted noted = (Noted) event;
             Fact.Written older = versions.write(((Fact.Stored) noted.fact()).version());
-            NodeId from = !links.isEmpty() && links.get(0).input() instanceof Delivered message
+            NodeId from = !links.isEmpty() && links.getFirst().input() instanceof Delivered message
                     ? message.from()
                     : null;
             var hints = versions.older.getOrDefault(noted, Collections.emptySortedSet());
             boolean hint = from != null && hints.contains(from);
-            var received = facts.stream().filter(one -> one.cause() != TraceEvent.NO_INPUT);
+            var received = facts.stream().filter(fact -> fact.cause() != TraceEvent.NO_INPUT);
             boolean first = hint || received.noneMatch(one -> one.node().equals(from));
             boolean known = from == null ? noted.cause() == TraceEvent.NO_INPUT : first;
             if (older != null

@@ -31,7 +31,7 @@ public final class ChangesStory {
     public static List<Claim> of(List<Operation> changes, StoryBuilder story) {
         Operation last =
                 Collections.max(changes, Comparator.comparingLong(Operation::invokedNanos));
-        Operation first = changes.get(changes.get(0).equals(last) ? changes.size() - 1 : 0);
+        Operation first = changes.get(changes.getFirst().equals(last) ? changes.size() - 1 : 0);
         boolean apart = changes.size() == 2
                 && !first.precedes(last)
                 && WriteOrder.of(story.part).leaderless()
@@ -72,7 +72,8 @@ public final class ChangesStory {
     /** The story of a name that two clients took; empty if none looked first, or if a read was stale. */
     public static List<Claim> ofDoubleClaim(List<Operation> blamed, StoryBuilder story) {
         List<Operation> looks = blamed.stream().filter(Operation::isRead).toList();
-        List<Operation> writes = blamed.stream().filter(one -> !one.isRead()).toList();
+        List<Operation> writes =
+                blamed.stream().filter(operation -> !operation.isRead()).toList();
         if (looks.isEmpty()
                 || writes.size() != 2
                 || looks.stream()
@@ -80,15 +81,15 @@ public final class ChangesStory {
                                 look -> writes.stream().anyMatch(write -> write.precedes(look)))) {
             return List.of();
         }
-        Operation look = looks.get(looks.size() - 1);
-        int own = writes.get(0).client().equals(look.client()) ? 0 : 1;
+        Operation look = looks.getLast();
+        int own = writes.getFirst().client().equals(look.client()) ? 0 : 1;
         if (writes.get(own).command().conditional()) {
             return List.of();
         }
-        blamed.forEach(one -> story.add(RetryStory.result(one)));
+        blamed.forEach(operation -> story.add(RetryStory.result(operation)));
         long endNanos = story.latestNanos(0);
         return story.end(
-                looks.get(0).invokedNanos(),
+                looks.getFirst().invokedNanos(),
                 endNanos,
                 new Conclusion.BothTook(endNanos, writes.get(own), look, writes.get(1 - own)));
     }

@@ -17,27 +17,27 @@ public final class EmptyReadStory {
 
     /** Tells of the first of these reads. */
     public static List<Claim> of(List<Operation> empty, StoryBuilder story) {
-        Operation read = empty.get(0);
+        Operation read = empty.getFirst();
         List<Operation> changes = story.part.history().operations().stream()
-                .filter(one -> one.ok()
-                        && !one.isRead()
-                        && one.command().key().equals(read.command().key())
-                        && one.invokedNanos() < read.returnedNanos())
+                .filter(operation -> operation.ok()
+                        && !operation.isRead()
+                        && operation.command().key().equals(read.command().key())
+                        && operation.invokedNanos() < read.returnedNanos())
                 .sorted(Comparator.comparing(Operation::version))
                 .toList();
-        Operation deletion = changes.get(changes.size() - 1);
+        Operation deletion = changes.getLast();
         if (!(deletion.command() instanceof Command.Delete)) {
             return ReadStory.of(WrongAnswers.of(read, List.of(read), story.part), story);
         }
         List<Operation> writes = StoryBuilder.last(
                 changes.stream()
-                        .filter(one -> one.command() instanceof Command.Write)
+                        .filter(change -> change.command() instanceof Command.Write)
                         .toList(),
                 2);
-        Operation last = writes.get(writes.size() - 1);
+        Operation last = writes.getLast();
         story.add(
-                last.invokedNanos() < writes.get(0).invokedNanos()
-                        ? new Step.Belated(last.returnedNanos(), last, writes.get(0))
+                last.invokedNanos() < writes.getFirst().invokedNanos()
+                        ? new Step.Belated(last.returnedNanos(), last, writes.getFirst())
                         : new Step.Acknowledged(last.returnedNanos(), last));
         story.add(new Step.Acknowledged(deletion.returnedNanos(), deletion));
         return story.end(

@@ -72,7 +72,7 @@ final class Executions {
     /** In the order in which they began. */
     List<Attempts> repeated() {
         return bySerial.values().stream()
-                .filter(one -> one.executions.size() > 1)
+                .filter(attempts -> attempts.executions.size() > 1)
                 .toList();
     }
 
@@ -137,9 +137,9 @@ final class Executions {
                 .distinct()
                 .toList();
         if (requests.size() == 1) {
-            long beganNanos = requests.get(0).requests.get(0).atNanos();
+            long beganNanos = requests.getFirst().requests.getFirst().atNanos();
             entries.forEach((entry, noted) -> add(
-                    noted.atNanos() >= beganNanos ? requests.get(0) : null,
+                    noted.atNanos() >= beganNanos ? requests.getFirst() : null,
                     new Execution(noted, server, entry)));
         }
     }

@@ -31,14 +31,15 @@ public final class ForeignMarkers {
                                 : Version.NONE)
                         .orElse(Version.NONE);
         List<Operation> sources = run.history().operations().stream()
-                .filter(one -> one.ok()
-                        && one.client().owner().equals(read.client().owner())
-                        && one.precedes(read))
-                .filter(one -> !demanded.equals(Version.NONE)
-                        && demanded.equals(one.isRead() ? one.position() : one.version()))
+                .filter(operation -> operation.ok()
+                        && operation.client().owner().equals(read.client().owner())
+                        && operation.precedes(read))
+                .filter(operation -> !demanded.equals(Version.NONE)
+                        && demanded.equals(
+                                operation.isRead() ? operation.position() : operation.version()))
                 .toList();
         return sources.stream()
-                        .anyMatch(one -> shards.of(one.command().key())
+                        .anyMatch(source -> shards.of(source.command().key())
                                 .equals(shards.of(read.command().key())))
                 ? Optional.empty()
                 : sources.stream()

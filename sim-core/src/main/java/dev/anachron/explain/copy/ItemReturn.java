@@ -136,13 +136,13 @@ final class ItemReturn {
                         .filter(copy -> copy.atNanos() < removedNanos)
                         .isPresent()
                 || story.part.history().operations().stream()
-                        .anyMatch(one -> one.ok()
-                                && one.command() instanceof Command.Insert insert
+                        .anyMatch(operation -> operation.ok()
+                                && operation.command() instanceof Command.Insert insert
                                 && insert.key().equals(remove.key())
                                 && insert.item().equals(remove.item())
-                                && one.precedes(removal)
+                                && operation.precedes(removal)
                                 && node != null
-                                && node.equals(one.servedBy()));
+                                && node.equals(operation.servedBy()));
     }
 
     /** What the node said that its merge of this copy had dropped. */

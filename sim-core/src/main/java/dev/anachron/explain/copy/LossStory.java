@@ -38,7 +38,7 @@ public final class LossStory {
         FinalState state = story.trace().aftermath().finalState();
         Value remaining = state == null || told == null
                 ? null
-                : state.values(told.command().key()).get(0);
+                : state.values(told.command().key()).getFirst();
         long toldNanos = story.latestNanos(told == null ? 0 : told.returnedNanos());
         // If no event shows the loss, the story goes on to the next fault.
         long atNanos = story.timeline().faults().stream()
@@ -71,7 +71,8 @@ public final class LossStory {
             // No message could have saved a write that lost to an earlier one.
             if (story.told()
                     .all(ReplicationClaim.Outnumbered.class)
-                    .noneMatch(one -> one.winner().atNanos() <= one.loser().atNanos())) {
+                    .noneMatch(outnumbered -> outnumbered.winner().atNanos()
+                            <= outnumbered.loser().atNanos())) {
                 paths.tellMessages(
                         lacking.stream().filter(node -> !copies.got(node)).toList(),
                         Math.max(lostNanos, told.returnedNanos()));

@@ -45,20 +45,20 @@ public record QuorumSets(StoryBuilder story, Change change) {
                 .orElse(0);
         Operation read = run.history()
                 .reads()
-                .filter(one -> run.history().circumstances().leaderless()
-                        && one.servedBy() != null
-                        && !one.version().equals(Version.NONE))
-                .min(Comparator.comparing(one -> one.invokedNanos() < faultNanos))
+                .filter(operation -> run.history().circumstances().leaderless()
+                        && operation.servedBy() != null
+                        && !operation.version().equals(Version.NONE))
+                .min(Comparator.comparing(operation -> operation.invokedNanos() < faultNanos))
                 .orElse(null);
         if (read == null) {
             return List.of();
         }
         StoryBuilder story = new StoryBuilder(run.part(read));
         story.part.history().operations().stream()
-                .filter(one -> one.ok()
-                        && !one.isRead()
-                        && one.version().equals(read.version())
-                        && one.precedes(read))
+                .filter(operation -> operation.ok()
+                        && !operation.isRead()
+                        && operation.version().equals(read.version())
+                        && operation.precedes(read))
                 .limit(1)
                 .map(Change::of)
                 .forEach(change -> {
@@ -86,7 +86,7 @@ public record QuorumSets(StoryBuilder story, Change change) {
         }
         return story.told()
                 .all(ReplicationClaim.Confirmed.class)
-                .flatMap(one -> one.replicas().stream())
+                .flatMap(confirmed -> confirmed.replicas().stream())
                 .toList();
     }
 
@@ -207,7 +207,7 @@ public record QuorumSets(StoryBuilder story, Change change) {
         if (then.presence() instanceof VersionPresence versions
                 && versions.key().equals(read.command().key())) {
             List<HeldVersion> replicas = exchange.heard().stream()
-                    .map(one -> held(one.replica(), one.version(), versions))
+                    .map(heard -> held(heard.replica(), heard.version(), versions))
                     .toList();
             if ((mayBeOnlyAccepted() && HeldVersion.currentNodes(replicas).isEmpty())
                     || replicas.stream().anyMatch(held -> hasAsSibling(held, then, versions))) {
@@ -262,8 +262,7 @@ public record QuorumSets(StoryBuilder story, Change change) {
                             .crashes(node, 0)
                             .noneMatch(crash -> crash.fromNanos() <= atNanos)
                     && (state == null || !state.keepsHint(change.version()))) {
-                others.add(held(
-                        node, own.isEmpty() ? Version.NONE : own.get(own.size() - 1), versions));
+                others.add(held(node, own.isEmpty() ? Version.NONE : own.getLast(), versions));
             }
         }
         return List.copyOf(others);

@@ -84,19 +84,19 @@ public final class ReadStory {
                     atNanos, answer, change, wrong.sinceNanos(), change.operation() != null);
         }
         List<Operation> changes = story.part.history().operations().stream()
-                .filter(one -> !one.isRead()
-                        && one.command().key().equals(answer.command().key()))
+                .filter(operation -> !operation.isRead()
+                        && operation.command().key().equals(answer.command().key()))
                 .toList();
         long least = changes.stream()
-                .filter(one -> one.ok() && one.precedes(answer))
+                .filter(operation -> operation.ok() && operation.precedes(answer))
                 .mapToLong(Operations::delta)
                 .sum();
         if (answer.isRead()
                 && answer.value() instanceof Value.Int sum
                 && sum.number() < least
                 && changes.stream()
-                        .allMatch(one ->
-                                one.command() instanceof Command.Add add && add.delta() > 0)) {
+                        .allMatch(operation -> operation.command() instanceof Command.Add add
+                                && add.delta() > 0)) {
             return new Conclusion.ShortSum(atNanos, answer, least);
         }
         return WrongAnswers.isUnwritten(answer, story.part.history())
@@ -139,10 +139,10 @@ public final class ReadStory {
             tellWithoutChange(blamed);
         }
         List<Operation> reads = blamed.stream()
-                .filter(one -> one.ok()
-                        && one.isRead()
-                        && one.id() != answer.id()
-                        && one.invokedNanos() < answeredNanos)
+                .filter(operation -> operation.ok()
+                        && operation.isRead()
+                        && operation.id() != answer.id()
+                        && operation.invokedNanos() < answeredNanos)
                 .toList();
         StoryBuilder.last(reads, OTHER_READS_AT_MOST).forEach(read -> tellOther(read, wrong));
         tellExchange(wrong.item());
@@ -390,23 +390,23 @@ public final class ReadStory {
         if (unnoted.applies()) {
             unnoted.tellMerge(key, 0, exchange.answeredNanos(), reason -> true);
             blamed.stream()
-                    .filter(one -> one.ok()
-                            && !one.isRead()
-                            && !one.equals(answer)
-                            && !one.precedes(answer))
+                    .filter(operation -> operation.ok()
+                            && !operation.isRead()
+                            && !operation.equals(answer)
+                            && !operation.precedes(answer))
                     .limit(1)
-                    .forEach(one -> story.add(RetryStory.result(one)));
+                    .forEach(operation -> story.add(RetryStory.result(operation)));
         }
         story.part.history().operations().stream()
-                .filter(one -> one.ok()
-                        && one.command().equals(new Command.Delete(key))
-                        && one.precedes(answer))
+                .filter(operation -> operation.ok()
+                        && operation.command().equals(new Command.Delete(key))
+                        && operation.precedes(answer))
                 .reduce((one, later) -> later)
                 .ifPresent(deletion -> Survivors.tell(Change.of(deletion), answer, story));
         List<Value> siblings =
                 answer.value() instanceof Value.Siblings all ? all.values() : List.of();
         List<Operation> writers = story.part.history().operations().stream()
-                .filter(one -> one.command() instanceof Command.Write write
+                .filter(operation -> operation.command() instanceof Command.Write write
                         && write.key().equals(key)
                         && siblings.contains(write.value()))
                 .toList();
@@ -414,7 +414,8 @@ public final class ReadStory {
             ChangesStory.tellUnread(writers.get(1), writers.get(0), story);
         }
         for (Operation change : Stream.concat(blamed.stream(), writers.stream())
-                .filter(one -> one.ok() && !one.isRead() && one.precedes(answer))
+                .filter(operation ->
+                        operation.ok() && !operation.isRead() && operation.precedes(answer))
                 .toList()) {
             new ChangePaths(story, Change.of(change), exchange.answeredNanos()).tellMade();
         }

@@ -47,16 +47,16 @@ final class RetryStory {
                         untilNanos,
                         story.trace())
                 .repeated().stream()
-                        .filter(one -> history.find(one.operation)
+                        .filter(attempts -> history.find(attempts.operation)
                                 .filter(request -> VersionConflicts.overwrites(request.command())
-                                        ? isShownAgain(one, answer, blamed, surplus)
+                                        ? isShownAgain(attempts, answer, blamed, surplus)
                                         : surplus)
                                 .isPresent())
-                        .min(Comparator.comparing(one ->
-                                blamed.stream().noneMatch(other -> other.id() == one.operation)))
-                        .map(one -> tell(
-                                one,
-                                history.find(one.operation).orElseThrow(),
+                        .min(Comparator.comparing(attempts -> blamed.stream()
+                                .noneMatch(other -> other.id() == attempts.operation)))
+                        .map(attempts -> tell(
+                                attempts,
+                                history.find(attempts.operation).orElseThrow(),
                                 answer,
                                 blamed,
                                 story));
@@ -87,15 +87,14 @@ final class RetryStory {
                 second.event().atNanos(), operation, second.node(), second.version(), true));
         story.goBackFrom(second.event());
         List<Operation> others = blamed.stream()
-                .filter(one -> one.ok()
-                        && !one.equals(operation)
-                        && !one.equals(answer)
-                        && !answer.precedes(one))
+                .filter(request -> request.ok()
+                        && !request.equals(operation)
+                        && !request.equals(answer)
+                        && !answer.precedes(request))
                 .toList();
-        StoryBuilder.last(others, 2).forEach(one -> story.add(result(one)));
+        StoryBuilder.last(others, 2).forEach(request -> story.add(result(request)));
         story.add(result(answer));
-        long lastNanos =
-                attempts.executions.get(attempts.executions.size() - 1).event().atNanos();
+        long lastNanos = attempts.executions.getLast().event().atNanos();
         return new Conclusion.DoneAgain(
                 story.latestNanos(lastNanos), operation, attempts.executions.size());
     }
@@ -116,7 +115,7 @@ final class RetryStory {
         List<Delivered> arrivals = attempts.arrivals.stream()
                 .filter(got -> got.atNanos() <= againNanos)
                 .toList();
-        Delivered last = arrivals.isEmpty() ? null : arrivals.get(arrivals.size() - 1);
+        Delivered last = arrivals.isEmpty() ? null : arrivals.getLast();
         if (last != null
                 && last.disturbance() != null
                 && last.disturbance().effect() == Disturbance.Effect.DUPLICATED) {
@@ -127,7 +126,7 @@ final class RetryStory {
             return;
         }
         attempts.requests.stream()
-                .filter(sent -> sent.atNanos() > attempts.requests.get(0).atNanos()
+                .filter(sent -> sent.atNanos() > attempts.requests.getFirst().atNanos()
                         && arrivals.stream().anyMatch(got -> got.id() == sent.id()))
                 .reduce((one, later) -> later)
                 .ifPresent(retry -> {

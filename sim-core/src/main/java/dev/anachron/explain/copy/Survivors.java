@@ -64,8 +64,8 @@ final class Survivors {
         }
         Survivors search = new Survivors(story, read, exchange, copies, made);
         Optional<Noted> survivor = search.find(change);
-        survivor.ifPresent(one -> story.add(new ReplicationClaim.Survived(
-                Math.max(made.atNanos(), one.atNanos()), read, made, one)));
+        survivor.ifPresent(noted -> story.add(new ReplicationClaim.Survived(
+                Math.max(made.atNanos(), noted.atNanos()), read, made, noted)));
         return survivor.isPresent();
     }
 
@@ -73,12 +73,12 @@ final class Survivors {
         if (asked().noneMatch(copies.holders()::contains)) {
             return Optional.empty();
         } else if (removal.merges()) {
-            return latest().filter(one -> written(made).command() instanceof Command.Remove remove
-                            && written(one).command() instanceof Command.Insert insert
+            return latest().filter(noted -> written(made).command() instanceof Command.Remove remove
+                            && written(noted).command() instanceof Command.Insert insert
                             && insert.item().equals(remove.item())
                             && Value.items(read.value()).contains(remove.item())
-                            && one.atNanos() <= made.atNanos()
-                            && !one.node().equals(made.node()))
+                            && noted.atNanos() <= made.atNanos()
+                            && !noted.node().equals(made.node()))
                     .limit(CANDIDATES_AT_MOST)
                     .filter(this::isUnseenInsertion)
                     .findFirst();
@@ -89,10 +89,11 @@ final class Survivors {
         long doneNanos = told == null ? made.atNanos() : told.returnedNanos();
         return !context.covers(change.version())
                 ? Optional.empty()
-                : latest().filter(one -> shows(one) && isHeld(written(one).version()))
+                : latest().filter(noted -> shows(noted) && isHeld(written(noted).version()))
                         .limit(CANDIDATES_AT_MOST)
                         .map(this::beforeMerge)
-                        .filter(one -> isConcurrent(one, doneNanos) && !isSourceOfRemoval(one))
+                        .filter(noted ->
+                                isConcurrent(noted, doneNanos) && !isSourceOfRemoval(noted))
                         .findFirst();
     }
 

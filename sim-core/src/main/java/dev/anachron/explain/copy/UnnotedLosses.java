@@ -76,7 +76,7 @@ record UnnotedLosses(StoryBuilder story) {
 
     /** Tells the first objection of a node to another one's message, and the changes of an object that met there. */
     boolean tellMerge(String key, long sinceNanos, long untilNanos, Predicate<Reason> concerned) {
-        if (changes(key, untilNanos).anyMatch(one -> one.command() instanceof Command.Add)) {
+        if (changes(key, untilNanos).anyMatch(change -> change.command() instanceof Command.Add)) {
             return tellMergedAdditions(key, untilNanos);
         }
         List<NodeId> nodes = story.part.shard().nodes();
@@ -89,7 +89,8 @@ record UnnotedLosses(StoryBuilder story) {
         first.ifPresent(reason -> {
             story.add(new ReplicationClaim.Decided(reason.atNanos(), reason));
             StoryBuilder.last(changes(key, reason.atNanos()).toList(), 2)
-                    .forEach(one -> story.add(new Step.Acknowledged(one.returnedNanos(), one)));
+                    .forEach(operation ->
+                            story.add(new Step.Acknowledged(operation.returnedNanos(), operation)));
         });
         return first.isPresent();
     }
@@ -136,15 +137,15 @@ record UnnotedLosses(StoryBuilder story) {
 
     private Optional<Operation> lastChange(String key, NodeId node, long untilNanos) {
         return changes(key, untilNanos)
-                .filter(one -> node.equals(one.servedBy()))
+                .filter(change -> node.equals(change.servedBy()))
                 .reduce((one, later) -> later);
     }
 
     private Stream<Operation> changes(String key, long untilNanos) {
         return story.part.history().operations().stream()
-                .filter(one -> one.ok()
-                        && !one.isRead()
-                        && one.command().key().equals(key)
-                        && one.returnedNanos() <= untilNanos);
+                .filter(operation -> operation.ok()
+                        && !operation.isRead()
+                        && operation.command().key().equals(key)
+                        && operation.returnedNanos() <= untilNanos);
     }
 }

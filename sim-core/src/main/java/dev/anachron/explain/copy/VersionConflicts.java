@@ -70,16 +70,16 @@ public record VersionConflicts(StoryBuilder story, Change change) {
     private List<NodeId> reached(Noted made, long untilNanos) {
         List<Long> ids = story.trace()
                 .of(Sent.class)
-                .takeWhile(one -> one.atNanos() <= untilNanos)
-                .filter(one -> one.cause() == made.cause())
+                .takeWhile(sent -> sent.atNanos() <= untilNanos)
+                .filter(sent -> sent.cause() == made.cause())
                 .map(Sent::id)
                 .toList();
         return Stream.concat(
                         Stream.of(made.node()),
                         story.trace()
                                 .of(Delivered.class)
-                                .takeWhile(one -> one.atNanos() <= untilNanos)
-                                .filter(one -> ids.contains(one.id()))
+                                .takeWhile(delivered -> delivered.atNanos() <= untilNanos)
+                                .filter(delivered -> ids.contains(delivered.id()))
                                 .map(Delivered::to))
                 .toList();
     }
@@ -95,14 +95,14 @@ public record VersionConflicts(StoryBuilder story, Change change) {
             return false;
         }
         Optional<Stamp> winner = story.part.history().operations().stream()
-                .filter(one -> one.ok()
-                        && overwrites(one)
-                        && one.precedes(own)
-                        && one.command().key().equals(own.command().key())
-                        && one.version().compareTo(own.version()) > 0
-                        && survived.test(one))
+                .filter(operation -> operation.ok()
+                        && overwrites(operation)
+                        && operation.precedes(own)
+                        && operation.command().key().equals(own.command().key())
+                        && operation.version().compareTo(own.version()) > 0
+                        && survived.test(operation))
                 .max(Comparator.comparing(Operation::version))
-                .map(one -> Stamps.of(one, story.trace()))
+                .map(operation -> Stamps.of(operation, story.trace()))
                 .filter(stamp -> stamp.isTime() || WriteOrder.of(story.part).leaderless());
         winner.ifPresent(won ->
                 tellWinner(own.returnedNanos(), Stamps.of(own, story.trace()), won, List.of()));

@@ -38,14 +38,14 @@ public final class WorkloadStory {
 
     public static List<Claim> of(List<Operation> blamed, StoryBuilder story) {
         List<Operation> told = blamed.stream()
-                .filter(one -> one.ok() && one.servedBy() != null)
+                .filter(operation -> operation.ok() && operation.servedBy() != null)
                 .sorted(Comparator.comparingInt(Operation::id))
                 .toList();
         if (told.isEmpty()) {
             return List.of();
         }
-        Operation first = told.get(0);
-        Operation last = told.get(told.size() - 1);
+        Operation first = told.getFirst();
+        Operation last = told.getLast();
         Value item = first.command() instanceof Command.Insert insert ? insert.item() : null;
         told.forEach(operation -> tell(operation, item, story));
         followMessages(first, last, story);
@@ -131,10 +131,10 @@ public final class WorkloadStory {
         return !Objects.equals(first.servedBy(), last.servedBy())
                 && story.trace()
                         .of(Delivered.class)
-                        .takeWhile(one -> one.atNanos() <= last.returnedNanos())
-                        .filter(one -> one.atNanos() >= first.invokedNanos()
-                                && one.to().equals(last.servedBy()))
-                        .allMatch(one -> one.message() instanceof Request request
-                                && request.client().equals(one.from()));
+                        .takeWhile(delivered -> delivered.atNanos() <= last.returnedNanos())
+                        .filter(delivered -> delivered.atNanos() >= first.invokedNanos()
+                                && delivered.to().equals(last.servedBy()))
+                        .allMatch(delivered -> delivered.message() instanceof Request request
+                                && request.client().equals(delivered.from()));
     }
 }

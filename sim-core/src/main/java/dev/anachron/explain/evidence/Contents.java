@@ -66,7 +66,7 @@ public final class Contents extends SimpleDescriptionVisitor {
                 .map(Fact.Append::content)
                 .filter(Command.class::isInstance)
                 .toList();
-        return all.size() == 1 ? Optional.of(all.get(0)) : Optional.empty();
+        return all.size() == 1 ? Optional.of(all.getFirst()) : Optional.empty();
     }
 
     public Optional<NodeId> client() {

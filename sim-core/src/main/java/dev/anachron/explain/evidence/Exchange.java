@@ -61,10 +61,10 @@ public record Exchange(
         }
         // A node may have served several attempts, but the client took only one answer.
         long sentNanos = accounts.size() == 1
-                ? accounts.get(0).atNanos()
+                ? accounts.getFirst().atNanos()
                 : answeredNanos(operation, completed, trace);
         Noted served = accounts.stream()
-                .filter(one -> one.atNanos() <= sentNanos)
+                .filter(account -> account.atNanos() <= sentNanos)
                 .reduce((one, later) -> later)
                 .orElse(null);
         long answeredNanos = served == null ? sentNanos : served.atNanos();

@@ -39,9 +39,12 @@ public final class Reasons {
     public List<Path.Refused> refusals() {
 
         List<Path.Refused> byReason = Tally.sum(
-                refusals, one -> List.of(one.by(), one.type(), one.why()), Path.Refused::plus);
-        List<Path.Refused> byNode =
-                Tally.sum(byReason, one -> List.of(one.by(), one.type()), Path.Refused::plus);
-        return Tally.sum(byNode, one -> List.of(one.type(), one.why()), Path.Refused::plus);
+                refusals,
+                refused -> List.of(refused.by(), refused.type(), refused.why()),
+                Path.Refused::plus);
+        List<Path.Refused> byNode = Tally.sum(
+                byReason, refused -> List.of(refused.by(), refused.type()), Path.Refused::plus);
+        return Tally.sum(
+                byNode, refused -> List.of(refused.type(), refused.why()), Path.Refused::plus);
     }
 }

@@ -32,7 +32,7 @@ public record ElectionStory(StoryBuilder story, Interval time) {
                 .filter(led -> led.fromNanos() <= time.toNanos())
                 .toList();
         List<Stretch> changes = new ArrayList<>();
-        story.state(leaders.get(0).began());
+        story.state(leaders.getFirst().began());
         for (int i = 1; i < leaders.size() && i <= CHANGES_AT_MOST; i++) {
             Stretch change = change(leaders.get(i - 1), leaders.get(i));
             change.claims().forEach(story::add);
@@ -100,8 +100,8 @@ public record ElectionStory(StoryBuilder story, Interval time) {
         return new Stretch(
                 new Interval(
                         claims.stream()
-                                .mapToLong(one -> one.atNanos()
-                                        - (one instanceof OutageClaim.Unheard silence
+                                .mapToLong(claim -> claim.atNanos()
+                                        - (claim instanceof OutageClaim.Unheard silence
                                                 ? silence.nanos()
                                                 : 0))
                                 .min()
@@ -137,8 +137,9 @@ public record ElectionStory(StoryBuilder story, Interval time) {
         Interval silence = new Interval(
                 story.trace()
                         .of(Delivered.class)
-                        .takeWhile(one -> one.atNanos() < fired.atNanos())
-                        .filter(one -> one.from().equals(led.node()) && one.to().equals(node))
+                        .takeWhile(delivered -> delivered.atNanos() < fired.atNanos())
+                        .filter(delivered -> delivered.from().equals(led.node())
+                                && delivered.to().equals(node))
                         .mapToLong(Delivered::atNanos)
                         .reduce(Math.min(led.fromNanos(), fired.atNanos()), Math::max),
                 fired.atNanos());
@@ -166,7 +167,7 @@ public record ElectionStory(StoryBuilder story, Interval time) {
                         led.toNanos() > silence.fromNanos() && led.toNanos() < silence.toNanos()
                                 ? new Interval(silence.fromNanos(), led.toNanos() + 1)
                                 : silence)
-                .<Claim>map(one -> one)
+                .<Claim>map(stopped -> stopped)
                 .or(() -> Optional.of(call).filter(RollCall::hasObstacle));
         boolean sent = !call.peers().isEmpty();
         return Stream.concat(
@@ -192,7 +193,7 @@ public record ElectionStory(StoryBuilder story, Interval time) {
                     && sent.atNanos() > sinceNanos
                     && sent.from().equals(leader)
                     && sent.to().equals(node)) {
-                Part longest = paths.before(sent, sinceNanos).get(0);
+                Part longest = paths.before(sent, sinceNanos).getFirst();
                 return longest.parties().equals(List.of(leader)) ? longest : null;
             }
         }

@@ -57,9 +57,9 @@ record NodeWaits(StoryBuilder story) {
         }
         open.values().forEach(reason -> add(reason, stretch.toNanos(), stretch, waits));
         Set<String> told = new TreeSet<>();
-        waits.sort(Comparator.comparingLong(one -> -one.time.nanos()));
+        waits.sort(Comparator.comparingLong(wait -> -wait.time.nanos()));
         List<RollCall> calls = waits.stream()
-                .filter(one -> told.add(one.reason.why()))
+                .filter(wait -> told.add(wait.reason.why()))
                 .limit(WAITS_AT_MOST)
                 .flatMap(wait -> rollCallUpToAnswer(wait, reasons).stream())
                 .flatMap(call ->
@@ -76,8 +76,8 @@ record NodeWaits(StoryBuilder story) {
     private Optional<RollCall> otherSide(RollCall call, List<Wait> waits, List<Reason> reasons) {
         return onlyRefusal(call)
                 .flatMap(refusal -> waits.stream()
-                        .filter(one -> one.reason.node().equals(refusal.node())
-                                && one.reason.why().equals(call.what()))
+                        .filter(wait -> wait.reason.node().equals(refusal.node())
+                                && wait.reason.why().equals(call.what()))
                         .findFirst()
                         .flatMap(wait -> rollCallUpToAnswer(wait, reasons))
                         .filter(other -> onlyRefusal(other)
@@ -92,7 +92,7 @@ record NodeWaits(StoryBuilder story) {
                 .filter(peer -> peer.fate() == ReplyStatus.REFUSED)
                 .toList();
         return call.tooFew() && refusals.size() == 1
-                ? Optional.of(refusals.get(0))
+                ? Optional.of(refusals.getFirst())
                 : Optional.empty();
     }
 
@@ -193,9 +193,9 @@ record NodeWaits(StoryBuilder story) {
     private static boolean beganOwnRound(Reason wait, List<Reason> reasons) {
         return !wait.party().equals(wait.node())
                 && reasons.stream()
-                        .anyMatch(one -> one.cause() == wait.cause()
-                                && one.party().equals(wait.node())
-                                && one.needed() > 0);
+                        .anyMatch(reason -> reason.cause() == wait.cause()
+                                && reason.party().equals(wait.node())
+                                && reason.needed() > 0);
     }
 
     /** A wait ends with the answer to its party. An entry that was applied before the stretch may have ended it, too. */
@@ -203,13 +203,13 @@ record NodeWaits(StoryBuilder story) {
         Reason reason = wait.reason;
         long fromNanos = wait.time.fromNanos();
         return story.trace().events().stream()
-                .takeWhile(one -> one.atNanos() < wait.time.toNanos())
-                .filter(one -> one.cause() > reason.cause())
-                .filter(one -> (one instanceof Noted noted
+                .takeWhile(event -> event.atNanos() < wait.time.toNanos())
+                .filter(event -> event.cause() > reason.cause())
+                .filter(event -> (event instanceof Noted noted
                                 && noted.atNanos() < fromNanos
                                 && noted.node().equals(reason.node())
                                 && noted.fact() instanceof Fact.Apply)
-                        || (one instanceof Sent sent
+                        || (event instanceof Sent sent
                                 && sent.from().equals(reason.node())
                                 && sent.to().equals(reason.party())
                                 && sent.message() instanceof Response))
@@ -223,10 +223,10 @@ record NodeWaits(StoryBuilder story) {
     private List<Peer> earlierAnswers(
             Wait wait, List<Reason> reasons, RoleSpan role, Set<String> asking) {
         Reason first = reasons.stream()
-                .filter(one -> one.node().equals(role.node())
-                        && one.party().equals(wait.reason.party())
-                        && one.why().equals(wait.reason.why())
-                        && one.atNanos() >= role.fromNanos())
+                .filter(reason -> reason.node().equals(role.node())
+                        && reason.party().equals(wait.reason.party())
+                        && reason.why().equals(wait.reason.why())
+                        && reason.atNanos() >= role.fromNanos())
                 .findFirst()
                 .orElse(wait.reason);
         return new RollCalls(
@@ -246,10 +246,10 @@ record NodeWaits(StoryBuilder story) {
     private Set<String> askingTypes(NodeId leader, long untilNanos) {
         BitSet handlers = new BitSet();
         Reasons.between(story.trace(), 0, untilNanos).stream()
-                .filter(one -> one.node().equals(leader)
-                        && !one.party().equals(leader)
-                        && one.needed() > 0)
-                .forEach(one -> handlers.set(one.cause()));
+                .filter(reason -> reason.node().equals(leader)
+                        && !reason.party().equals(leader)
+                        && reason.needed() > 0)
+                .forEach(reason -> handlers.set(reason.cause()));
         return story.trace()
                 .of(Sent.class)
                 .takeWhile(sent -> sent.atNanos() <= untilNanos)

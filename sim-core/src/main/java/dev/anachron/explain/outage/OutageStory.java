@@ -63,28 +63,29 @@ public record OutageStory(
 
     public List<Claim> tell() {
         List<Operation> late = requests()
-                .filter(one -> one.ok()
-                        && one.returnedNanos() > time.fromNanos()
-                        && one.returnedNanos() <= time.toNanos()
-                        && (spans(one) || Deadline.isMissed(one, story.part)))
+                .filter(request -> request.ok()
+                        && request.returnedNanos() > time.fromNanos()
+                        && request.returnedNanos() <= time.toNanos()
+                        && (spans(request) || Deadline.isMissed(request, story.part)))
                 .toList();
         // One slow answer may explain most of the time.
         Optional<Operation> slow = late.stream()
-                .filter(one -> one.invokedNanos() >= time.fromNanos()
-                        && 2 * one.latencyNanos() >= time.nanos())
+                .filter(operation -> operation.invokedNanos() >= time.fromNanos()
+                        && 2 * operation.latencyNanos() >= time.nanos())
                 .max(Comparator.comparingLong(Operation::latencyNanos));
         tellSteppingDown();
         Optional<TimeSpent> spent = slow.flatMap(request -> timeSpent(request, story.part));
-        boolean queued =
-                spent.filter(path -> path.parts().get(0).kind() == Kind.QUEUE).isPresent();
+        boolean queued = spent.filter(path -> path.parts().getFirst().kind() == Kind.QUEUE)
+                .isPresent();
         List<Stretch> stretches = stretches(queued);
         stretches.forEach(stretch -> stretch.claims().stream()
-                .filter(one -> !repeats(one))
-                .sorted(Comparator.comparing(one -> one instanceof RollCall))
+                .filter(claim -> !repeats(claim))
+                .sorted(Comparator.comparing(claim -> claim instanceof RollCall))
                 .forEach(story::add));
         spent.filter(path -> !retriedDuringFailover(path)).ifPresent(story::add);
-        tellElections(slow.map(one -> Exchange.of(one, story.trace()).answeredNanos())
-                .orElse(time.toNanos()));
+        tellElections(
+                slow.map(operation -> Exchange.of(operation, story.trace()).answeredNanos())
+                        .orElse(time.toNanos()));
         tellGivingUp();
         SessionSteps.between(story.part, time.fromNanos(), time.toNanos(), client)
                 .forEach(story::add);
@@ -104,8 +105,8 @@ public record OutageStory(
                         stretches,
                         time.toNanos() >= story.trace().endNanos()
                                 && requests()
-                                        .noneMatch(one ->
-                                                one.ok() && one.returnedNanos() >= time.toNanos()),
+                                        .noneMatch(request -> request.ok()
+                                                && request.returnedNanos() >= time.toNanos()),
                         !late.isEmpty(),
                         Refusals.reached(client, time, story.trace())));
         outlasting().filter(_ -> slow.filter(this::spans).isEmpty()).ifPresent(claims::add);
@@ -138,13 +139,13 @@ public record OutageStory(
 
     /** Follows the request that waited longest in it, on the connection that this request used. */
     private Stretch tell(Interval stretch) {
-        ToLongFunction<Operation> waited =
-                one -> stretch.overlapNanos(one.invokedNanos(), one.returnedNanos());
+        ToLongFunction<Operation> waited = operation ->
+                stretch.overlapNanos(operation.invokedNanos(), operation.returnedNanos());
         Optional<Operation> longest = requests()
-                .filter(one -> waited.applyAsLong(one) > 0)
+                .filter(request -> waited.applyAsLong(request) > 0)
                 // An open client's older request may wait for another reason, since later ones were
                 // answered.
-                .filter(one -> one.invokedNanos() >= time.fromNanos()
+                .filter(request -> request.invokedNanos() >= time.fromNanos()
                         || time.fromNanos()
                                 <= story.part.load().measuring().window().fromNanos())
                 .max(Comparator.comparing(this::spans).thenComparingLong(waited));
@@ -154,7 +155,7 @@ public record OutageStory(
 
     /** A client retries until a new leader can answer, so its timer is only a symptom. */
     private boolean retriedDuringFailover(TimeSpent spent) {
-        CriticalPaths.Part longest = spent.parts().get(0);
+        CriticalPaths.Part longest = spent.parts().getFirst();
         Interval secondHalf = new Interval(time.toNanos() - time.nanos() / 2, time.toNanos());
         return longest.kind() == Kind.TIMER
                 && longest.parties().contains(spent.operation().client())
@@ -177,7 +178,7 @@ public record OutageStory(
                 .mapToObj(i -> new Interval(
                         i == 0 ? time.fromNanos() : cuts[i - 1],
                         i == cuts.length ? time.toNanos() : cuts[i]))
-                .sorted(Comparator.comparingLong(one -> -one.nanos()))
+                .sorted(Comparator.comparingLong(interval -> -interval.nanos()))
                 .limit(EXAMINED_AT_MOST)
                 .toList();
         Map<List<Object>, List<Stretch>> told = new LinkedHashMap<>();
@@ -194,7 +195,7 @@ public record OutageStory(
                 .sorted(Comparator.comparingLong(alike ->
                         -alike.stream().mapToLong(one -> one.time().nanos()).sum()))
                 .limit(STRETCHES_AT_MOST)
-                .map(alike -> alike.get(0))
+                .map(alike -> alike.getFirst())
                 .toList();
     }
 
@@ -228,7 +229,7 @@ public record OutageStory(
                         found.add(new TimeSpent(operation.returnedNanos(), operation, parts));
                     }
                 });
-        return found.stream().filter(one -> operation.latencyNanos() > 0).findFirst();
+        return found.stream().filter(spent -> operation.latencyNanos() > 0).findFirst();
     }
 
     /** Two stretches may call the roll of the same requests. */
@@ -271,16 +272,17 @@ public record OutageStory(
     /** A client that waits out its timeout makes the outage outlast the fault. */
     private void tellGivingUp() {
         // An open client asks again while a request waits.
-        boolean open = requests().anyMatch(one -> !one.client().equals(client.owner()));
+        boolean open = requests().anyMatch(request -> !request.client().equals(client.owner()));
         requests()
-                .filter(one -> !open
-                        && one.outcome() == Outcome.INFO
-                        && one.returnedNanos() > time.fromNanos()
-                        && one.returnedNanos() <= time.toNanos()
-                        && time.toNanos() - one.returnedNanos()
-                                < ClientDeadline.nanos(one, story.part))
+                .filter(request -> !open
+                        && request.outcome() == Outcome.INFO
+                        && request.returnedNanos() > time.fromNanos()
+                        && request.returnedNanos() <= time.toNanos()
+                        && time.toNanos() - request.returnedNanos()
+                                < ClientDeadline.nanos(request, story.part))
                 .reduce((earlier, later) -> later)
-                .ifPresent(one -> story.add(new ReplicationClaim.GaveUp(one.returnedNanos(), one)));
+                .ifPresent(operation -> story.add(
+                        new ReplicationClaim.GaveUp(operation.returnedNanos(), operation)));
     }
 
     /** The inputs that nodes sent as candidates. A refusal of any other message is no vote. */
@@ -314,7 +316,7 @@ public record OutageStory(
     /** An election that began after the answer had left did not delay it. */
     private void tellElections(long answeredNanos) {
         List<RoleSpan> bids = story.timeline().roles().stream()
-                .filter(one -> one.role().stands() && time.contains(one.fromNanos()))
+                .filter(role -> role.role().stands() && time.contains(role.fromNanos()))
                 .toList();
         if (!bids.isEmpty() && bids.get(0).fromNanos() > answeredNanos) {
             return;
@@ -322,11 +324,11 @@ public record OutageStory(
         // A pre-vote, or a search for a leader, begins no epoch.
         Set<List<Object>> known = new LinkedHashSet<>();
         List<RoleSpan> begun = story.timeline().roles().stream()
-                .filter(one -> one.role().kind() == RoleKind.CANDIDATE
-                        || one.role().kind() == RoleKind.PROPOSER)
-                .filter(one -> known.add(List.of(one.node(), one.epoch()))
-                        && one.role().stands()
-                        && time.contains(one.fromNanos()))
+                .filter(role -> role.role().kind() == RoleKind.CANDIDATE
+                        || role.role().kind() == RoleKind.PROPOSER)
+                .filter(role -> known.add(List.of(role.node(), role.epoch()))
+                        && role.role().stands()
+                        && time.contains(role.fromNanos()))
                 .toList();
         List<NodeId> nodes =
                 begun.stream().map(RoleSpan::node).distinct().sorted().toList();
@@ -340,12 +342,13 @@ public record OutageStory(
             Set<Integer> requests = candidatesRequests();
             Reasons refusals = new Reasons();
             Reasons.between(story.trace(), time.fromNanos(), time.toNanos()).stream()
-                    .filter(one -> nodes.contains(one.party()) && !one.party().equals(one.node()))
-                    .filter(one -> requests.contains(one.cause()))
-                    .forEach(one -> refusals.add(one, ""));
+                    .filter(reason ->
+                            nodes.contains(reason.party()) && !reason.party().equals(reason.node()))
+                    .filter(reason -> requests.contains(reason.cause()))
+                    .forEach(reason -> refusals.add(reason, ""));
             refusals.refusals().stream()
                     .limit(1)
-                    .filter(one -> one.count() > 1)
+                    .filter(refused -> refused.count() > 1)
                     .forEach(story::add);
         } else if (!bids.isEmpty()) {
             List<Input> inputs = story.inputsBefore(bids.get(0).began());
@@ -372,8 +375,8 @@ public record OutageStory(
     private String shard() {
         return story.part.parts().stream()
                 .filter(part -> Outages.all(part).stream()
-                        .anyMatch(one -> one.client().equals(client.owner())
-                                && one.time().overlapNanos(time.fromNanos(), time.toNanos())
+                        .anyMatch(outage -> outage.client().equals(client.owner())
+                                && outage.time().overlapNanos(time.fromNanos(), time.toNanos())
                                         == time.nanos()))
                 .findFirst()
                 .orElse(story.part)

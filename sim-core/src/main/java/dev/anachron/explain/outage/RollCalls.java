@@ -167,7 +167,7 @@ final class RollCalls {
 
     private void noteDelay(Call call, TraceEvent event) {
         if (event.atNanos() > time.toNanos()) {
-            call.delay = paths.before(event, call.sent.atNanos()).get(0);
+            call.delay = paths.before(event, call.sent.atNanos()).getFirst();
         }
     }
 
@@ -191,8 +191,9 @@ final class RollCalls {
                 .mapToLong(event -> event.atNanos() + 1)
                 .reduce(time.toNanos(), Math::max);
         Reasons.between(story.trace(), time.fromNanos(), lastNanos).stream()
-                .filter(one -> one.kind() == Reason.Kind.REFUSES && one.party().equals(caller))
-                .forEach(one -> refusals.put(one.cause(), one.why()));
+                .filter(reason ->
+                        reason.kind() == Reason.Kind.REFUSES && reason.party().equals(caller))
+                .forEach(reason -> refusals.put(reason.cause(), reason.why()));
         Map<NodeId, Peer> peers = new TreeMap<>();
         calls.forEach(call -> peers.merge(
                 call.sent.to(),

@@ -27,7 +27,7 @@ final class ExceptionStory {
                 .ifPresent(story::goBackFrom);
         story.add(new NodeClaim.Threw(endNanos, thrown));
         // The crash is also in the trace as a fault, with the same sentence.
-        return story.end(facts.isEmpty() ? 0 : facts.get(0).atNanos(), endNanos, null).stream()
+        return story.end(facts.isEmpty() ? 0 : facts.getFirst().atNanos(), endNanos, null).stream()
                 .filter(claim -> !(claim instanceof Step.Fault fault
                         && fault.event().description().type() == FaultType.EXCEPTION))
                 .toList();

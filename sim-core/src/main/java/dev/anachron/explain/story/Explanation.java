@@ -105,7 +105,7 @@ public final class Explanation {
         return switch ((Violation.Plain) violation) {
             case STORM -> StormStory.of(story);
             case EXCEPTION ->
-                ExceptionStory.of(run.trace().aftermath().exceptions().get(0), story);
+                ExceptionStory.of(run.trace().aftermath().exceptions().getFirst(), story);
             case WAKE_UPS -> WatchStory.ofHerd(story);
             case MESSAGES -> ofTraffic(run.trace());
             case LAG -> LagStory.of(story);
@@ -116,12 +116,12 @@ public final class Explanation {
     private static List<Claim> ofConflict(
             Violation.Conflict conflict, Dossier run, StoryBuilder story) {
         List<Operation> all = conflict.operations();
-        Operation last = all.get(all.size() - 1);
+        Operation last = all.getLast();
         return switch (conflict.kind()) {
             case CYCLE, WRONG_TOTAL, OVERDRAFT -> TransactionStory.of(all, story);
             case CHANGES ->
                 or(
-                        all.stream().allMatch(one -> one.command().locks())
+                        all.stream().allMatch(operation -> operation.command().locks())
                                 ? of(new MutualExclusion().judge(run), run)
                                 : List.of(),
                         () -> ChangesStory.of(all, story));
@@ -138,8 +138,8 @@ public final class Explanation {
     }
 
     private static List<Claim> ofFacts(List<Noted> facts, StoryBuilder story) {
-        Noted first = facts.get(0);
-        Noted last = facts.get(facts.size() - 1);
+        Noted first = facts.getFirst();
+        Noted last = facts.getLast();
         return first.fact() instanceof Fact.Event
                 ? ClockStory.of(first, last, story)
                 : or(

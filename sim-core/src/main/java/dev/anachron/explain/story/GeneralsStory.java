@@ -44,7 +44,7 @@ final class GeneralsStory {
 
     /** Empty unless the facts are decisions that were made by oral messages. */
     static List<Claim> of(List<Noted> facts, StoryBuilder story) {
-        return !facts.isEmpty() && facts.get(0).fact() instanceof Fact.Chosen chosen
+        return !facts.isEmpty() && facts.getFirst().fact() instanceof Fact.Chosen chosen
                 ? new GeneralsStory(chosen.proposal().position(), story).tell(facts)
                 : List.of();
     }
@@ -57,14 +57,14 @@ final class GeneralsStory {
         if (sent.isEmpty()) {
             return List.of();
         }
-        NodeId commander = sent.get(0).from();
-        long endNanos = decisions.get(decisions.size() - 1).atNanos();
-        story.add(passed(sent.get(0).atNanos(), List.of(commander), null));
+        NodeId commander = sent.getFirst().from();
+        long endNanos = decisions.getLast().atNanos();
+        story.add(passed(sent.getFirst().atNanos(), List.of(commander), null));
         tellTraitors(endNanos);
         long traitors = story.told()
                 .all(GeneralsClaim.Passed.class)
-                .filter(one -> !one.isLoyal()
-                        && (story.trace().aftermath().liars().contains(one.general())
+                .filter(passed -> !passed.isLoyal()
+                        && (story.trace().aftermath().liars().contains(passed.general())
                                 || story.trace()
                                         .of(FaultChanged.class)
                                         .findAny()
@@ -80,15 +80,15 @@ final class GeneralsStory {
                             ? new Step.Stated(decision.atNanos(), decision)
                             : decided(decision));
         }
-        return story.end(sent.get(0).atNanos(), endNanos, FactStory.conclusion(decisions));
+        return story.end(sent.getFirst().atNanos(), endNanos, FactStory.conclusion(decisions));
     }
 
     /** Tells the first lie of each lieutenant. One who has decided passes nothing on any more, which is no lie. */
     private void tellTraitors(long untilNanos) {
         int longest = story.trace()
                 .of(Sent.class)
-                .filter(one -> one.message() instanceof OralMessage)
-                .mapToInt(one -> path(one.message()).size())
+                .filter(sent -> sent.message() instanceof OralMessage)
+                .mapToInt(sent -> path(sent.message()).size())
                 .max()
                 .orElse(0);
         Map<NodeId, Long> decidedNanos = new TreeMap<>();
@@ -117,11 +117,10 @@ final class GeneralsStory {
     private GeneralsClaim.Passed passed(
             long atNanos, List<NodeId> path, @Nullable Delivered heard) {
         List<Sent> orders =
-                sent.stream().filter(one -> path(one.message()).equals(path)).toList();
+                sent.stream().filter(sent -> path(sent.message()).equals(path)).toList();
         List<NodeId> omitted =
                 allBut(Stream.concat(path.stream(), orders.stream().map(Sent::to)));
-        return new GeneralsClaim.Passed(
-                atNanos, path.get(path.size() - 1), instance, heard, orders, omitted);
+        return new GeneralsClaim.Passed(atNanos, path.getLast(), instance, heard, orders, omitted);
     }
 
     private Claim decided(Noted decision) {
@@ -135,7 +134,7 @@ final class GeneralsStory {
             }
         }
         List<Delivered> reports = bySender.values().stream()
-                .filter(one -> one.number() < decision.cause())
+                .filter(delivered -> delivered.number() < decision.cause())
                 .toList();
         List<NodeId> silent = allBut(
                 Stream.concat(Stream.of(decision.node()), reports.stream().map(Delivered::from)));

@@ -35,7 +35,8 @@ public final class StormStory {
         story.stateLastFacts(storm.node(), storm.fromNanos() - 1);
         loop(storm, story.trace()).ifPresent(story::add);
         long served = story.part.history().operations().stream()
-                .filter(one -> one.ok() && one.invokedNanos() >= storm.fromNanos())
+                .filter(operation ->
+                        operation.ok() && operation.invokedNanos() >= storm.fromNanos())
                 .count();
         return story.end(
                 0, storm.untilNanos(), new Conclusion.Stormed(storm.untilNanos(), storm, served));
@@ -57,7 +58,7 @@ public final class StormStory {
         for (List<Link> links : CausalGraph.causes(trace.events(), StoryBuilder.last(typical, 1))
                 .values()) {
             for (Link link : links) {
-                Input last = links.get(0).input();
+                Input last = links.getFirst().input();
                 inputs.add(0, link.input());
                 if (inputs.size() > 1
                         && link.input().process().equals(last.process())

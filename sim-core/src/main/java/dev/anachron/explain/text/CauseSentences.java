@@ -99,11 +99,11 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
         // A rule alone, such as the period of gossip, would seem to explain an age that a fault
         // caused.
         boolean ruleSuffices =
-                !own.get(0).ofDesign() && !(story.has(Conclusion.Stale.class) && nameFault());
+                !own.getFirst().ofDesign() && !(story.has(Conclusion.Stale.class) && nameFault());
         return Stream.of(
                         rules.stream()
-                                .flatMap(rule -> plain.stream().map(one -> one.thenRule(rule))),
-                        clock.flatMap(error -> plain.stream().map(one -> one.then(error))),
+                                .flatMap(rule -> plain.stream().map(cause -> cause.thenRule(rule))),
+                        clock.flatMap(error -> plain.stream().map(cause -> cause.then(error))),
                         plain.stream(),
                         rules.stream().filter(rule -> ruleSuffices))
                 .flatMap(some -> some);
@@ -246,10 +246,10 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
     private String after(NodeId node, String deed) {
         // The sender may be the one that is alone.
         List<NodeId> senders = story.all(Path.Messages.class)
-                .filter(one -> one.to().contains(node)
-                        && one.fault() != null
-                        && one.fault().description().type() == FaultType.PARTITION)
-                .flatMap(one -> one.by().stream())
+                .filter(messages -> messages.to().contains(node)
+                        && messages.fault() != null
+                        && messages.fault().description().type() == FaultType.PARTITION)
+                .flatMap(messages -> messages.by().stream())
                 .distinct()
                 .toList();
         return after(node, senders.isEmpty() ? "" : " from " + NodeId.list(senders), deed);
@@ -262,13 +262,13 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
 
     private String effects(NodeId node, String cutFrom) {
         Stream<FaultType> stops = story.all(Step.Processes.class)
-                .filter(one ->
-                        one.nodes().contains(node) && one.change() == ProcessChanged.Change.PAUSED)
-                .flatMap(one -> Stream.of(FaultType.PAUSE, FaultType.GARBAGE_COLLECTION));
+                .filter(processes -> processes.nodes().contains(node)
+                        && processes.change() == ProcessChanged.Change.PAUSED)
+                .flatMap(processes -> Stream.of(FaultType.PAUSE, FaultType.GARBAGE_COLLECTION));
         Stream<FaultType> links = story.all(Path.Messages.class)
-                .filter(one -> one.to().contains(node))
-                .flatMap(one -> Stream.ofNullable(one.fault()))
-                .map(one -> one.description().type());
+                .filter(messages -> messages.to().contains(node))
+                .flatMap(messages -> Stream.ofNullable(messages.fault()))
+                .map(faultChanged -> faultChanged.description().type());
         return Stream.concat(stops, links)
                 .filter(blamed)
                 .map(fault -> effect(fault, cutFrom))
@@ -293,13 +293,13 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
                 + (lost.winner().isTime() ? "timestamp." : "version."));
         // A write that was stamped later would also have won with right clocks.
         return Stream.of(lost.winner(), lost.loser())
-                .filter(one -> one.isTime()
+                .filter(stamp -> stamp.isTime()
                         && lost.winner().readNanos() <= lost.loser().readNanos()
-                        && one.errorNanos() != 0
+                        && stamp.errorNanos() != 0
                         && lost.winner().errorNanos() > lost.loser().errorNanos())
-                .max(Comparator.comparingLong(one -> Math.abs(one.errorNanos())))
-                .map(one ->
-                        Cause.event("The clock of " + one.stamper() + " was " + one.error() + "."))
+                .max(Comparator.comparingLong(stamp -> Math.abs(stamp.errorNanos())))
+                .map(stamp -> Cause.event(
+                        "The clock of " + stamp.stamper() + " was " + stamp.error() + "."))
                 .map(clock -> List.of(ranked.then(clock), ranked))
                 .orElse(List.of(ranked));
     }
@@ -317,9 +317,9 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
                 .toList();
         // A short wait must not pass for the reason of a whole outage.
         boolean minor = story.all(OutageClaim.Outage.class)
-                .anyMatch(one -> !one.stretches().isEmpty()
-                        && 2 * one.stretches().get(0).time().nanos()
-                                < one.atNanos() - one.fromNanos());
+                .anyMatch(outage -> !outage.stretches().isEmpty()
+                        && 2 * outage.stretches().getFirst().time().nanos()
+                                < outage.atNanos() - outage.fromNanos());
         return minor || !call.tooFew() || states.isEmpty() || byState.containsKey("")
                 ? ""
                 : call.caller().owner() + " waited for " + call.what() + ", but "

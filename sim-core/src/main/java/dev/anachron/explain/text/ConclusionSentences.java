@@ -198,7 +198,7 @@ record ConclusionSentences(Notation say) {
     }
 
     private String broken(List<Noted> facts) {
-        Noted noted = facts.get(facts.size() - 1);
+        Noted noted = facts.getLast();
         Fact last = noted.fact();
         boolean several = facts.size() > 1;
         if (last instanceof Fact.Role role) {

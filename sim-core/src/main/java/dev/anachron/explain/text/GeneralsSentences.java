@@ -104,9 +104,9 @@ record GeneralsSentences(Notation say) {
             parties.put("nothing", without);
         }
         return parties.entrySet().stream()
-                .map(one -> one.getKey()
+                .map(entry -> entry.getKey()
                         + preposition
-                        + say.names(one.getValue().stream().sorted().toList()))
+                        + say.names(entry.getValue().stream().sorted().toList()))
                 .collect(Collectors.joining("; "));
     }
 

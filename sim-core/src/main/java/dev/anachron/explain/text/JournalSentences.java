@@ -134,7 +134,7 @@ record JournalSentences(Notation say) {
     }
 
     private static String did(List<Action> actions) {
-        Action first = actions.get(0);
+        Action first = actions.getFirst();
         if (first.kind() == Action.Kind.LOOKED) {
             return "searched for " + first.key() + " and found "
                     + (actions.size() == 1
@@ -142,15 +142,15 @@ record JournalSentences(Notation say) {
                             : values(actions.subList(1, actions.size())));
         }
         return Enumerations.all(actions.stream()
-                .map(one -> one.kind() == Action.Kind.APPEND
-                        ? "appended " + one.value().text() + " to " + one.key()
-                        : one.kind().verb() + " " + one.assignment().text())
+                .map(action -> action.kind() == Action.Kind.APPEND
+                        ? "appended " + action.value().text() + " to " + action.key()
+                        : action.kind().verb() + " " + action.assignment().text())
                 .toList());
     }
 
     private static String values(List<Action> actions) {
         return Enumerations.first(
-                3, actions.stream().map(one -> one.assignment().text()).toList());
+                3, actions.stream().map(action -> action.assignment().text()).toList());
     }
 
     /** {@code T1's write x=1}. */

@@ -81,7 +81,9 @@ public final class Narrator {
 
     /** Some claims as one paragraph. */
     public String paragraph(List<? extends Claim> claims) {
-        return claims.stream().map(one -> sentence(one).text()).collect(Collectors.joining(" "));
+        return claims.stream()
+                .map(claim -> sentence(claim).text())
+                .collect(Collectors.joining(" "));
     }
 
     /**

@@ -93,10 +93,10 @@ record NodeSentences(Notation say) {
                         .map(this::input)
                         .collect(Collectors.joining(" led to "))
                 + (inputs.size() > 2 ? ", which" : "") + " led to "
-                + input(inputs.get(inputs.size() - 1)) + " again, "
-                + (loop.atNanos() == inputs.get(0).atNanos()
+                + input(inputs.getLast()) + " again, "
+                + (loop.atNanos() == inputs.getFirst().atNanos()
                         ? "in the same instant"
-                        : SimTime.span(loop.atNanos() - inputs.get(0).atNanos()) + " later");
+                        : SimTime.span(loop.atNanos() - inputs.getFirst().atNanos()) + " later");
     }
 
     private String input(Input input) {

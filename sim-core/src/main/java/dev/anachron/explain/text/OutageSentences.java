@@ -125,8 +125,8 @@ record OutageSentences(Notation say) {
     private String sum(OutageClaim.TimeSpent spent) {
         long nanos = spent.operation().latencyNanos();
         List<Part> told = spent.parts().stream()
-                .filter(one ->
-                        20 * one.nanos() >= nanos || one.equals(spent.parts().get(0)))
+                .filter(part ->
+                        20 * part.nanos() >= nanos || part.equals(spent.parts().getFirst()))
                 .limit(PARTS_AT_MOST)
                 .toList();
         long restNanos = nanos - told.stream().mapToLong(Part::nanos).sum();
@@ -158,7 +158,7 @@ record OutageSentences(Notation say) {
     private String rollCall(RollCall call) {
         String caller = say.name(call.caller());
         if (call.what().isEmpty()) {
-            boolean asked = call.peers().get(0).message().message() instanceof Request;
+            boolean asked = call.peers().getFirst().message().message() instanceof Request;
             // A client asks one node after the other, and a redirect comes before the answer.
             List<Peer> peers = call.peers().stream()
                     .sorted(Comparator.comparingLong(
@@ -185,7 +185,7 @@ record OutageSentences(Notation say) {
                         .add(peer));
         return alike.values().stream()
                 .map(same -> fate(
-                        same.get(0),
+                        same.getFirst(),
                         say.names(same.stream().map(Peer::node).toList()),
                         same.size() > 1,
                         call))

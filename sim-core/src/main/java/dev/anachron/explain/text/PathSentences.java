@@ -72,7 +72,8 @@ record PathSentences(Notation say) {
         String noun = switch (some.purpose()) {
             case REQUEST -> "request";
             case ANSWER -> "answer";
-            case OTHER -> (some.types().size() == 1 ? some.types().get(0) + " " : "") + "message";
+            case OTHER ->
+                (some.types().size() == 1 ? some.types().getFirst() + " " : "") + "message";
         };
         boolean one = some.count() == 1;
         String were = Notation.were(some.count());

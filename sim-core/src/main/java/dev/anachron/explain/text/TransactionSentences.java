@@ -164,12 +164,12 @@ final class TransactionSentences {
         if (cycle.size() != 2 || misses.isEmpty()) {
             return "";
         }
-        Dependency miss = misses.get(0);
+        Dependency miss = misses.getFirst();
         Dependency back = cycle.get(1 - cycle.indexOf(miss));
         boolean lost = back.kind() == Dependency.Kind.OVERWRITTEN
                 && back.from().equals(miss.to())
                 && (back.to().equals(miss.from())
-                        || back.to().entry().actions().get(0).kind() == Action.Kind.WRITE);
+                        || back.to().entry().actions().getFirst().kind() == Action.Kind.WRITE);
         return misses.size() == 2 ? " (write skew)" : lost ? " (a lost update)" : "";
     }
 
@@ -199,8 +199,7 @@ final class TransactionSentences {
     }
 
     private static String clauses(List<String> all) {
-        return String.join(", ", all.subList(0, all.size() - 1)) + ", and "
-                + all.get(all.size() - 1);
+        return String.join(", ", all.subList(0, all.size() - 1)) + ", and " + all.getLast();
     }
 
     /** Why a read did not see or keep out a write. */
@@ -253,7 +252,7 @@ final class TransactionSentences {
                     + SimTime.length(skew.behindNanos() + skew.aheadNanos()) + " behind that of "
                     + steps.node(skew.commit()));
         }
-        return (errors.isEmpty() ? "the timestamps came from uncertain clocks" : errors.get(0))
+        return (errors.isEmpty() ? "the timestamps came from uncertain clocks" : errors.getFirst())
                 + (skew.waited()
                         ? ", and the commit wait did not cover that"
                         : ", and there was no commit wait");

@@ -50,11 +50,11 @@ final class AbortStory {
                                 AbortStory::ground, LinkedHashMap::new, Collectors.toList()))
                         .values(),
                 Comparator.comparingInt(List::size));
-        tell(steps.index.attempt(alike.get(0)));
-        steps.lastsUntil(alike.get(0).atNanos());
+        tell(steps.index.attempt(alike.getFirst()));
+        steps.lastsUntil(alike.getFirst().atNanos());
         if (aborts.size() > 1 && steps.index.covers(SimTime.NEVER)) {
             steps.conclude(at ->
-                    new AbortCount(at, steps.took(alike.get(0)), alike.size(), aborts.size()));
+                    new AbortCount(at, steps.took(alike.getFirst()), alike.size(), aborts.size()));
         }
         return true;
     }
@@ -62,10 +62,11 @@ final class AbortStory {
     /** Tells the first conflict whose loser tried again and committed, or else the first one. */
     void tellFirstConflict() {
         List<TransactionAttempt> losers =
-                steps.index.all().filter(one -> one.abort().isPresent()).toList();
+                steps.index.all().filter(attempt -> attempt.abort().isPresent()).toList();
         Stream.concat(
                         losers.stream()
-                                .filter(one -> steps.committed(one.operation).isPresent()),
+                                .filter(attempt ->
+                                        steps.committed(attempt.operation).isPresent()),
                         losers.stream())
                 .filter(this::isConflict)
                 .findFirst()
@@ -114,8 +115,8 @@ final class AbortStory {
     /** Tells of votes that were given but did not arrive in time, if votes took half of a wait; false if not. */
     boolean tellMissingVotes(List<TransactionAttempt> own, long waitedNanos) {
         List<JournalEntry> aborts = own.stream()
-                .filter(one -> one.first(Prepared.class).isPresent())
-                .flatMap(one -> one.all(Aborted.class))
+                .filter(attempt -> attempt.first(Prepared.class).isPresent())
+                .flatMap(attempt -> attempt.all(Aborted.class))
                 .filter(abort ->
                         ground(abort) == Ground.TIME_OUT || ground(abort) == Ground.GIVEN_UP)
                 .sorted(Comparator.comparingInt(JournalEntry::index))
@@ -127,8 +128,8 @@ final class AbortStory {
         if (aborts.isEmpty() || 2 * nanos < waitedNanos) {
             return false;
         }
-        JournalEntry first = aborts.get(0);
-        JournalEntry last = aborts.get(aborts.size() - 1);
+        JournalEntry first = aborts.getFirst();
+        JournalEntry last = aborts.getLast();
         TransactionAttempt attempt = steps.index.attempt(first);
         steps.tell(prepare(first));
         attempt.all(Voted.class).forEach(steps::tell);

@@ -59,15 +59,15 @@ final class AnomalyStory {
                 || tellCycle(TransactionCycle.shortest(involved, near))
                 || tellCycle(TransactionCycle.shortest(near, withNeighbours(near)));
         if (!explained) {
-            involved.forEach(one -> one.all(Executed.class).forEach(steps::tell));
-            involved.forEach(one -> one.commit().ifPresent(steps::tell));
+            involved.forEach(attempt -> attempt.all(Executed.class).forEach(steps::tell));
+            involved.forEach(attempt -> attempt.commit().ifPresent(steps::tell));
         }
     }
 
     /** With the writers of what they read, and of the versions beside their own. */
     private List<TransactionAttempt> withNeighbours(List<TransactionAttempt> some) {
         List<Action> actions = some.stream()
-                .flatMap(one -> one.entries.stream())
+                .flatMap(attempt -> attempt.entries.stream())
                 .flatMap(entry -> entry.actions().stream())
                 .toList();
         Set<List<Object>> beside = new LinkedHashSet<>();
@@ -99,7 +99,7 @@ final class AnomalyStory {
 
     private boolean tellDirtyRead(List<TransactionAttempt> readers) {
         for (JournalEntry read :
-                readers.stream().flatMap(one -> one.all(Executed.class)).toList()) {
+                readers.stream().flatMap(attempt -> attempt.all(Executed.class)).toList()) {
             Optional<JournalEntry> write = read.actions().stream()
                     .flatMap(seen -> neverCommitted(read, seen).stream())
                     .findFirst();
@@ -142,7 +142,8 @@ final class AnomalyStory {
                     .ifPresent(crash -> steps.lastsUntil(crash.fromNanos()));
         }
         steps.offer(writer.all(Waited.class));
-        steps.offer(Stream.of(writer, index.attempt(read)).flatMap(one -> one.all(Executed.class)));
+        steps.offer(Stream.of(writer, index.attempt(read))
+                .flatMap(attempt -> attempt.all(Executed.class)));
         steps.conclude(
                 at -> new DirtyRead(at, steps.took(read), steps.took(write), writer.committed()));
     }
@@ -153,7 +154,7 @@ final class AnomalyStory {
         }
         List<TransactionAttempt> members =
                 cycle.stream().map(edge -> index.attempt(edge.from())).toList();
-        members.forEach(one -> one.commit().ifPresent(steps::tell));
+        members.forEach(attempt -> attempt.commit().ifPresent(steps::tell));
         for (Edge edge : cycle) {
             steps.tell(edge.from());
             steps.tell(edge.to());
@@ -170,7 +171,7 @@ final class AnomalyStory {
                 .ifPresent(edge -> tellMiss(edge, cycle));
         offerContext(cycle, members);
         if (members.size() == 2) {
-            members.forEach(one -> steps.tellEnd(one.operation));
+            members.forEach(attempt -> steps.tellEnd(attempt.operation));
         }
         steps.conclude(at -> new NoSerialOrder(
                 at,
@@ -188,7 +189,7 @@ final class AnomalyStory {
                 .map(Action::key)
                 .toList();
         List<JournalEntry> all =
-                members.stream().flatMap(one -> one.entries.stream()).toList();
+                members.stream().flatMap(attempt -> attempt.entries.stream()).toList();
         steps.offer(all.stream()
                 .filter(entry ->
                         entry.actions().stream().anyMatch(action -> keys.contains(action.key()))));

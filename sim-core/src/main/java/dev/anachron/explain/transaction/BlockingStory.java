@@ -36,7 +36,7 @@ final class BlockingStory {
     /** The waits of one client behind one holder. */
     record Queue(TransactionAttempt holder, List<JournalEntry> waits, long untilNanos) {
         JournalEntry first() {
-            return waits.get(0);
+            return waits.getFirst();
         }
 
         long nanos() {
@@ -56,8 +56,8 @@ final class BlockingStory {
     /** The longest time for which one holder kept a client of these attempts waiting. */
     Optional<Queue> longest(Stream<TransactionAttempt> waiters) {
         Map<List<Object>, Queue> queues = new LinkedHashMap<>();
-        for (JournalEntry wait : waiters.flatMap(one -> one.all(Waited.class))
-                .filter(one -> ((Waited) one.step()).held())
+        for (JournalEntry wait : waiters.flatMap(attempt -> attempt.all(Waited.class))
+                .filter(entry -> ((Waited) entry.step()).held())
                 .sorted(Comparator.comparingInt(JournalEntry::index))
                 .toList()) {
             for (TransactionAttempt holder : steps.index.others(wait).toList()) {
@@ -115,7 +115,7 @@ final class BlockingStory {
     private long endNanos(JournalEntry entry) {
         if (entry.step() instanceof Slept sleep
                 && steps.index.attempt(entry).entries.stream()
-                        .noneMatch(one -> one.is(Abandoned.class))) {
+                        .noneMatch(journalEntry -> journalEntry.is(Abandoned.class))) {
             return entry.atNanos() + sleep.nanos();
         } else if (entry.step() instanceof CommitWait wait) {
             return entry.atNanos() + wait.nanos();

@@ -69,7 +69,7 @@ record LockWaits(TransactionIndex index, Dossier run) {
             return List.of();
         } else if (end.step() instanceof Victim victim) {
             return index.attempts(victim.cycle())
-                    .flatMap(one -> one
+                    .flatMap(transactionAttempt -> transactionAttempt
                             .all(Waited.class)
                             .filter(wait -> wait.isBefore(end) && wait.node().equals(end.node()))
                             .reduce((first, later) -> later)
@@ -88,8 +88,7 @@ record LockWaits(TransactionIndex index, Dossier run) {
         open(start, end).forEach(wait -> paths.add(List.of(wait)));
         for (int i = 0; i < paths.size(); i++) {
             List<JournalEntry> path = paths.get(i);
-            for (TransactionAttempt next :
-                    index.others(path.get(path.size() - 1)).toList()) {
+            for (TransactionAttempt next : index.others(path.getLast()).toList()) {
                 if (next.equals(start)) {
                     return path;
                 } else if (reached.add(next)) {

@@ -42,8 +42,8 @@ public record LostCommitStory(TransactionSteps steps) {
             if (tellLoss(suspect) || tellRepetition(suspect.operation)) {
                 List<String> keys = suspect.writes().map(TransactionCycle::key).toList();
                 steps.offer(witnesses.stream()
-                        .filter(one -> !one.equals(suspect))
-                        .flatMap(one -> one.entries.stream())
+                        .filter(attempt -> !attempt.equals(suspect))
+                        .flatMap(attempt -> attempt.entries.stream())
                         .filter(entry -> entry.actions().stream()
                                 .anyMatch(action -> keys.contains(action.key()))));
                 return true;
@@ -107,7 +107,8 @@ public record LostCommitStory(TransactionSteps steps) {
         Optional<JournalEntry> applied = attempt.all(Applied.class)
                 .filter(entry -> ((Applied) entry.step())
                         .writes().stream()
-                                .anyMatch(one -> one.key().equals(TransactionCycle.key(write))))
+                                .anyMatch(
+                                        action -> action.key().equals(TransactionCycle.key(write))))
                 .findFirst();
         Optional<JournalEntry> decision = attempt.first(Committed.class);
         Optional<JournalEntry> vote = attempt.all(Voted.class)
@@ -126,7 +127,7 @@ public record LostCommitStory(TransactionSteps steps) {
         return attempt.first(CommitIgnored.class).isPresent()
                         && attempt.first(PresumedAbort.class).isEmpty()
                 ? vote
-                : possible.size() == 1 ? Optional.of(possible.get(0)) : Optional.empty();
+                : possible.size() == 1 ? Optional.of(possible.getFirst()) : Optional.empty();
     }
 
     public static boolean isLogged(JournalEntry entry) {
@@ -148,7 +149,8 @@ public record LostCommitStory(TransactionSteps steps) {
     private boolean tellRepetition(Operation operation) {
         List<TransactionAttempt> both = steps.index
                 .attempts(operation)
-                .filter(one -> one.committed() && one.writes().findAny().isPresent())
+                .filter(attempt ->
+                        attempt.committed() && attempt.writes().findAny().isPresent())
                 .limit(2)
                 .toList();
         List<JournalEntry> commits = both.stream()

@@ -111,7 +111,7 @@ public final class TransactionCycle {
             JournalEntry statement,
             TransactionAttempt writer,
             String key) {
-        Action first = statement.actions().get(0);
+        Action first = statement.actions().getFirst();
         if (first.kind() == Action.Kind.APPEND) { // it extends the list of its snapshot
             return first.key().equals(key)
                     && writer.version(key) < reader.version(key)
@@ -135,7 +135,8 @@ public final class TransactionCycle {
         return first.commit()
                 .filter(commit ->
                         first.operation.ok() && first.operation.precedes(second.operation))
-                .map(commit -> new Edge(Dependency.Kind.EARLIER, commit, second.entries.get(0)));
+                .map(commit ->
+                        new Edge(Dependency.Kind.EARLIER, commit, second.entries.getFirst()));
     }
 
     static boolean isOlder(JournalEntry snapshot, JournalEntry commit) {

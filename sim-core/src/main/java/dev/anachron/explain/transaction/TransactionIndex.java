@@ -37,12 +37,12 @@ final class TransactionIndex {
             attempt.entries.add(entry);
             entry.write().ifPresent(write -> byWriter.put(write.writer(), attempt));
         }
-        all().forEach(one -> byOperation
-                .computeIfAbsent(one.operation.id(), id -> new ArrayList<>())
-                .add(one));
+        all().forEach(transactionAttempt -> byOperation
+                .computeIfAbsent(transactionAttempt.operation.id(), id -> new ArrayList<>())
+                .add(transactionAttempt));
         fullNanos = journal.size() < JournalEntry.AT_MOST
                 ? SimTime.NEVER
-                : journal.get(journal.size() - 1).atNanos() - 1;
+                : journal.getLast().atNanos() - 1;
     }
 
     static TransactionIndex of(Dossier run) {

@@ -124,7 +124,7 @@ final class TransactionSteps {
                 new ArrayList<>(story.end(sinceNanos, story.latestNanos(untilNanos), null));
         all.sort(Comparator.comparingLong(Claim::atNanos)
                 .thenComparing(claim -> !isLastBeforeStop(claim)));
-        long endNanos = Math.max(untilNanos, all.get(all.size() - 1).atNanos());
+        long endNanos = Math.max(untilNanos, all.getLast().atNanos());
         conclusions.forEach(conclusion -> all.add(conclusion.apply(endNanos)));
         return Collections.unmodifiableList(all);
     }
@@ -139,10 +139,10 @@ final class TransactionSteps {
 
     private void addRetry(Operation operation) {
         Optional<TransactionAttempt> last = committed(operation);
-        long atNanos =
-                last.map(one -> one.entries.get(0).atNanos()).orElse(operation.returnedNanos());
+        long atNanos = last.map(attempt -> attempt.entries.getFirst().atNanos())
+                .orElse(operation.returnedNanos());
         long aborts = index.attempts(operation)
-                .flatMap(one -> one.abort().stream())
+                .flatMap(attempt -> attempt.abort().stream())
                 .filter(abort -> abort.atNanos() <= atNanos)
                 .count();
         if (last.isPresent() && aborts > 0) {

@@ -83,15 +83,15 @@ public final class TransactionStories {
         TransactionSteps steps = steps(run);
         List<TransactionAttempt> attempts =
                 some.stream().flatMap(steps.index::attempts).toList();
-        attempts.forEach(one -> one.commit().ifPresent(steps::tell));
+        attempts.forEach(attempt -> attempt.commit().ifPresent(steps::tell));
         // A transaction that only reads would seem to have done nothing.
         some.stream()
-                .filter(one -> one.command() instanceof Command.Transaction all
+                .filter(operation -> operation.command() instanceof Command.Transaction all
                         && all.statements().stream().noneMatch(Statement::writes))
                 .flatMap(steps.index::attempts)
-                .forEach(one -> one.all(Executed.class).limit(2).forEach(steps::tell));
+                .forEach(attempt -> attempt.all(Executed.class).limit(2).forEach(steps::tell));
         attempts.stream()
-                .filter(one -> one.abort().isPresent())
+                .filter(attempt -> attempt.abort().isPresent())
                 .findFirst()
                 .ifPresentOrElse(new AbortStory(steps)::tell, () -> tellWaits(attempts, steps));
         offerSteps(attempts, steps);
@@ -102,21 +102,22 @@ public final class TransactionStories {
         BlockingStory blocking = new BlockingStory(steps);
         blocking.longest(attempts.stream()).ifPresent(blocking::tell);
         attempts.stream()
-                .filter(one -> one.first(Inquired.class).isPresent()
+                .filter(attempt -> attempt.first(Inquired.class).isPresent()
                         || (steps.run.history().operations().size() == 1
-                                && one.all(Voted.class).count() > 1))
+                                && attempt.all(Voted.class).count() > 1))
                 .limit(1)
-                .forEach(one -> LostCommitStory.tellCommit(one, steps));
+                .forEach(attempt -> LostCommitStory.tellCommit(attempt, steps));
     }
 
     private static void offerSteps(List<TransactionAttempt> attempts, TransactionSteps steps) {
         steps.offer(attempts.stream()
-                .flatMap(one -> Stream.concat(one.all(Executed.class), one.commit().stream())));
-        attempts.forEach(one -> steps.offer(Stream.of(
-                        one.all(Snapshot.class),
-                        AbortStory.statements(one),
-                        one.all(CommitWait.class),
-                        one.commit().stream())
+                .flatMap(attempt ->
+                        Stream.concat(attempt.all(Executed.class), attempt.commit().stream())));
+        attempts.forEach(attempt -> steps.offer(Stream.of(
+                        attempt.all(Snapshot.class),
+                        AbortStory.statements(attempt),
+                        attempt.all(CommitWait.class),
+                        attempt.commit().stream())
                 .flatMap(some -> some)));
     }
 
@@ -132,9 +133,9 @@ public final class TransactionStories {
 
     private static void tellAnomaly(
             Violation.Conflict.Kind kind, List<Operation> blamed, TransactionSteps steps) {
-        if (blamed.stream().allMatch(one -> steps.index.covers(one.returnedNanos()))
+        if (blamed.stream().allMatch(operation -> steps.index.covers(operation.returnedNanos()))
                 && (kind != Violation.Conflict.Kind.WRONG_TOTAL
-                        || !tellHalfCommit(blamed.get(blamed.size() - 1).returnedNanos(), steps))) {
+                        || !tellHalfCommit(blamed.getLast().returnedNanos(), steps))) {
             new AnomalyStory(steps)
                     .tell(
                             kind == Violation.Conflict.Kind.OVERDRAFT
@@ -151,8 +152,8 @@ public final class TransactionStories {
                 && losses.tell(
                         steps.index
                                 .all()
-                                .filter(one -> one.operation.invokedNanos() < beforeNanos
-                                        && losses.isPartial(one))
+                                .filter(attempt -> attempt.operation.invokedNanos() < beforeNanos
+                                        && losses.isPartial(attempt))
                                 .toList(),
                         List.of());
     }
@@ -166,7 +167,7 @@ public final class TransactionStories {
                         .isPresent())
                 .map(steps.index::attempt)
                 .filter(TransactionAttempt::committed)
-                .map(one -> one.operation)
+                .map(attempt -> attempt.operation)
                 .findFirst();
     }
 
@@ -179,7 +180,7 @@ public final class TransactionStories {
                     .map(steps.index::attempt)
                     .filter(TransactionStories::skippedVersion)
                     .limit(1)
-                    .forEach(one -> new AnomalyStory(steps).tell(List.of(one.operation)));
+                    .forEach(attempt -> new AnomalyStory(steps).tell(List.of(attempt.operation)));
         }
     }
 
@@ -202,16 +203,16 @@ public final class TransactionStories {
     private static void tellWait(NodeId client, Interval wait, TransactionSteps steps) {
         List<TransactionAttempt> own = steps.index
                 .all()
-                .filter(one -> one.operation.client().owner().equals(client.owner())
-                        && one.operation.invokedNanos() < wait.toNanos()
-                        && one.operation.returnedNanos() > wait.fromNanos())
+                .filter(attempt -> attempt.operation.client().owner().equals(client.owner())
+                        && attempt.operation.invokedNanos() < wait.toNanos()
+                        && attempt.operation.returnedNanos() > wait.fromNanos())
                 .toList();
         BlockingStory blocking = new BlockingStory(steps);
         // An outage goes on after a late answer, so the transaction that took most of it explains
         // it.
         long explainedNanos = own.stream()
-                .mapToLong(one -> wait.overlapNanos(
-                        one.operation.invokedNanos(), one.operation.returnedNanos()))
+                .mapToLong(attempt -> wait.overlapNanos(
+                        attempt.operation.invokedNanos(), attempt.operation.returnedNanos()))
                 .filter(nanos -> 2 * nanos >= wait.nanos())
                 .max()
                 .orElse(wait.nanos());
@@ -227,7 +228,7 @@ public final class TransactionStories {
             blocking.tell(queue.get());
         } else if (!new AbortStory(steps).tellMissingVotes(own, explainedNanos)) {
             own.stream()
-                    .flatMap(one -> one.all(Slept.class))
+                    .flatMap(attempt -> attempt.all(Slept.class))
                     .filter(sleep -> 2 * ((Slept) sleep.step()).nanos()
                             >= Math.max(explainedNanos, waitedNanos(sleep, steps)))
                     .limit(1)
@@ -258,10 +259,10 @@ public final class TransactionStories {
             if (loser.isPresent()) {
 
                 long nextNanos = i + 1 < own.size()
-                        ? own.get(i + 1).entries.get(0).atNanos()
+                        ? own.get(i + 1).entries.getFirst().atNanos()
                         : wait.toNanos();
                 long nanos = undisturbed && !one.committed()
-                        ? nextNanos - one.entries.get(0).atNanos()
+                        ? nextNanos - one.entries.getFirst().atNanos()
                         : one.all(Waited.class)
                                 .mapToLong(entry -> locks.endNanos(entry) - entry.atNanos())
                                 .sum();
@@ -286,7 +287,7 @@ public final class TransactionStories {
         BlockingStory blocking = new BlockingStory(steps);
         blocking.longest(steps.index
                         .all()
-                        .filter(one -> one.all(Waited.class)
+                        .filter(attempt -> attempt.all(Waited.class)
                                 .flatMap(steps.index::others)
                                 .anyMatch(sleeper::equals)))
                 .filter(queue -> queue.holder().equals(sleeper))

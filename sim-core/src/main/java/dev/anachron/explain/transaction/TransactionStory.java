@@ -65,7 +65,7 @@ public final class TransactionStory {
     /** The transfer behind the overdrawn account that a single read saw. */
     private static Stream<Operation> overdrawer(
             List<Operation> blamed, Map<String, Operation> byName) {
-        return actions(blamed.get(0))
+        return actions(blamed.getFirst())
                 .filter(seen -> blamed.size() == 1
                         && seen.value() instanceof Value.Int balance
                         && balance.number() < 0)
@@ -80,10 +80,10 @@ public final class TransactionStory {
                 && ((Fact.Progress) own.get(retry - 1).noted().fact()).stage() != Stage.ABORTED) {
             retry--;
         }
-        if (retry == 0 || retry == own.size() || !own.get(0).operation().ok()) {
+        if (retry == 0 || retry == own.size() || !own.getFirst().operation().ok()) {
             return List.of();
         }
-        Reported first = own.get(0);
+        Reported first = own.getFirst();
         boolean seen = involved.stream()
                 .flatMap(TransactionStory::actions)
                 .anyMatch(read -> TransactionNames.writer(read).equals(name(first.noted()))

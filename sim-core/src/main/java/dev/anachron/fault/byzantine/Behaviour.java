@@ -122,7 +122,7 @@ public sealed interface Behaviour {
                         voice.count("messagesReplayed");
                     }
                     if (past.size() == REMEMBERED) {
-                        past.remove(0);
+                        past.removeFirst();
                     }
                     past.add(message);
                 };

@@ -93,7 +93,7 @@ public record Byzantine(List<String> targets, List<String> to, Behaviour behavio
             throw new IllegalArgumentException(
                     what + "; expected one of mute, equivocate, forge, replay, delay");
         }
-        String what = given.get(0);
+        String what = given.getFirst();
         if (SHARES.contains(what) && settings.share(what) <= 0) {
             throw new IllegalArgumentException(
                     "'" + what + "' is a share; expected more than 0%, at most 100%");
@@ -110,7 +110,7 @@ public record Byzantine(List<String> targets, List<String> to, Behaviour behavio
                     "'collude' says how traitors lie; expected it beside "
                             + String.join(" or ", LIES));
         }
-        String first = targets.get(0);
+        String first = targets.getFirst();
         String role = Targets.role(first);
         boolean single = SINGLE.contains(role) || !Targets.ROLES.contains(role);
         if (targets.size() == 1 && single) {

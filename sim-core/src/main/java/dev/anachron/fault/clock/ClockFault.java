@@ -64,7 +64,7 @@ public record ClockFault(List<String> targets, Trouble trouble, Back back) imple
                                     + " default after `jump` and `strobe`), gradually, or not at"
                                     + " all (the default after `drift` and `frozen`).")),
             true,
-            arguments -> of(arguments.groups().get(0), arguments.settings()));
+            arguments -> of(arguments.groups().getFirst(), arguments.settings()));
 
     /** The kind of error. */
     public sealed interface Trouble {}

@@ -66,7 +66,8 @@ public record DiskFault(List<String> targets, Trouble trouble) implements Fault 
                             "false",
                             "No checksum finds what is rotten: it is just missing.")),
             true,
-            arguments -> new DiskFault(arguments.groups().get(0), trouble(arguments.settings())));
+            arguments ->
+                    new DiskFault(arguments.groups().getFirst(), trouble(arguments.settings())));
 
     /** The kind of error. */
     public sealed interface Trouble {}
@@ -131,7 +132,7 @@ public record DiskFault(List<String> targets, Trouble trouble) implements Fault 
             throw new IllegalArgumentException(
                     "'undetected' says how disks rot; expected it beside 'rot'");
         }
-        String share = given.get(0);
+        String share = given.getFirst();
         if (List.of("lost", "rot").contains(share) && settings.share(share) <= 0) {
             throw new IllegalArgumentException(
                     "'" + share + "' is a probability; expected more than 0%, at most 100%");

@@ -23,7 +23,7 @@ public record PowerCut(List<String> targets) implements Fault {
             FaultKind.Shape.TARGETS,
             List.of(),
             true,
-            arguments -> new PowerCut(arguments.groups().get(0)));
+            arguments -> new PowerCut(arguments.groups().getFirst()));
 
     @Override
     public FaultType type() {

@@ -20,7 +20,7 @@ public record Transfer(List<String> targets) implements Fault {
             FaultKind.Shape.TARGETS,
             List.of(),
             false,
-            arguments -> new Transfer(arguments.groups().get(0)));
+            arguments -> new Transfer(arguments.groups().getFirst()));
 
     @Override
     public FaultType type() {

@@ -24,7 +24,7 @@ public record Crash(List<String> targets) implements Fault {
             FaultKind.Shape.TARGETS,
             List.of(),
             true,
-            arguments -> new Crash(arguments.groups().get(0)));
+            arguments -> new Crash(arguments.groups().getFirst()));
 
     @Override
     public FaultType type() {

@@ -55,7 +55,7 @@ public record Failovers(List<String> targets, int behind, long withinNanos, long
                                     + " from then to the next round.")),
             true,
             arguments -> new Failovers(
-                    arguments.groups().get(0),
+                    arguments.groups().getFirst(),
                     (int) arguments.settings().number("behind"),
                     arguments.settings().duration("within"),
                     arguments.settings().duration("rest")));
@@ -144,10 +144,11 @@ public record Failovers(List<String> targets, int behind, long withinNanos, long
                 world.after(plan.restNanos, this::begin);
                 return;
             }
-            victim = targets.get(0);
-            List<NodeId> others = world.resolve(world.beside(targets.get(0), "followers")).stream()
-                    .filter(node -> !node.equals(victim))
-                    .toList();
+            victim = targets.getFirst();
+            List<NodeId> others =
+                    world.resolve(world.beside(targets.getFirst(), "followers")).stream()
+                            .filter(node -> !node.equals(victim))
+                            .toList();
             if (plan.behind == 0 || others.isEmpty()) {
                 crashSoon();
                 return;

@@ -50,7 +50,7 @@ public record Gc(
                     Pause.TIMERS_FIRST),
             true,
             arguments -> new Gc(
-                    arguments.groups().get(0),
+                    arguments.groups().getFirst(),
                     arguments.settings().latency("every"),
                     arguments.settings().latency("pause"),
                     arguments.settings().flag(Pause.TIMERS_FIRST.name()),
@@ -94,7 +94,7 @@ public record Gc(
             nodes.forEach(node -> pauses.begin(
                     () -> Optional.of(node),
                     world.random().child(node.name()),
-                    besideAnother || !node.equals(nodes.get(0))));
+                    besideAnother || !node.equals(nodes.getFirst())));
         }
         String what = "gc on " + (retargets ? String.join(" ", targets) : Targets.text(nodes))
                 + " (pause " + pause.text() + "; every " + every.text()
@@ -127,7 +127,8 @@ public record Gc(
                 Optional<NodeId> node = target.get().filter(paused::add);
                 node.ifPresent(world::pause);
                 world.after(gc.pause.sampleNanos(own), () -> {
-                    node.filter(paused::remove).ifPresent(one -> world.resume(one, gc.timersFirst));
+                    node.filter(paused::remove)
+                            .ifPresent(nodeId -> world.resume(nodeId, gc.timersFirst));
                     after(gapNanos(own), target, own);
                 });
             });

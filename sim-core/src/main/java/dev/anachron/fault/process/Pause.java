@@ -39,7 +39,7 @@ public record Pause(List<String> targets, boolean withinHandler, boolean timersF
                     TIMERS_FIRST),
             true,
             arguments -> new Pause(
-                    arguments.groups().get(0),
+                    arguments.groups().getFirst(),
                     arguments.settings().has("within"),
                     arguments.settings().flag(TIMERS_FIRST.name())));
 

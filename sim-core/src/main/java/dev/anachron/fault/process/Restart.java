@@ -20,7 +20,7 @@ public record Restart(List<String> targets) implements Fault {
             FaultKind.Shape.TARGETS,
             List.of(),
             false,
-            arguments -> new Restart(arguments.groups().get(0)));
+            arguments -> new Restart(arguments.groups().getFirst()));
 
     @Override
     public FaultType type() {

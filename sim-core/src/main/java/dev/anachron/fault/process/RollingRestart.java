@@ -31,7 +31,7 @@ public record RollingRestart(List<String> targets, long downNanos, long everyNan
                     Setting.duration("every", "2s", "How long from one stop to the next.")),
             true,
             arguments -> new RollingRestart(
-                    arguments.groups().get(0),
+                    arguments.groups().getFirst(),
                     arguments.settings().duration("down"),
                     arguments.settings().duration("every")));
 
@@ -72,7 +72,7 @@ public record RollingRestart(List<String> targets, long downNanos, long everyNan
     }
 
     void restart(World world, List<NodeId> nodes, Consumer<NodeId> whileDown) {
-        NodeId first = nodes.get(0);
+        NodeId first = nodes.getFirst();
         world.crash(first);
         whileDown.accept(first);
         world.after(downNanos, () -> world.endCrash(first));

@@ -24,7 +24,7 @@ public record Slow(List<String> targets, double times) implements Fault {
             List.of(Setting.decimal("times", "10", "How many times as long they take.")),
             true,
             arguments ->
-                    new Slow(arguments.groups().get(0), arguments.settings().decimal("times")));
+                    new Slow(arguments.groups().getFirst(), arguments.settings().decimal("times")));
 
     public Slow {
         if (times <= 1) {

@@ -29,7 +29,7 @@ public record Timeout(List<String> targets, String timer) implements Fault {
                             + " `Heartbeat`.")),
             false,
             arguments -> new Timeout(
-                    arguments.groups().get(0),
+                    arguments.groups().getFirst(),
                     arguments.settings().has("timer") ? arguments.settings().word("timer") : ""));
 
     @Override

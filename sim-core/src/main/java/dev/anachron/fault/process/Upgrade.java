@@ -43,7 +43,7 @@ public record Upgrade(
                                     + " with 0ms they do not.")),
             true,
             arguments -> new Upgrade(
-                    arguments.groups().get(0),
+                    arguments.groups().getFirst(),
                     arguments.settings().has(VERSION) ? arguments.settings().word(VERSION) : OLD,
                     arguments.settings().duration("down"),
                     arguments.settings().duration("every"),

@@ -92,7 +92,7 @@ final class Cache implements Node {
         this.context = context;
         this.source = settings.flag("layers")
                 ? nodes.get(nodes.indexOf(context.self()) - 1)
-                : nodes.get(0);
+                : nodes.getFirst();
         this.freshCopy = new Phrase("a fresh copy from " + source);
         this.renewal = new Phrase("a fresh copy from " + source + " (its own had expired)");
         this.ttlNanos = settings.duration("ttl");
@@ -134,7 +134,7 @@ final class Cache implements Node {
             out.reply(
                     request,
                     new Response.Redirect(
-                            request.serial(), request.attempt(), context.nodes().get(0)));
+                            request.serial(), request.attempt(), context.nodes().getFirst()));
         }
     }
 
@@ -264,7 +264,7 @@ final class Cache implements Node {
             onNoAnswer(again.key(), out);
         } else {
             List<NodeId> caches = context.peers().stream()
-                    .filter(node -> !node.equals(context.nodes().get(0)))
+                    .filter(node -> !node.equals(context.nodes().getFirst()))
                     .toList();
             List<CachedValue> copies = new ArrayList<>();
             entries.forEach((key, entry) -> {

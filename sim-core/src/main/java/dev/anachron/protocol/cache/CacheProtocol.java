@@ -100,7 +100,7 @@ public final class CacheProtocol implements Protocol {
         return Service.BY_ANY_NODE
                 .reading(ConsistencyLevel.STRONG, ConsistencyLevel.EVENTUAL)
                 .servedBy(command ->
-                        command.readsOnly() ? null : deployment.nodes().get(0));
+                        command.readsOnly() ? null : deployment.nodes().getFirst());
     }
 
     @Override
@@ -137,7 +137,7 @@ public final class CacheProtocol implements Protocol {
 
     @Override
     public Node create(NodeContext context) {
-        return context.self().equals(context.nodes().get(0))
+        return context.self().equals(context.nodes().getFirst())
                 ? new Origin(context)
                 : new Cache(context);
     }

@@ -66,7 +66,7 @@ final class ClocksNode implements Node {
 
     @Override
     public void start(Outbox out) {
-        boolean first = context.self().equals(context.nodes().get(0));
+        boolean first = context.self().equals(context.nodes().getFirst());
         if (!round || (first && context.saved().isEmpty())) {
             rest(out);
         }

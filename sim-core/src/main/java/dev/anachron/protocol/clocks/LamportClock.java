@@ -23,11 +23,11 @@ final class LamportClock implements LogicalClock {
     @Override
     public void catchUp(LogicalTime sent) {
         count = Math.max(
-                count, sent.counts().get(0)); // greater with the tick of the receipt itself
+                count, sent.counts().getFirst()); // greater with the tick of the receipt itself
     }
 
     @Override
     public void resume(LogicalTime kept) {
-        count = kept.counts().get(0);
+        count = kept.counts().getFirst();
     }
 }

@@ -78,7 +78,7 @@ final class General implements Node {
     General(NodeContext context) {
         this.context = context;
         this.self = context.self();
-        this.commander = context.nodes().get(0);
+        this.commander = context.nodes().getFirst();
         this.depth = (int) context.settings().number("depth");
         this.roundNanos = context.settings().duration("round");
         this.traitor =
@@ -143,8 +143,8 @@ final class General implements Node {
 
     /** An oral message comes from the one who says it (assumption A2 of the paper). */
     private boolean isHonestPath(NodeId from, List<NodeId> path) {
-        return path.get(0).equals(commander)
-                && path.get(path.size() - 1).equals(from)
+        return path.getFirst().equals(commander)
+                && path.getLast().equals(from)
                 && !path.contains(self)
                 && path.size() <= depth + 1;
     }

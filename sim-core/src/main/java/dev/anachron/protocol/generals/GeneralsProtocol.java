@@ -90,7 +90,7 @@ public final class GeneralsProtocol implements Protocol {
         int depth = (int) deployment.settings().number("depth");
         return Service.BY_LEADER
                 .believing(Math.min(depth + 1, deployment.nodes().size()))
-                .ledBy(epoch -> deployment.nodes().get(0));
+                .ledBy(epoch -> deployment.nodes().getFirst());
     }
 
     @Override
@@ -137,7 +137,7 @@ public final class GeneralsProtocol implements Protocol {
         int count = (int) settings.number("traitors");
         List<NodeId> traitors = new ArrayList<>();
         if (settings.flag("disloyal-commander")) {
-            traitors.add(generals.get(0));
+            traitors.add(generals.getFirst());
             count--;
         }
         traitors.addAll(generals.subList(generals.size() - count, generals.size()));

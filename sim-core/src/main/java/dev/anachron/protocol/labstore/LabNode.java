@@ -150,7 +150,7 @@ final class LabNode implements Node {
      */
     private void elect(Outbox out) {
         term++;
-        leader = context.nodes().get(0);
+        leader = context.nodes().getFirst();
         leads = leader.equals(context.self());
         if (leads) {
             replicate(-1, out);

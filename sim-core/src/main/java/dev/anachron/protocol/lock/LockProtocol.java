@@ -115,7 +115,7 @@ public final class LockProtocol implements Protocol {
     }
 
     private static NodeId service(List<NodeId> nodes) {
-        return nodes.get(0);
+        return nodes.getFirst();
     }
 
     private static NodeId storage(List<NodeId> nodes) {

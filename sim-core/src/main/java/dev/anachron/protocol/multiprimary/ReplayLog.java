@@ -49,7 +49,7 @@ final class ReplayLog implements ObjectState {
         changes.put(change.version(), change);
         last = changes.get(changes.lastKey());
         while (!checkpoints.isEmpty() && latest().version.compareTo(change.version()) >= 0) {
-            checkpoints.remove(checkpoints.size() - 1);
+            checkpoints.removeLast();
         }
         // During an upgrade, a version from a primary with another rule does not stand for the
         // earlier changes.
@@ -86,6 +86,6 @@ final class ReplayLog implements ObjectState {
     }
 
     private Checkpoint latest() {
-        return checkpoints.isEmpty() ? START : checkpoints.get(checkpoints.size() - 1);
+        return checkpoints.isEmpty() ? START : checkpoints.getLast();
     }
 }

@@ -121,8 +121,9 @@ record Rules(
         if (reported == null || has(Bug.PROPOSE_OWN_VALUE)) {
             return own;
         }
-        ToLongFunction<Proposal> weight =
-                has(Bug.PROPOSE_MOST_FREQUENT) ? one -> frequency(one, reported) : Proposal::ballot;
+        ToLongFunction<Proposal> weight = has(Bug.PROPOSE_MOST_FREQUENT)
+                ? proposal -> frequency(proposal, reported)
+                : Proposal::ballot;
         return Collections.max(reported, Comparator.comparingLong(weight)).value();
     }
 

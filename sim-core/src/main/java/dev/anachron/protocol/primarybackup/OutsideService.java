@@ -48,7 +48,7 @@ final class OutsideService {
     OutsideService(List<NodeId> nodes, long patienceRounds) {
         this.nodes = nodes;
         this.patienceRounds = patienceRounds;
-        this.primary = nodes.get(0);
+        this.primary = nodes.getFirst();
         nodes.forEach(node -> silentRounds.put(node, new LinkedHashMap<>()));
     }
 

@@ -240,7 +240,7 @@ final class Reasons {
         List<NodeId> all = awaited();
         int needed = backupsNeeded();
         if (all.size() == 1) {
-            return "its backup " + all.get(0);
+            return "its backup " + all.getFirst();
         }
         return (needed == all.size() ? "all" : needed) + " of its backups (" + NodeId.list(all)
                 + ")";

@@ -70,7 +70,7 @@ final class Replica {
         this.rules = Rules.of(context.settings());
         this.state = new SessionStore(rules.deduplicates());
         this.laggingCopy = new LaggingCopy(context, rules);
-        NodeId first = context.nodes().get(0);
+        NodeId first = context.nodes().getFirst();
         boolean primary = first.equals(self());
         for (var durable : context.saved()) {
             if (durable instanceof Entry entry) {

@@ -53,11 +53,13 @@ record Cell(List<Sibling> siblings, Parts parts) implements Described {
 
     private Value whole() {
         if (siblings.size() <= 1) {
-            return siblings.isEmpty() ? Value.NIL : siblings.get(0).value(); // nil for a tombstone
+            return siblings.isEmpty()
+                    ? Value.NIL
+                    : siblings.getFirst().value(); // nil for a tombstone
         }
         List<Value> values = values();
         if (values.size() <= 1) {
-            return values.isEmpty() ? Value.NIL : values.get(0);
+            return values.isEmpty() ? Value.NIL : values.getFirst();
         }
         boolean sets = values.stream().allMatch(Value.Items.class::isInstance);
         return sets
@@ -106,9 +108,7 @@ record Cell(List<Sibling> siblings, Parts parts) implements Described {
         if (!parts.isEmpty()) {
             return parts.newest();
         }
-        return siblings.isEmpty()
-                ? Version.NONE
-                : siblings.get(siblings.size() - 1).version();
+        return siblings.isEmpty() ? Version.NONE : siblings.getLast().version();
     }
 
     /** The versions that a client knows once it has read this cell. */
@@ -145,7 +145,7 @@ record Cell(List<Sibling> siblings, Parts parts) implements Described {
 
     /** Those of these parts that no version of the whole object here replaces. */
     private Parts partsLeft(Parts all) {
-        return siblings.isEmpty() ? all : all.after(siblings.get(siblings.size() - 1));
+        return siblings.isEmpty() ? all : all.after(siblings.getLast());
     }
 
     private boolean lacks(Sibling sibling) {
@@ -191,7 +191,7 @@ record Cell(List<Sibling> siblings, Parts parts) implements Described {
         // Most writes replace the only version, and need no new cell.
         if (other.siblings.size() == 1
                 && (siblings.isEmpty()
-                        || (siblings.size() == 1 && other.replaces(siblings.get(0))))) {
+                        || (siblings.size() == 1 && other.replaces(siblings.getFirst())))) {
             return other;
         }
         List<Sibling> merged = new ArrayList<>();
@@ -215,7 +215,7 @@ record Cell(List<Sibling> siblings, Parts parts) implements Described {
             return Cell.of(Value.NIL.forged(random), Version.NONE, null);
         }
         List<Sibling> lie = new ArrayList<>(siblings);
-        Sibling last = lie.remove(lie.size() - 1);
+        Sibling last = lie.removeLast();
         lie.add(new Sibling(
                 last.value().forged(random), last.version(), last.past(), last.origin()));
         return new Cell(List.copyOf(lie));

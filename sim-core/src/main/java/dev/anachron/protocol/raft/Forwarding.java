@@ -171,7 +171,7 @@ final class Forwarding {
                 reads.answer(one.read, new ReadBasis.LeadersIndex(one.leader, one.index), out);
             }
         }
-        confirmed.removeIf(one -> one.index <= applied);
+        confirmed.removeIf(confirmed -> confirmed.index <= applied);
     }
 
     /** A read, or a request that has waited for a leader, can start again at once. The fate of a change is known when an entry of a later term is applied. */

@@ -192,7 +192,7 @@ final class Leader implements Role {
                     Set<NodeId> members = new LinkedHashSet<>(group);
                     return new Group(
                             followers.values().stream()
-                                    .filter(one -> members.contains(one.follower))
+                                    .filter(progress -> members.contains(progress.follower))
                                     .toArray(Progress[]::new),
                             members.contains(self));
                 })

@@ -64,7 +64,7 @@ final class Membership {
     /** Only a leader changes the configuration. Changes that it has not started when it is deposed are lost. */
     void onChange(Administer change, Outbox out) {
         List<NodeId> nodes = whole(change);
-        boolean complete = change.node().equals(nodes.get(nodes.size() - 1));
+        boolean complete = change.node().equals(nodes.getLast());
         if (complete && server.role() instanceof Leader leader) {
             for (NodeId node : nodes) {
                 leader.requestedIn.put(node, leader.rounds.latest());

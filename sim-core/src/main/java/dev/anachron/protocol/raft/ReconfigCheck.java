@@ -25,10 +25,10 @@ final class ReconfigCheck {
     /** An addition needs all members, and a removal a majority of those that stay. */
     boolean allows(Server server, Leader leader) {
         List<NodeId> staying = server.members().stream()
-                .filter(one -> !one.equals(change.node()))
+                .filter(member -> !member.equals(change.node()))
                 .toList();
         long answering = staying.stream()
-                .filter(one -> one.equals(server.self()) || leader.of(one).hasAnswered(round))
+                .filter(node -> node.equals(server.self()) || leader.of(node).hasAnswered(round))
                 .count();
         return change instanceof AddServer
                 ? answering == staying.size()

@@ -42,7 +42,7 @@ final class Conflicts {
     /** Marks the transactions that could not commit now, if the rules abort them early. */
     void doom(Collection<Branch> running) {
         if (rules.abortsEarly()) {
-            running.forEach(one -> one.doomed = against(one, running));
+            running.forEach(branch -> branch.doomed = against(branch, running));
         }
     }
 

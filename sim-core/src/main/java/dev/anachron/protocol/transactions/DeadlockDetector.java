@@ -44,7 +44,7 @@ final class DeadlockDetector {
         }
         WaitsFor waits = new WaitsFor(locks);
         waits.changedSince(timed)
-                .forEach(one -> out.setTimer(new DeadlockTimeout(one), timeoutNanos));
+                .forEach(key -> out.setTimer(new DeadlockTimeout(key), timeoutNanos));
         waits.endedSince(timed).forEach(ended -> out.cancelTimer(new DeadlockTimeout(ended)));
         timed = waits;
     }

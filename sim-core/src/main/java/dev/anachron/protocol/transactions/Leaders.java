@@ -27,7 +27,7 @@ final class Leaders {
         this.clock = clock;
         this.patienceNanos = patienceNanos;
         for (Shard shard : shards.all()) {
-            leads(shard.nodes().get(0));
+            leads(shard.nodes().getFirst());
         }
     }
 
@@ -35,7 +35,7 @@ final class Leaders {
     NodeId ask(Shard shard) {
         long now = clock.nowNanos();
         Belief belief =
-                beliefs.getOrDefault(shard.name(), new Belief(shard.nodes().get(0), -1));
+                beliefs.getOrDefault(shard.name(), new Belief(shard.nodes().getFirst(), -1));
         NodeId leader = belief.leader;
         long since = belief.silentSinceNanos;
         if (since < 0) {

@@ -148,7 +148,7 @@ final class Locks {
     /** False for a newcomer at the end of the queue that holds nothing, which spares most searches. */
     private boolean mayBlock(TransactionKey waiter) {
         return waiting.isEmpty()
-                || !waiting.get(waiting.size() - 1).owner.equals(waiter)
+                || !waiting.getLast().owner.equals(waiter)
                 || held.stream().anyMatch(lock -> lock.owner.equals(waiter));
     }
 

@@ -24,7 +24,7 @@ final class Oracle {
         this.clock = context.clock();
         this.clocks = clocks;
         this.self = context.self();
-        this.node = context.nodes().get(0);
+        this.node = context.nodes().getFirst();
         this.alone = context.nodes().size() == 1;
     }
 

@@ -265,7 +265,8 @@ final class Participant {
             Value value = Value.of(write.value());
             branch.write(Action.Kind.WRITE, key, value, value);
         } else if (statement instanceof Statement.Add add) {
-            long held = actions.get(0).value() instanceof Value.Int number ? number.number() : 0;
+            long held =
+                    actions.getFirst().value() instanceof Value.Int number ? number.number() : 0;
             Value value = Value.of(held + add.by());
             branch.write(Action.Kind.WRITE, key, value, value);
         } else if (statement instanceof Statement.Append append) {
@@ -274,7 +275,7 @@ final class Participant {
             branch.write(Action.Kind.APPEND, key, item, before.with(item));
         }
         if (statement.writes()) {
-            actions.add(branch.writes.get(branch.writes.size() - 1));
+            actions.add(branch.writes.getLast());
         }
         return actions;
     }

@@ -19,6 +19,6 @@ record Shares(List<NodeId> nodes, Shards byName) {
     }
 
     NodeId keeper(String key) {
-        return byName.of(key).nodes().get(0);
+        return byName.of(key).nodes().getFirst();
     }
 }

@@ -23,7 +23,7 @@ record Rules(Set<Bug> bugs) {
     @Nullable
     NodeId elected(NodeId candidate, long votes, NodeContext context) {
         if (has(Bug.FIRST_NODE_LEADS)) {
-            return context.nodes().get(0);
+            return context.nodes().getFirst();
         } else if (has(Bug.FIRST_ADDRESS_LEADS)) {
             return firstAddress(context);
         } else if (has(Bug.IGNORE_OWN_VOTE) && candidate.equals(context.self())) {

@@ -108,7 +108,7 @@ public final class ServerList implements Recipe {
     private String awaited() {
         return (servers.isEmpty()
                         ? "a server to appear in its copy of the list /" + Registration.PARENT
-                        : "an answer from " + servers.get(0) + ", the first server in its list")
+                        : "an answer from " + servers.getFirst() + ", the first server in its list")
                 + (watched
                         ? ""
                         : " (it had read the list without a watch, and was told of no change)");
@@ -123,7 +123,7 @@ public final class ServerList implements Recipe {
         calls++;
         context.begin(new Command.Read(SERVICE));
         if (!servers.isEmpty()) {
-            context.call(new NodeId(servers.get(0)), calls);
+            context.call(new NodeId(servers.getFirst()), calls);
         }
         context.waits(callee);
         context.work(patienceNanos);

@@ -41,8 +41,10 @@ public record ClientGroups(List<String> names, List<String> parts, boolean merge
     public static ClientGroups coloured(List<Judged> variants) {
         ClientGroups groups = of(variants, some -> haveColours(some.names));
         List<String> readersFirst = groups.names.stream()
-                .sorted(Comparator.comparing(name ->
-                        RequestAccount.of(variants.get(0).dossier(), true, name).offered() == 0))
+                .sorted(Comparator.comparing(
+                        name -> RequestAccount.of(variants.getFirst().dossier(), true, name)
+                                        .offered()
+                                == 0))
                 .toList();
         return new ClientGroups(readersFirst, groups.parts, groups.merged);
     }
@@ -54,9 +56,9 @@ public record ClientGroups(List<String> names, List<String> parts, boolean merge
     /** The rows whose clients sent a request. */
     private static List<String> names(Pooling pooling, List<Judged> variants) {
         return variants.stream()
-                .flatMap(one -> pooling.rows(one.setup()).stream()
-                        .filter(name -> one.dossier().byClient().keySet().stream()
-                                .anyMatch(one.setup().measuring().clients(name))))
+                .flatMap(variant -> pooling.rows(variant.setup()).stream()
+                        .filter(name -> variant.dossier().byClient().keySet().stream()
+                                .anyMatch(variant.setup().measuring().clients(name))))
                 .distinct()
                 .toList();
     }
@@ -64,14 +66,14 @@ public record ClientGroups(List<String> names, List<String> parts, boolean merge
     public List<Row> rows(Judged judged) {
         return names.stream()
                 .flatMap(name -> RequestAccount.of(judged.dossier(), name).stream()
-                        .filter(one -> one.sent().count() > 0)
-                        .map(one -> new Row(name, one)))
+                        .filter(account -> account.sent().count() > 0)
+                        .map(account -> new Row(name, account)))
                 .toList();
     }
 
     /** The rows of all variants together. */
     private int rowCount(List<Judged> variants) {
-        return variants.stream().mapToInt(one -> rows(one).size()).sum();
+        return variants.stream().mapToInt(variant -> rows(variant).size()).sum();
     }
 
     /** The rows of reads. */
@@ -117,9 +119,9 @@ public record ClientGroups(List<String> names, List<String> parts, boolean merge
         }
         List<String> senders = parts.stream()
                 .filter(part -> RequestAccount.of(judged.dossier(), part).stream()
-                        .anyMatch(one -> one.kind() == kind))
+                        .anyMatch(account -> account.kind() == kind))
                 .toList();
-        return senders.size() == 1 ? senders.get(0) + ": " : "";
+        return senders.size() == 1 ? senders.getFirst() + ": " : "";
     }
 
     /** A sentence for a chart; mostly empty. */

@@ -55,21 +55,22 @@ public record Decisive(long atNanos, String words) {
                 && gone.get().atNanos() > lost.write().returnedNanos()) {
             return List.of(
                     new Decisive(
-                            lost.write().returnedNanos(), brief(judged, finding, proof.get(0))),
+                            lost.write().returnedNanos(), brief(judged, finding, proof.getFirst())),
                     new Decisive(
                             gone.get().atNanos(),
                             "it is gone from " + NodeId.list(gone.get().nodes())));
         }
         long last = judged.proof(finding).brokenNanos();
         Evidence end = proof.stream()
-                .filter(one -> one.operation() >= 0 || !one.parties().isEmpty())
-                .reduce(proof.get(0), (before, after) -> after);
+                .filter(evidence ->
+                        evidence.operation() >= 0 || !evidence.parties().isEmpty())
+                .reduce(proof.getFirst(), (before, after) -> after);
         Decisive broke = new Decisive(last, brief(judged, finding, end));
         // The states of nodes prove what the nodes did wrong, but not a wrong answer to a client.
-        boolean ofNodes = proof.stream().allMatch(one -> one.operation() < 0);
+        boolean ofNodes = proof.stream().allMatch(evidence -> evidence.operation() < 0);
         Optional<Decisive> before = ofNodes ? Optional.empty() : before(judged, last);
         return before.or(() -> proof.stream()
-                        .filter(one -> one.atNanos() < last)
+                        .filter(evidence -> evidence.atNanos() < last)
                         .min(Comparator.comparingLong(Evidence::atNanos))
                         .map(first -> new Decisive(first.atNanos(), brief(judged, finding, first))))
                 .map(first -> List.of(first, broke))

@@ -58,7 +58,7 @@ public enum RealBesideSimulated {
         }
         double top = HEADROOM * heights[heights.length - 1];
         String label = title.toLowerCase(Locale.ROOT);
-        Run first = variant.runs().get(0).report().judged().run();
+        Run first = variant.runs().getFirst().report().judged().run();
         String sides = variant.server() + " beside " + variant.simulated().size()
                 + " simulated seeds, in windows of "
                 + SimTime.span(Windows.of(first).lengthNanos());

@@ -56,8 +56,9 @@ public final class TitleWords {
             String subject, String finding, List<String> sentences, String notice) {
         List<String> rest = new ArrayList<>(sentences);
         String subtitle = TextWidth.brief(subject, LONGEST_SUBTITLE);
-        if (!rest.isEmpty() && joined(subject, ". ", rest.get(0)).length() <= LONGEST_SUBTITLE) {
-            subtitle = joined(subject, ". ", rest.remove(0));
+        if (!rest.isEmpty()
+                && joined(subject, ". ", rest.getFirst()).length() <= LONGEST_SUBTITLE) {
+            subtitle = joined(subject, ". ", rest.removeFirst());
         }
         rest.removeIf(String::isEmpty);
         return new Figure.Heading(
@@ -78,7 +79,7 @@ public final class TitleWords {
             return new Figure.Heading(title, whole, alt, notice);
         }
         while (shown.size() > 1 && String.join("; ", shown).length() > LONGEST_SUBTITLE) {
-            shown.remove(shown.size() - 1);
+            shown.removeLast();
         }
         return new Figure.Heading(
                 title,

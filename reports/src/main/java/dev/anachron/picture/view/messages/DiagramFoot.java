@@ -39,7 +39,9 @@ public final class DiagramFoot {
             notes.add(new TreeMap<>());
             for (List<Reason> same : picture.reasons) {
                 String sentence = LaneNotes.sentence(same);
-                if (pictures.size() > 1 && pictures.stream().allMatch(one -> waits(one, same))) {
+                if (pictures.size() > 1
+                        && pictures.stream()
+                                .allMatch(diagramPicture -> waits(diagramPicture, same))) {
                     continue; // it explains no difference
                 } else if (!said.contains(sentence)) {
                     said.add(sentence);
@@ -52,9 +54,9 @@ public final class DiagramFoot {
 
     private static boolean waits(DiagramPicture picture, List<Reason> like) {
         return picture.reasons.stream()
-                .map(same -> same.get(0))
-                .anyMatch(one -> one.kind() == Reason.Kind.WAITS
-                        && one.why().equals(like.get(0).why()));
+                .map(same -> same.getFirst())
+                .anyMatch(reason -> reason.kind() == Reason.Kind.WAITS
+                        && reason.why().equals(like.getFirst().why()));
     }
 
     /** For each diagram, the footnotes that no earlier one has. */
@@ -93,13 +95,13 @@ public final class DiagramFoot {
                     .values()
                     .forEach(lane -> states.addAll(lane.headMap(now, true).values()));
             picture.diagram.arrows().stream()
-                    .filter(one -> StepCanvas.fateNanos(one) <= now)
-                    .forEach(one -> fates.add(one.fate()));
+                    .filter(arrow -> StepCanvas.fateNanos(arrow) <= now)
+                    .forEach(arrow -> fates.add(arrow.fate()));
         }
         MessageDiagram first = pictures.getFirst().diagram;
         return "Not to scale."
                 + (states.stream().anyMatch(LaneState::leads) ? " Framed: leads." : "")
-                + (states.stream().anyMatch(one -> one.status() == NodeStatus.OUTVOTED)
+                + (states.stream().anyMatch(state -> state.status() == NodeStatus.OUTVOTED)
                         ? " Dashed frame: " + NodeStatus.OUTVOTED.words() + "."
                         : "")
                 + (states.stream().anyMatch(LaneState::hasOthers)
@@ -111,12 +113,13 @@ public final class DiagramFoot {
                         .distinct()
                         .map(keys -> " Stripes: " + String.join(" above ", keys) + ".")
                         .collect(Collectors.joining())
-                + (states.stream().anyMatch(one -> one.source() == LaneState.Source.NOT_DRAWN)
+                + (states.stream().anyMatch(state -> state.source() == LaneState.Source.NOT_DRAWN)
                         ? " " + LaneState.Source.NOT_DRAWN.sign
                                 + " set by a message that is not drawn."
                         : "")
                 + (first.requests().isEmpty()
-                                && states.stream().anyMatch(one -> !one.detail().isEmpty())
+                                && states.stream()
+                                        .anyMatch(state -> !state.detail().isEmpty())
                         ? " A log shows the " + first.era() + "s of its entries."
                         : "")
                 + (fates.contains(Arrow.Fate.LOST) ? " × lost." : "")
@@ -125,8 +128,9 @@ public final class DiagramFoot {
     }
 
     private String leftOut() {
-        List<String> each =
-                pictures.stream().map(one -> one.diagram.leftOut().text()).toList();
+        List<String> each = pictures.stream()
+                .map(picture -> picture.diagram.leftOut().text())
+                .toList();
         boolean alike = each.stream().distinct().count() == 1;
         String parts = IntStream.range(0, alike ? 1 : 2)
                 .filter(i -> !each.get(i).isEmpty())

@@ -48,7 +48,7 @@ final class DiagramGrid {
         this.lanes = lanes;
         this.width = area.width();
         double names = diagram.lanes().stream()
-                .mapToDouble(one -> LANE.width(one.name()))
+                .mapToDouble(lane -> LANE.width(lane.name()))
                 .reduce(lanes.cut() == null ? 0 : SMALL.width("partition"), Math::max);
         this.left = Math.min(width / 4, 10 + names);
         this.top = area.y();
@@ -101,7 +101,7 @@ final class DiagramGrid {
             order.separate(request.invokedNanos(), endNanos(request), 0.6 * text, NEEDED);
         }
         diagram.arrows()
-                .forEach(one -> order.separate(one.sentNanos(), one.endNanos(), 44, FLIGHT));
+                .forEach(arrow -> order.separate(arrow.sentNanos(), arrow.endNanos(), 44, FLIGHT));
         for (LaneNotes.Note note : picture.stretches) {
             Interval wait = note.time();
             if (time.contains(wait.fromNanos())) {
@@ -120,11 +120,12 @@ final class DiagramGrid {
             }
         }
         picture.faults.stream()
-                .flatMap(one -> Stream.of(one.atNanos(), one.untilNanos()))
+                .flatMap(fault -> Stream.of(fault.atNanos(), fault.untilNanos()))
                 .filter(time::contains)
                 .forEach(order::add);
         order.place(left, width);
-        diagram.exchanges().forEach(one -> picture.words.of(one).forEach(this::leaveRoom));
+        diagram.exchanges()
+                .forEach(exchange -> picture.words.of(exchange).forEach(this::leaveRoom));
         order.place(left, width);
     }
 

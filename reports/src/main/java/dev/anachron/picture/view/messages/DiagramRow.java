@@ -62,7 +62,7 @@ public final class DiagramRow {
     }
 
     private static Stream<FaultReport> faultRows(DiagramPicture picture, LaneOrder lanes) {
-        return picture.faults.stream().filter(one -> !one.equals(lanes.cut()));
+        return picture.faults.stream().filter(fault -> !fault.equals(lanes.cut()));
     }
 
     public DiagramFoot foot() {
@@ -70,19 +70,20 @@ public final class DiagramRow {
     }
 
     private double above() {
-        int faults = halves.stream().mapToInt(one -> one.faults().size()).reduce(0, Math::max);
+        int faults = halves.stream().mapToInt(half -> half.faults().size()).reduce(0, Math::max);
         return ABOVE + secondRow(0) + DiagramSheet.FAULT_ROW * faults;
     }
 
     private double below() {
-        return BELOW + secondRow(halves.get(0).lanes().lastRow());
+        return BELOW + secondRow(halves.getFirst().lanes().lastRow());
     }
 
     /** The room for a second row of texts, if the client in this row has several requests. */
     private double secondRow(double row) {
         boolean several = halves.stream()
                 .anyMatch(half -> half.picture().diagram.requests().stream()
-                                .filter(one -> half.lanes().row(one.client().owner()) == row)
+                                .filter(request ->
+                                        half.lanes().row(request.client().owner()) == row)
                                 .count()
                         > 1);
         return several ? 18 : 0;
@@ -90,7 +91,7 @@ public final class DiagramRow {
 
     /** The height that it needs before its type grows. */
     public double leastHeight() {
-        return above() + LEAST_STEP * halves.get(0).lanes().lastRow() + below();
+        return above() + LEAST_STEP * halves.getFirst().lanes().lastRow() + below();
     }
 
     /**
@@ -99,7 +100,8 @@ public final class DiagramRow {
      * @param points those that one unit has on a slide, where type grows by whole points
      */
     public double scale(Box each, double points) {
-        boolean crowded = halves.stream().anyMatch(one -> one.picture().diagram.isCrowded());
+        boolean crowded =
+                halves.stream().anyMatch(half -> half.picture().diagram.isCrowded());
         double perPoint = 1 / (DiagramGrid.SMALL.size() * points);
         List<Double> fitting = IntStream.rangeClosed(1, LARGEST_POINTS)
                 .mapToObj(size -> size * perPoint)

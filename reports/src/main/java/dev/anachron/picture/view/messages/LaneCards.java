@@ -34,9 +34,9 @@ final class LaneCards {
         this.cards = new Cards(
                 run.states(),
                 time.toNanos(),
-                one -> diagram.fields().containsKey(one.field())
-                        || one.meaning().kind().isDuty()
-                        || one.meaning().kind() == Kind.MEMBERS);
+                change -> diagram.fields().containsKey(change.field())
+                        || change.meaning().kind().isDuty()
+                        || change.meaning().kind() == Kind.MEMBERS);
         this.leases = OwnLeases.of(run.states(), run.trace(), time);
         this.membersDiffer = run.states().covers(time)
                 && cards.differ(
@@ -76,7 +76,7 @@ final class LaneCards {
         if (membersDiffer && diagram.isNode(lane)) {
             int all = diagram.judged().run().trace().shards().of(lane).nodes().size();
             phrases.add(cards.find(Kind.MEMBERS, lane, nanos)
-                    .map(one -> Phrase.of(one.text(), one.meaning().label()))
+                    .map(change -> Phrase.of(change.text(), change.meaning().label()))
                     .orElse(Phrase.of(Counts.of(all, "member"))));
         }
         Map.Entry<Long, Standing> lease = lease(lane).floorEntry(nanos);

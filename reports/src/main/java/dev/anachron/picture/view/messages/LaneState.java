@@ -68,14 +68,14 @@ public record LaneState(
 
     Optional<String> object(String key) {
         return shown.stream()
-                .filter(one -> one.key().equals(key) && !one.whole().isEmpty())
+                .filter(shown -> shown.key().equals(key) && !shown.whole().isEmpty())
                 .map(Shown::whole)
                 .findFirst();
     }
 
     /** The labels of its objects. */
     public String value() {
-        return joined(shown.stream().map(one -> one.label().form(0)));
+        return joined(shown.stream().map(shown -> shown.label().form(0)));
     }
 
     /** The texts for its bar, the fullest first: what has changed since the state before, or else what is left. */
@@ -92,13 +92,13 @@ public record LaneState(
 
     private List<String> news(LaneState old) {
         List<Phrase> rest = Stream.concat(detail.stream(), fields.stream())
-                .filter(one -> !old.detail.contains(one) && !old.fields.contains(one))
+                .filter(phrase -> !old.detail.contains(phrase) && !old.fields.contains(phrase))
                 .toList();
         String sign = source == Source.NOT_DRAWN && old.shown.containsAll(shown) ? source.sign : "";
         return IntStream.range(0, Phrase.FORMS)
                 .mapToObj(form -> joined(Stream.concat(
                         Stream.of(newRole(old).form(form), newValues(old, form)),
-                        rest.stream().map(one -> one.form(form)))))
+                        rest.stream().map(phrase -> phrase.form(form)))))
                 .filter(text -> !text.isEmpty())
                 .map(text -> text + sign)
                 .distinct()
@@ -130,9 +130,9 @@ public record LaneState(
                 !old.objects().isEmpty() && objects().size() > old.objects().size();
         String sign = source == Source.LOG && form > 0 ? "" : source.sign;
         Stream<String> labels = shown.stream()
-                .filter(one -> all || !old.shown.contains(one))
-                .map(one -> one.label().form(form)
-                        + (one.whole().isEmpty() || old.shown.contains(one) ? "" : sign));
+                .filter(shown -> all || !old.shown.contains(shown))
+                .map(shown -> shown.label().form(form)
+                        + (shown.whole().isEmpty() || old.shown.contains(shown) ? "" : sign));
         return (added && !all ? "+ " : "") + joined(labels);
     }
 

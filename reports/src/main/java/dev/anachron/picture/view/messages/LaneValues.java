@@ -48,7 +48,7 @@ final class LaneValues {
         this.timeline = diagram.judged().dossier().timeline();
         this.keys = diagram.requests().stream()
                 .map(Operation::command)
-                .filter(one -> !one.locks() && !(one instanceof Command.Transaction))
+                .filter(command -> !command.locks() && !(command instanceof Command.Transaction))
                 .map(Command::key)
                 .distinct()
                 .limit(KEYS)
@@ -59,13 +59,13 @@ final class LaneValues {
                 ? List.of()
                 : HeldSpans.of(judged.dossier(), judged.run(), keys, time);
         this.held = keys.stream()
-                .flatMap(key -> all.stream().filter(one -> one.key().equals(key)))
+                .flatMap(key -> all.stream().filter(spans -> spans.key().equals(key)))
                 .toList();
-        diagram.arrows().forEach(one -> tell(one.from(), one.sentNanos()));
+        diagram.arrows().forEach(arrow -> tell(arrow.from(), arrow.sentNanos()));
         tell(time.fromNanos());
         diagram.exchanges().stream()
-                .filter(one -> one.cause() instanceof Cause.Moment)
-                .forEach(one -> tell(one.cause().fromNanos()));
+                .filter(exchange -> exchange.cause() instanceof Cause.Moment)
+                .forEach(exchange -> tell(exchange.cause().fromNanos()));
         List<Operation> requests = diagram.requests();
         List<Operation> stale = held.isEmpty()
                 ? List.of()
@@ -74,11 +74,11 @@ final class LaneValues {
                         .toList();
         stale.forEach(read -> tell(read.invokedNanos()));
         told.removeAll(backlog(judged.run().history()));
-        requests.forEach(one -> told.add(whole(one)));
+        requests.forEach(request -> told.add(whole(request)));
         // Without the write that it missed, only the newer values show why a read is stale.
         stale.stream()
-                .filter(read ->
-                        requests.stream().noneMatch(one -> !one.isRead() && one.precedes(read)))
+                .filter(read -> requests.stream()
+                        .noneMatch(request -> !request.isRead() && request.precedes(read)))
                 .forEach(read -> tell(read.invokedNanos()));
         if (!held.isEmpty()) {
             Losses.writes(judged.dossier()).stream()
@@ -90,17 +90,17 @@ final class LaneValues {
     /** The values of overlapping writes that reach a node meanwhile. They would fill the lanes. */
     private Set<String> backlog(History history) {
         List<Operation> writes = history.operations().stream()
-                .filter(one -> one.command() instanceof Command.Write
-                        && one.invokedNanos() <= time.toNanos()
-                        && keys.contains(one.command().key()))
+                .filter(operation -> operation.command() instanceof Command.Write
+                        && operation.invokedNanos() <= time.toNanos()
+                        && keys.contains(operation.command().key()))
                 .toList();
         Set<Integer> overlapping = Overlaps.among(writes);
         Set<String> coming = held.stream()
-                .flatMap(one -> one.values().tailMap(time.fromNanos(), false).keySet().stream()
-                        .map(nanos -> whole(one, nanos)))
+                .flatMap(spans -> spans.values().tailMap(time.fromNanos(), false).keySet().stream()
+                        .map(nanos -> whole(spans, nanos)))
                 .collect(Collectors.toCollection(TreeSet::new));
         return writes.stream()
-                .filter(one -> overlapping.contains(one.id()))
+                .filter(write -> overlapping.contains(write.id()))
                 .map(LaneValues::whole)
                 .filter(coming::contains)
                 .collect(Collectors.toCollection(TreeSet::new));
@@ -123,16 +123,16 @@ final class LaneValues {
     }
 
     private void tell(long nanos) {
-        held.forEach(one -> told.add(whole(one, nanos)));
+        held.forEach(spans -> told.add(whole(spans, nanos)));
     }
 
     /** The values that this node had at that moment are shown wherever they occur. */
     void tell(NodeId node, long nanos) {
-        of(node).forEach(one -> told.add(whole(one, nanos)));
+        of(node).forEach(spans -> told.add(whole(spans, nanos)));
     }
 
     Stream<HeldSpans> of(NodeId lane) {
-        return held.stream().filter(one -> one.node().equals(lane));
+        return held.stream().filter(spans -> spans.node().equals(lane));
     }
 
     private static String whole(HeldSpans object, long nanos) {

@@ -151,7 +151,7 @@ final class CellSentences {
 
     private static Cell executed(Executed done) {
         List<Action> actions = done.actions();
-        Action first = actions.get(0);
+        Action first = actions.getFirst();
         Action last = actions.getLast();
         String value = brief(last.value());
         String text = switch (last.kind()) {
@@ -227,7 +227,7 @@ final class CellSentences {
 
     private static String values(List<Action> actions) {
         return Enumerations.first(
-                2, actions.stream().map(one -> one.assignment().text()).toList());
+                2, actions.stream().map(action -> action.assignment().text()).toList());
     }
 
     private static String others(TransactionStepClaim took) {

@@ -80,12 +80,12 @@ public final class HistoryDiagram {
                 + Math.min(
                         LONGEST_NAME,
                         rows.stream()
-                                .mapToDouble(one -> NAME.width(one.client().name()))
+                                .mapToDouble(row -> NAME.width(row.client().name()))
                                 .max()
                                 .orElse(0));
         double distance = -GAP;
         for (long moment : operations.stream()
-                .flatMap(one -> Stream.of(begin(one), end(one)))
+                .flatMap(operation -> Stream.of(begin(operation), end(operation)))
                 .distinct()
                 .sorted()
                 .toList()) {
@@ -169,7 +169,8 @@ public final class HistoryDiagram {
         }
         String description = legend()
                 + operations.stream()
-                        .map(one -> " " + one.client().owner() + " " + words.apply(one) + ".")
+                        .map(operation -> " " + operation.client().owner() + " "
+                                + words.apply(operation) + ".")
                         .collect(Collectors.joining());
         return canvas.drawing(new Style.Classes(classes), width, bottom + BAR, "", description);
     }
@@ -181,12 +182,12 @@ public final class HistoryDiagram {
             List<Operation> own = all.subList(i, i + 1);
             double earliest = (serial.realTime() ? all.subList(0, i + 1) : own)
                     .stream()
-                            .mapToDouble(one -> x.applyAsDouble(begin(one)))
+                            .mapToDouble(operation -> x.applyAsDouble(begin(operation)))
                             .max()
                             .orElseThrow();
             double latest = (serial.realTime() ? all.subList(i, all.size()) : own)
                     .stream()
-                            .mapToDouble(one -> x.applyAsDouble(end(one)))
+                            .mapToDouble(operation -> x.applyAsDouble(end(operation)))
                             .min()
                             .orElseThrow();
             double share = serial.realTime() ? 0.15 + 0.7 * (i + 0.5) / all.size() : 0.5;

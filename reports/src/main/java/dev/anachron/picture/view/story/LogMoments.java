@@ -39,7 +39,7 @@ final class LogMoments {
     /** In the order of the story; empty if it is not about logs, ballots or votes. */
     static List<Claim> of(Claims story) {
         boolean decided = story.all(Decision.class)
-                .anyMatch(one -> !(one.noted().fact() instanceof Fact.Served));
+                .anyMatch(decision -> !(decision.noted().fact() instanceof Fact.Served));
         if (story.has(GeneralsClaim.class) || (!decided && !story.has(Disagreed.class))) {
             return List.of();
         }
@@ -128,8 +128,8 @@ final class LogMoments {
             case Committed commit ->
                 commit.old()
                         && story.all(Decision.class)
-                                .allMatch(one -> one instanceof Committed
-                                        || one instanceof ConsensusClaim.Elected);
+                                .allMatch(decision -> decision instanceof Committed
+                                        || decision instanceof ConsensusClaim.Elected);
             case Proposed _ -> story.all(Reported.class).anyMatch(Reported::listed);
             case Forgot forgot -> !forgot.saved();
             case ConsensusClaim.Elected _, ConsensusClaim.Quorum _, Members _ -> false;

@@ -37,7 +37,7 @@ record LogTable(
      */
     record Cell(int column, List<String> texts, Role colour, boolean settled) {
         String text() {
-            return texts.get(0);
+            return texts.getFirst();
         }
     }
 }

@@ -139,10 +139,10 @@ final class Schedule {
             Box row = new Box(left, top + i * step, width - left, height);
             if (left > 0
                     && (i == 0
-                            || !moment(rows.get(i).get(0))
-                                    .equals(moment(rows.get(i - 1).get(0))))) {
+                            || !moment(rows.get(i).getFirst())
+                                    .equals(moment(rows.get(i - 1).getFirst())))) {
                 canvas.text(
-                        TIME, Anchor.START, 0, baseline(row), moment(rows.get(i).get(0)));
+                        TIME, Anchor.START, 0, baseline(row), moment(rows.get(i).getFirst()));
             }
             for (Claim claim : rows.get(i)) {
                 if (!isCell(claim)) {
@@ -252,13 +252,13 @@ final class Schedule {
         return texts.stream()
                 .filter(text -> TEXT.width(text) + 12 <= row.width())
                 .findFirst()
-                .orElse(texts.get(0));
+                .orElse(texts.getFirst());
     }
 
     /** A fault or a loss spans all columns, unless it fits the column of its one node. */
     private void band(String text, Role role, List<NodeId> nodes, Box row) {
         int own = distributed != null && nodes.size() == 1
-                ? columns.indexOf(name(distributed) + " at " + nodes.get(0))
+                ? columns.indexOf(name(distributed) + " at " + nodes.getFirst())
                 : -1;
         Box column = own < 0 ? row : box(own, row.y(), row.height());
         Box box = TEXT.width(text) + 12 <= column.width() ? column : row;

@@ -84,7 +84,7 @@ record ScheduleArrows(Canvas canvas, Map<TransactionStepClaim, Box> boxes) {
     private Optional<TransactionStepClaim> lastBefore(
             TransactionStepClaim took, Predicate<JournalEntry> fits) {
         return boxes.keySet().stream()
-                .filter(one -> one.entry().isBefore(took.entry()) && fits.test(one.entry()))
+                .filter(claim -> claim.entry().isBefore(took.entry()) && fits.test(claim.entry()))
                 .reduce((one, later) -> later);
     }
 

@@ -22,15 +22,15 @@ record StepRefusals(Dossier run) {
                 ? Reason.Kind.REFUSES
                 : Reason.Kind.WAITS;
         return run.trace().reasons().stream()
-                .filter(one -> one.kind() != Reason.Kind.ACTS
-                        && one.party().equals(step.client())
-                        && step.invokedNanos() <= one.atNanos()
-                        && one.atNanos() <= step.returnedNanos())
-                .min(Comparator.comparing(one -> one.kind() != decisive))
-                .map(one -> " " + one.node()
-                        + (one.kind() == Reason.Kind.WAITS
-                                ? " waited for " + one.why() + "."
-                                : " refused (" + one.why() + ")."))
+                .filter(reason -> reason.kind() != Reason.Kind.ACTS
+                        && reason.party().equals(step.client())
+                        && step.invokedNanos() <= reason.atNanos()
+                        && reason.atNanos() <= step.returnedNanos())
+                .min(Comparator.comparing(reason -> reason.kind() != decisive))
+                .map(reason -> " " + reason.node()
+                        + (reason.kind() == Reason.Kind.WAITS
+                                ? " waited for " + reason.why() + "."
+                                : " refused (" + reason.why() + ")."))
                 .orElse("");
     }
 

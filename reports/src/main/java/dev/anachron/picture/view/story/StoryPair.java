@@ -47,13 +47,14 @@ public sealed interface StoryPair {
             }
             List<Operation> same = new ArrayList<>();
             transactions(bad)
-                    .forEach(one -> two.cure().operations().stream()
-                            .filter(its ->
-                                    its.client().owner().equals(one.client().owner())
-                                            && its.command().equals(one.command())
-                                            && !same.contains(its))
-                            .min(Comparator.comparingLong(
-                                    its -> Math.abs(its.invokedNanos() - one.invokedNanos())))
+                    .forEach(transaction -> two.cure().operations().stream()
+                            .filter(its -> its.client()
+                                            .owner()
+                                            .equals(transaction.client().owner())
+                                    && its.command().equals(transaction.command())
+                                    && !same.contains(its))
+                            .min(Comparator.comparingLong(its ->
+                                    Math.abs(its.invokedNanos() - transaction.invokedNanos())))
                             .ifPresent(same::add));
             List<Claim> good =
                     TransactionStories.ofTransactions(same, two.cure().dossier());
@@ -109,7 +110,7 @@ public sealed interface StoryPair {
             List<OutageScene> both = List.of(first.on(axis), second.on(axis));
             // After the end of its run, a variant would seem to have stalled or to have no outage.
             return both.stream()
-                            .allMatch(one -> one.part().trace().endNanos()
+                            .allMatch(scene -> scene.part().trace().endNanos()
                                     >= first.time().toNanos())
                     ? Optional.of(new Outages(two, both))
                     : Optional.empty();
@@ -121,7 +122,7 @@ public sealed interface StoryPair {
                     List.of(two.failure().run().states(), two.cure().run().states());
             return Stream.of(0, 1)
                     .map(i -> new OutageDiagram(scenes.get(i), states.get(i), width, row, scenes))
-                    .map(one -> one.draw("diagram wide"))
+                    .map(diagram -> diagram.draw("diagram wide"))
                     .toList();
         }
     }

@@ -86,7 +86,7 @@ final class VersionRows {
             return message(
                     claim,
                     some.by().size() == 1
-                            ? new Arrow(some.by().get(0), some.to(), lost, lost ? "" : delay)
+                            ? new Arrow(some.by().getFirst(), some.to(), lost, lost ? "" : delay)
                             : null);
         } else if (isPartitionWithoutArrow(claim) || isLoweredGuarantee(claim)) {
             return message(claim, null);

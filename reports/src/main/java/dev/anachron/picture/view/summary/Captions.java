@@ -39,7 +39,7 @@ record Captions(FilmRecords records, KeyEvents keyEvents) {
             return who + (call.read() ? " gets no result" : " gets no acknowledgement");
         }
         if (call.isTransaction()) {
-            return who + " " + seen(call).get(0);
+            return who + " " + seen(call).getFirst();
         }
         if (keyEvents.subject().kind() == PictureSubject.Kind.RETURNED
                 && call.id() == keyEvents.subject().wrong()) {
@@ -167,10 +167,10 @@ record Captions(FilmRecords records, KeyEvents keyEvents) {
         if (text.length() <= LONGEST_VALUE) {
             return text;
         }
-        int siblings = values.get(0) instanceof Value.Siblings several
+        int siblings = values.getFirst() instanceof Value.Siblings several
                 ? several.values().size()
                 : values.size();
-        int items = Value.items(values.get(0)).size();
+        int items = Value.items(values.getFirst()).size();
         return siblings > 1 ? siblings + " values" : items > 1 ? items + " items" : "a long value";
     }
 

@@ -178,13 +178,13 @@ final class FilmRecords {
     /** The operations of some clients in the whole run, of which a long film has only an excerpt. */
     List<DrawnOperation> allOf(Collection<String> clients) {
         return recording.history().operations().stream()
-                .filter(one -> clients.contains(one.client().owner().name()))
-                .map(one -> new DrawnOperation(
-                        one,
-                        names.indexOf(one.client().owner().name()),
+                .filter(operation -> clients.contains(operation.client().owner().name()))
+                .map(operation -> new DrawnOperation(
+                        operation,
+                        names.indexOf(operation.client().owner().name()),
                         NONE,
-                        Math.min(one.returnedNanos(), film.endNanos()),
-                        recording.mark(one)))
+                        Math.min(operation.returnedNanos(), film.endNanos()),
+                        recording.mark(operation)))
                 .toList();
     }
 
@@ -193,7 +193,7 @@ final class FilmRecords {
     }
 
     Optional<DrawnOperation> call(int id) {
-        return calls.stream().filter(one -> one.id() == id).findFirst();
+        return calls.stream().filter(operation -> operation.id() == id).findFirst();
     }
 
     /** The wrong operation and the one that it missed. */
@@ -206,7 +206,7 @@ final class FilmRecords {
     /** Whether the film follows the values of this object. */
     boolean hasValues(String key) {
         return film.interior().holdings().stream()
-                .anyMatch(one -> one.object().equals(key) && one.hasVersions());
+                .anyMatch(holding -> holding.object().equals(key) && holding.hasVersions());
     }
 
     String name(int party) {
@@ -270,10 +270,11 @@ final class FilmRecords {
     /** The values of an object at a node during a time, each with its stretch. */
     List<Held> held(int party, String key, long fromNanos, long toNanos) {
         return film.interior().holdings().stream()
-                .filter(one ->
-                        !one.hint() && one.party() == party && one.object().equals(key))
+                .filter(holding -> !holding.hint()
+                        && holding.party() == party
+                        && holding.object().equals(key))
                 .findFirst()
-                .map(one -> held(one, fromNanos, toNanos))
+                .map(holding -> held(holding, fromNanos, toNanos))
                 .orElse(List.of());
     }
 

@@ -21,7 +21,7 @@ record Format(double width, double step, double half, double gap) {
 
     Drawing drawing(Canvas canvas, double height, List<Caption> captions) {
         String description = captions.stream()
-                .map(one -> (one.text() + " " + one.wrong()).strip())
+                .map(caption -> (caption.text() + " " + caption.wrong()).strip())
                 .collect(Collectors.joining("; "));
         return canvas.drawing(
                 narrow() ? Styles.NARROW : Styles.WIDE, width, height, "", description);
@@ -38,7 +38,7 @@ record Format(double width, double step, double half, double gap) {
 
     private static double names(FilmRecords records) {
         return records.film().parties().stream()
-                .mapToDouble(one -> Styles.BIG.width(one.name()))
+                .mapToDouble(party -> Styles.BIG.width(party.name()))
                 .max()
                 .orElse(0);
     }

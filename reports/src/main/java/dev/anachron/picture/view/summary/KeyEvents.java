@@ -46,7 +46,7 @@ record KeyEvents(
         Set<DrawnOperation> calls = new LinkedHashSet<>(records.calls(subject));
         claims.stream()
                 .flatMap(claim -> operations(records, claim))
-                .forEach(one -> records.call(one.id()).ifPresent(calls::add));
+                .forEach(operation -> records.call(operation.id()).ifPresent(calls::add));
         List<Noted> facts = Stream.concat(
                         new Claims(claims).first(Step.Taken.class).map(Step.Taken::noted).stream(),
                         claims.stream().flatMap(claim -> fact(claim).stream()))
@@ -80,8 +80,9 @@ record KeyEvents(
     /** The operations of the error or the question, then those that the story's claims name, then the last ones. */
     private List<DrawnOperation> deciding(Set<DrawnOperation> named) {
         List<DrawnOperation> kept = calls.stream()
-                .sorted(Comparator.comparing((DrawnOperation one) ->
-                                one.id() == subject.wrong() || one.id() == subject.missed())
+                .sorted(Comparator.comparing(
+                                (DrawnOperation operation) -> operation.id() == subject.wrong()
+                                        || operation.id() == subject.missed())
                         .thenComparing(named::contains)
                         .thenComparingInt(DrawnOperation::id)
                         .reversed())
@@ -101,8 +102,10 @@ record KeyEvents(
             case ReplicationClaim.Replaced replaced ->
                 records.calls().stream()
                         .map(DrawnOperation::operation)
-                        .filter(one -> one.version().equals(replaced.by().version())
-                                && one.command().equals(replaced.by().command()));
+                        .filter(operation -> operation
+                                        .version()
+                                        .equals(replaced.by().version())
+                                && operation.command().equals(replaced.by().command()));
             case Claim.OfOperation one -> Stream.of(one.operation());
             default -> Stream.empty();
         };
@@ -134,7 +137,7 @@ record KeyEvents(
     /** Whether the story tells of the moment at which a fault struck. */
     boolean tells(Film.Fault fault) {
         return Stream.<Claim>concat(claims(Step.Fault.class), claims(Step.Processes.class))
-                .anyMatch(one -> one.atNanos() == fault.atNanos());
+                .anyMatch(claim -> claim.atNanos() == fault.atNanos());
     }
 
     <C extends Claim> Stream<C> claims(Class<C> kind) {
@@ -151,11 +154,15 @@ record KeyEvents(
     }
 
     Optional<DrawnOperation> wrong() {
-        return calls.stream().filter(one -> one.id() == subject.wrong()).findFirst();
+        return calls.stream()
+                .filter(operation -> operation.id() == subject.wrong())
+                .findFirst();
     }
 
     Optional<DrawnOperation> missed() {
-        return calls.stream().filter(one -> one.id() == subject.missed()).findFirst();
+        return calls.stream()
+                .filter(operation -> operation.id() == subject.missed())
+                .findFirst();
     }
 
     /**
@@ -164,10 +171,11 @@ record KeyEvents(
      */
     String item(FilmRecords.Held held) {
         return calls.stream()
-                .filter(one -> one.id() == subject.wrong() || one.id() == subject.missed())
+                .filter(operation ->
+                        operation.id() == subject.wrong() || operation.id() == subject.missed())
                 // The order of a list matters, too.
-                .filter(one -> !(one.command() instanceof Command.Append))
-                .flatMap(one -> StoryItem.of(one.command()).stream())
+                .filter(operation -> !(operation.command() instanceof Command.Append))
+                .flatMap(operation -> StoryItem.of(operation.command()).stream())
                 .findFirst()
                 .map(StoryItem::item)
                 .map(item -> (held.values().has(item) ? "" : "no ") + item.text())
@@ -176,8 +184,9 @@ record KeyEvents(
 
     /** The object of the story; empty for none. */
     String key() {
-        return wrong().or(
-                        () -> calls.stream().filter(one -> !one.key().isEmpty()).findFirst())
+        return wrong().or(() -> calls.stream()
+                        .filter(operation -> !operation.key().isEmpty())
+                        .findFirst())
                 .map(DrawnOperation::key)
                 .orElse("");
     }

@@ -55,7 +55,7 @@ record Lanes(Map<Integer, Double> y, double cutY, List<Film.Fault> cuts, double 
         NetworkCut sides = NetworkCut.of(records, keyEvents, ofNodes, parties);
         Set<Integer> beyond = sides.beyond();
         List<Integer> near =
-                parties.stream().filter(one -> !beyond.contains(one)).toList();
+                parties.stream().filter(party -> !beyond.contains(party)).toList();
         List<Integer> far = parties.stream().filter(beyond::contains).toList();
         Map<Integer, Double> places = new LinkedHashMap<>();
         double y = top;

@@ -108,9 +108,9 @@ final class MessageArrows {
         });
         others.stream()
                 .distinct()
-                .filter(one -> isOpen(one)
-                        && axis.panel(one.sentNanos()) >= 0
-                        && (one.lost() || axis.panel(messages.endedNanos(one)) >= 0))
+                .filter(arrow -> isOpen(arrow)
+                        && axis.panel(arrow.sentNanos()) >= 0
+                        && (arrow.lost() || axis.panel(messages.endedNanos(arrow)) >= 0))
                 .limit(BETWEEN_NODES)
                 .forEach(message -> draw(message, Styles.MINOR_MESSAGE, false));
     }
@@ -196,7 +196,7 @@ final class MessageArrows {
                 Anchor.MIDDLE,
                 at.x(),
                 at.y() + 4.5,
-                Label.Reach.nearby(axis.left().get(0), axis.right()),
+                Label.Reach.nearby(axis.left().getFirst(), axis.right()),
                 named.label(),
                 "");
     }

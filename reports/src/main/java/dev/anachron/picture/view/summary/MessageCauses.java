@@ -109,10 +109,10 @@ final class MessageCauses {
     List<Arrow> results(DrawnOperation call) {
         return answer(call).stream()
                 .flatMap(last -> log.sentBetween(call.invokedNanos(), call.returnedNanos())
-                        .filter(one -> call.uses(one.sent().to())
-                                && one.came()
-                                && one.input() <= last.input()
-                                && one.message() instanceof Response.Done done
+                        .filter(arrow -> call.uses(arrow.sent().to())
+                                && arrow.came()
+                                && arrow.input() <= last.input()
+                                && arrow.message() instanceof Response.Done done
                                 && last.message() instanceof Response.Done accepted
                                 && done.serial() == accepted.serial()))
                 .toList();
@@ -121,10 +121,10 @@ final class MessageCauses {
     /** The messages of its connection, without those about other things, such as its session. */
     List<Arrow> requests(DrawnOperation call) {
         List<Arrow> all = log.sentBetween(call.invokedNanos(), call.returnedNanos() - 1)
-                .filter(one -> call.uses(one.sent().from()))
+                .filter(arrow -> call.uses(arrow.sent().from()))
                 .toList();
         List<Arrow> own = all.stream()
-                .filter(one -> one.message() instanceof Request request
+                .filter(arrow -> arrow.message() instanceof Request request
                         && request.command().equals(call.command()))
                 .toList();
         return own.isEmpty() ? all : own;
@@ -152,14 +152,14 @@ final class MessageCauses {
     Optional<Arrow> lastAttempt(DrawnOperation call) {
         return answer(call)
                 .flatMap(answer -> requests(call).stream()
-                        .filter(one -> one.came()
-                                && one.message() instanceof Request request
+                        .filter(arrow -> arrow.came()
+                                && arrow.message() instanceof Request request
                                 && answer.message() instanceof Response response
                                 && request.serial() == response.serial()
                                 && request.attempt() == response.attempt())
                         .findFirst())
                 .or(() -> chain(call).stream()
-                        .filter(one -> call.uses(one.sent().from()))
+                        .filter(arrow -> call.uses(arrow.sent().from()))
                         .findFirst());
     }
 
@@ -178,8 +178,9 @@ final class MessageCauses {
                 }
             }
         }
-        effects.removeIf(one ->
-                (call.ok() || isBetweenNodes(one)) && !one.lost() && endedNanos(one) > untilNanos);
+        effects.removeIf(arrow -> (call.ok() || isBetweenNodes(arrow))
+                && !arrow.lost()
+                && endedNanos(arrow) > untilNanos);
         return Stream.of(rounds(chain(call), untilNanos), results(call), effects)
                 .flatMap(List::stream)
                 .distinct()

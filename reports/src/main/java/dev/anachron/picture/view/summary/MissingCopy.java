@@ -21,11 +21,17 @@ record MissingCopy(int party, Change change, long atNanos, boolean logged, long 
     static List<MissingCopy> of(FilmRecords records, KeyEvents keyEvents) {
         Stream<MissingCopy> lacked = keyEvents
                 .claims(ReplicationClaim.Lacked.class)
-                .map(one -> of(records, keyEvents, one.node(), one.change(), one.atNanos(), false));
+                .map(claim -> of(
+                        records, keyEvents, claim.node(), claim.change(), claim.atNanos(), false));
         Stream<MissingCopy> behind = keyEvents
                 .claims(ReplicationClaim.Behind.class)
-                .map(one -> of(
-                        records, keyEvents, one.node(), one.change(), one.atNanos(), one.logged()));
+                .map(claim -> of(
+                        records,
+                        keyEvents,
+                        claim.node(),
+                        claim.change(),
+                        claim.atNanos(),
+                        claim.logged()));
         return Stream.concat(lacked, behind).toList();
     }
 

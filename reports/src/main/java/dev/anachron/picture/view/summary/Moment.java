@@ -41,7 +41,7 @@ record Moment(
     String title() {
         return who.isEmpty()
                 ? caption
-                : who.size() == 1 ? who.get(0) + "’s transaction" : String.join(" and ", who);
+                : who.size() == 1 ? who.getFirst() + "’s transaction" : String.join(" and ", who);
     }
 
     String endOfTitle() {

@@ -44,30 +44,31 @@ record NamedMessages(KeyEvents keyEvents) {
             case Path.Messages some ->
                 some.to().stream()
                         .flatMap(receiver -> first(some, receiver).stream())
-                        .map(one -> new Named(one, name(one), fate(one, some.end())));
+                        .map(arrow -> new Named(arrow, name(arrow), fate(arrow, some.end())));
             case Path.Refused refused ->
                 keyEvents.messages().firstRefused(refused).stream()
-                        .map(one -> new Named(one, name(one), "is refused"));
+                        .map(arrow -> new Named(arrow, name(arrow), "is refused"));
             case Step.Disturbed late ->
                 delivery(late.message())
-                        .map(one -> new Named(
-                                one, name(one), fate(one, late.message().disturbance())));
+                        .map(arrow -> new Named(
+                                arrow, name(arrow), fate(arrow, late.message().disturbance())));
             case Step.Outdated outdated ->
                 delivery(outdated.message())
-                        .map(one -> new Named(one, "outdated " + one.message().type(), takes(one)));
+                        .map(arrow -> new Named(
+                                arrow, "outdated " + arrow.message().type(), takes(arrow)));
             case ConsensusClaim.Miscounted miscounted ->
                 delivery(miscounted.reply())
-                        .map(one -> new Named(one, name(one), "is wrongly counted"));
+                        .map(arrow -> new Named(arrow, name(arrow), "is wrongly counted"));
             case Step.Stated stated
             when stated.noted().fact() instanceof Fact.Voted vote ->
                 log.causedBy(stated.noted().cause()).stream()
-                        .filter(one -> one.sent().to().equals(vote.candidate()))
-                        .map(one -> new Named(one, "its vote", ""));
+                        .filter(arrow -> arrow.sent().to().equals(vote.candidate()))
+                        .map(arrow -> new Named(arrow, "its vote", ""));
             case GeneralsClaim.Passed passed ->
                 log.sentBetween(passed.atNanos(), Long.MAX_VALUE)
-                        .filter(one -> passed.orders().contains(one.sent()))
-                        .map(one -> new Named(
-                                one, ((OralMessage) one.message()).plan().text(), ""));
+                        .filter(arrow -> passed.orders().contains(arrow.sent()))
+                        .map(arrow -> new Named(
+                                arrow, ((OralMessage) arrow.message()).plan().text(), ""));
             default -> Stream.empty();
         };
     }
@@ -84,10 +85,10 @@ record NamedMessages(KeyEvents keyEvents) {
                 .messages()
                 .log
                 .sentBetween(some.atNanos(), some.untilNanos())
-                .filter(one -> one.sent().to().equals(receiver)
-                        && some.by().contains(one.sent().from()))
-                .filter(one -> one.lost() == lost
-                        && some.types().contains(one.message().type()))
+                .filter(arrow -> arrow.sent().to().equals(receiver)
+                        && some.by().contains(arrow.sent().from()))
+                .filter(arrow -> arrow.lost() == lost
+                        && some.types().contains(arrow.message().type()))
                 .findFirst();
     }
 
@@ -119,8 +120,8 @@ record NamedMessages(KeyEvents keyEvents) {
 
     /** Heartbeats and invalidations also name a version, but come later or lack its value. */
     private boolean isCopy(Arrow message, ReplicationClaim.Made made) {
-        Predicate<Arrow> names = one ->
-                DescriptionSearch.saysVersion(one.message(), made.change().version());
+        Predicate<Arrow> names = arrow ->
+                DescriptionSearch.saysVersion(arrow.message(), made.change().version());
         if (!names.test(message)) {
             return false;
         }
@@ -131,7 +132,7 @@ record NamedMessages(KeyEvents keyEvents) {
                                 .messages()
                                 .log
                                 .sentBetween(0, message.sentNanos() - 1)
-                                .filter(one -> one.to().equals(message.to()))
+                                .filter(arrow -> arrow.to().equals(message.to()))
                                 .noneMatch(names);
     }
 

@@ -40,8 +40,8 @@ record NetworkCut(Set<Integer> beyond, List<Film.Fault> faults) {
                                 .map(DrawnOperation::invokedNanos))
                 .flatMap(times -> times)
                 .flatMap(at -> sides.entrySet().stream()
-                        .filter(one -> one.getKey().atNanos() <= at
-                                && at <= one.getKey().untilNanos()))
+                        .filter(entry -> entry.getKey().atNanos() <= at
+                                && at <= entry.getKey().untilNanos()))
                 .map(Map.Entry::getValue)
                 .filter(side -> !side.isEmpty())
                 .findFirst()
@@ -61,7 +61,7 @@ record NetworkCut(Set<Integer> beyond, List<Film.Fault> faults) {
         if (nodes.isEmpty()) {
             return Set.of();
         }
-        Set<Integer> other = Lanes.cutFrom(grip, nodes.get(0));
+        Set<Integer> other = Lanes.cutFrom(grip, nodes.getFirst());
         other.retainAll(parties);
         if (nodes.stream()
                 .anyMatch(node ->
@@ -83,7 +83,7 @@ record NetworkCut(Set<Integer> beyond, List<Film.Fault> faults) {
             }
         }
         Set<Integer> beyond = new TreeSet<>(parties);
-        beyond.removeIf(party -> other.contains(party) == other.contains(parties.get(0)));
+        beyond.removeIf(party -> other.contains(party) == other.contains(parties.getFirst()));
         return Collections.unmodifiableSet(beyond);
     }
 }

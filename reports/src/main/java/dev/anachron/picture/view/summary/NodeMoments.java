@@ -67,7 +67,7 @@ final class NodeMoments {
     /** From the messages that made a node act until its new state can be seen. */
     private Moment act(long atNanos, int cause, String caption) {
         List<Arrow> round = keyEvents.messages().roundBefore(cause).stream()
-                .filter(one -> atNanos - one.sentNanos() <= Moment.LONG_NANOS)
+                .filter(arrow -> atNanos - arrow.sentNanos() <= Moment.LONG_NANOS)
                 .toList();
         causes.addAll(round);
         long from = round.stream().mapToLong(Arrow::sentNanos).min().orElse(atNanos);
@@ -88,10 +88,10 @@ final class NodeMoments {
                 && changesLeader(noted.atNanos())) {
             String does = keyEvents
                     .claims(ReplicationClaim.ElectedWithout.class)
-                    .filter(one ->
-                            one.node().equals(noted.node()) && one.atNanos() == noted.atNanos())
+                    .filter(without -> without.node().equals(noted.node())
+                            && without.atNanos() == noted.atNanos())
                     .findFirst()
-                    .map(one -> "takes over without " + Captions.name(one.change()))
+                    .map(without -> "takes over without " + Captions.name(without.change()))
                     .orElse(beginsToLead(role) + " leader");
             moments.add(
                     act(noted.atNanos(), noted.cause(), names(List.of(noted.node())) + " " + does));
@@ -106,7 +106,7 @@ final class NodeMoments {
     /** An election before the first operation matters only while an earlier leader goes on. */
     private boolean changesLeader(long atNanos) {
         long firstNanos =
-                keyEvents.calls().isEmpty() ? 0 : keyEvents.calls().get(0).invokedNanos();
+                keyEvents.calls().isEmpty() ? 0 : keyEvents.calls().getFirst().invokedNanos();
         return keyEvents.subject().feats().stream().noneMatch(feat -> feat.atNanos() == atNanos)
                 && records.film().reigns().stream()
                         .anyMatch(reign -> reign.fromNanos() < atNanos
@@ -131,11 +131,11 @@ final class NodeMoments {
         if (loss.isEmpty()
                 && !moments.isEmpty()
                 && keyEvents.has(ReplicationClaim.ElectedWithout.class)) {
-            loss = Optional.of(moments.remove(moments.size() - 1));
+            loss = Optional.of(moments.removeLast());
         }
         long endNanos = records.film().endNanos();
-        moments.add(loss.map(one ->
-                        new Moment(one.from(), one.to(), Weight.PROOF, one.caption() + ":", cry))
+        moments.add(loss.map(moment -> new Moment(
+                        moment.from(), moment.to(), Weight.PROOF, moment.caption() + ":", cry))
                 .orElse(new Moment(
                         endNanos,
                         endNanos,
@@ -168,7 +168,7 @@ final class NodeMoments {
             return;
         }
         named.addAll(all);
-        Named first = all.get(0);
+        Named first = all.getFirst();
         Arrow message = first.message();
         String from = names(List.of(message.sent().from()));
         String to = names(List.of(message.sent().to()));

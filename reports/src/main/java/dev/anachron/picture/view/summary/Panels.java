@@ -159,16 +159,19 @@ final class Panels {
                 captions.asking(call),
                 "");
         if (weight != Weight.PROOF
-                && keyEvents.wrong().filter(one -> one.returnedNanos() < to).isPresent()) {
+                && keyEvents
+                        .wrong()
+                        .filter(operation -> operation.returnedNanos() < to)
+                        .isPresent()) {
             return List.of(start);
         }
         // Without the attempt that was answered, the first one would seem to get the answer.
         Optional<Arrow> again = keyEvents
                 .messages()
                 .lastAttempt(call)
-                .filter(one -> retry.isEmpty() && one.sentNanos() > start.to())
-                .filter(one -> first.filter(Arrow::came)
-                        .filter(earlier -> earlier.to().equals(one.to()))
+                .filter(arrow -> retry.isEmpty() && arrow.sentNanos() > start.to())
+                .filter(arrow -> first.filter(Arrow::came)
+                        .filter(earlier -> earlier.to().equals(arrow.to()))
                         .isEmpty());
         if (again.isPresent()) {
             long sent = again.get().sentNanos();
@@ -197,16 +200,16 @@ final class Panels {
                 .sum();
         return 2 * travelNanos > call.returnedNanos() - call.invokedNanos()
                 && keyEvents.calls().stream()
-                        .noneMatch(one -> one.id() != call.id()
-                                && call.meets(one.invokedNanos(), one.returnedNanos()))
+                        .noneMatch(operation -> operation.id() != call.id()
+                                && call.meets(operation.invokedNanos(), operation.returnedNanos()))
                 && ofNodes.stream()
-                        .noneMatch(one -> one.weight().compareTo(Weight.STEP) > 0
-                                && call.meets(one.from(), one.to()));
+                        .noneMatch(moment -> moment.weight().compareTo(Weight.STEP) > 0
+                                && call.meets(moment.from(), moment.to()));
     }
 
     /** The time of a message that fits into a panel; otherwise 0. */
     private static long flightNanos(KeyEvents keyEvents, Optional<Arrow> message) {
-        return message.map(one -> keyEvents.messages().endedNanos(one) - one.sentNanos())
+        return message.map(arrow -> keyEvents.messages().endedNanos(arrow) - arrow.sentNanos())
                 .filter(nanos -> nanos <= Moment.LONG_NANOS)
                 .orElse(0L);
     }

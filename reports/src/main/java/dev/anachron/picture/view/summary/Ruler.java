@@ -142,7 +142,7 @@ record Ruler(Canvas canvas, Film film, double left, double right) {
         for (long end : ends) {
             double x = x(end);
             boolean joins = !marks.isEmpty() && x - marks.getLast().endX() <= NEAR;
-            marks.add(Segment.level(joins ? marks.remove(marks.size() - 1).x() : x, x + 1, y));
+            marks.add(Segment.level(joins ? marks.removeLast().x() : x, x + 1, y));
         }
         canvas.add(new Mark.Lines(style, marks));
     }

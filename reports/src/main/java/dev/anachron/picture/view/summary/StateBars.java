@@ -164,12 +164,13 @@ final class StateBars {
     private void drawRestarts(int panel, int party) {
         keyEvents
                 .claims(Step.Processes.class)
-                .filter(one -> one.change() == ProcessChanged.Change.CRASHED
-                        && axis.panel(one.atNanos()) == panel)
-                .filter(one -> one.nodes().contains(new NodeId(records.name(party))))
-                .filter(one -> !isStopped(party, one.atNanos(), one.atNanos() + 1))
-                .forEach(one -> {
-                    double x = axis.x(panel, one.atNanos());
+                .filter(processes -> processes.change() == ProcessChanged.Change.CRASHED
+                        && axis.panel(processes.atNanos()) == panel)
+                .filter(processes -> processes.nodes().contains(new NodeId(records.name(party))))
+                .filter(processes ->
+                        !isStopped(party, processes.atNanos(), processes.atNanos() + 1))
+                .forEach(processes -> {
+                    double x = axis.x(panel, processes.atNanos());
                     double y = lanes.of(party);
                     Ruler.drawStripes(canvas, Segment.level(x - half, x + half, y), "");
                     Label.Reach reach = Label.Reach.NEARBY;
@@ -181,17 +182,19 @@ final class StateBars {
     private void drawGivingUp(int panel, int party) {
         boolean waited = keyEvents.subject().kind() == PictureSubject.Kind.WAITED;
         keyEvents.calls().stream()
-                .filter(one -> one.client() == party && !one.ok() && !one.isTransaction())
-                .filter(one -> axis.panel(one.returnedNanos()) == panel)
+                .filter(operation -> operation.client() == party
+                        && !operation.ok()
+                        && !operation.isTransaction())
+                .filter(operation -> axis.panel(operation.returnedNanos()) == panel)
                 .limit(1)
-                .forEach(one -> canvas.text(
+                .forEach(operation -> canvas.text(
                         waited ? Styles.ERROR_NOTE : Styles.NOTE,
-                        one.refused() ? Anchor.END : Anchor.MIDDLE,
-                        one.refused()
-                                ? axis.x(panel, one.returnedNanos()) - 8
+                        operation.refused() ? Anchor.END : Anchor.MIDDLE,
+                        operation.refused()
+                                ? axis.x(panel, operation.returnedNanos()) - 8
                                 : axis.left().get(panel) + axis.width() / 2,
                         lanes.of(party) + 4.5,
-                        one.refused() ? "refused" : "no result"));
+                        operation.refused() ? "refused" : "no result"));
     }
 
     private void drawBars(int panel, int party) {
@@ -285,12 +288,15 @@ final class StateBars {
     /** Whether the picture has a read and a write, and none of its operations shows where this value comes from. */
     private boolean isUnexplained(String value) {
         List<DrawnOperation> calls = keyEvents.calls();
-        return calls.stream().anyMatch(one -> one.ok() && one.command() instanceof Command.Read)
-                && calls.stream().anyMatch(one -> one.command() instanceof Command.Write)
+        return calls.stream()
+                        .anyMatch(operation ->
+                                operation.ok() && operation.command() instanceof Command.Read)
                 && calls.stream()
-                        .map(one -> one.command() instanceof Command.Write write
+                        .anyMatch(operation -> operation.command() instanceof Command.Write)
+                && calls.stream()
+                        .map(operation -> operation.command() instanceof Command.Write write
                                 ? write.value()
-                                : one.operation().value())
+                                : operation.operation().value())
                         .noneMatch(shown -> shown.text().equals(value));
     }
 
@@ -367,13 +373,13 @@ final class StateBars {
         return records.film().reigns().isEmpty()
                 || keyEvents
                         .wrong()
-                        .filter(one -> keyEvents.subject().kind() == PictureSubject.Kind.LOST
-                                && one.servedBy() == party)
+                        .filter(operation -> keyEvents.subject().kind() == PictureSubject.Kind.LOST
+                                && operation.servedBy() == party)
                         .isPresent()
                 || keyEvents.calls().stream()
-                        .filter(one -> one.servedBy() == party)
-                        .anyMatch(one -> panel >= 0
-                                && one.meets(
+                        .filter(operation -> operation.servedBy() == party)
+                        .anyMatch(operation -> panel >= 0
+                                && operation.meets(
                                         axis.panels().get(panel).fromNanos(),
                                         axis.panels().get(panel).toNanos()));
     }
@@ -381,7 +387,7 @@ final class StateBars {
     /** Whether a client has a lock, or goes on as if it had. */
     private Standing holds(int party, long atNanos) {
         List<Film.Tenure> past = records.film().tenures().stream()
-                .filter(one -> one.party() == party && one.fromNanos() <= atNanos)
+                .filter(tenure -> tenure.party() == party && tenure.fromNanos() <= atNanos)
                 .toList();
         if (past.isEmpty()) {
             return Standing.NONE;
@@ -389,12 +395,13 @@ final class StateBars {
         Film.Tenure last = past.getLast();
         boolean late = keyEvents
                 .wrong()
-                .filter(one -> one.client() == party && one.returnedNanos() >= atNanos)
-                .filter(one -> keyEvents.subject().kind() == PictureSubject.Kind.LATE)
-                .filter(one -> records.film().tenures().stream()
+                .filter(operation ->
+                        operation.client() == party && operation.returnedNanos() >= atNanos)
+                .filter(operation -> keyEvents.subject().kind() == PictureSubject.Kind.LATE)
+                .filter(operation -> records.film().tenures().stream()
                         .filter(other -> other.party() == party)
                         .noneMatch(other -> other.fromNanos() > last.fromNanos()
-                                && other.fromNanos() < one.invokedNanos()))
+                                && other.fromNanos() < operation.invokedNanos()))
                 .isPresent();
         return last.toNanos() > atNanos ? Standing.LEADS : late ? Standing.BELIEVES : Standing.NONE;
     }
@@ -419,11 +426,11 @@ final class StateBars {
     private boolean usesLease(int party, long fromNanos, long toNanos) {
         return keyEvents
                 .claims(Step.Answered.class)
-                .anyMatch(one -> records.party(one.server()) == party
-                        && fromNanos <= one.atNanos()
-                        && one.atNanos() < toNanos
-                        && one.served() != null
-                        && one.served().how() instanceof Fact.Served.UnderLease);
+                .anyMatch(answered -> records.party(answered.server()) == party
+                        && fromNanos <= answered.atNanos()
+                        && answered.atNanos() < toNanos
+                        && answered.served() != null
+                        && answered.served().how() instanceof Fact.Served.UnderLease);
     }
 
     private void drawBar(State state, int panel, int party, long fromNanos, long toNanos) {

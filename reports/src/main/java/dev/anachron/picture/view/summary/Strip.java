@@ -76,7 +76,8 @@ final class Strip {
         // A client that only looks at the end would make the run seem empty.
         boolean busy = !shown.isEmpty()
                 && records.calls().stream()
-                                .filter(one -> one.client() == shown.get(0).client())
+                                .filter(operation ->
+                                        operation.client() == shown.getFirst().client())
                                 .count()
                         > FEW;
         List<DrawnOperation> all = busy ? shown.subList(0, 1) : records.calls();
@@ -105,7 +106,8 @@ final class Strip {
         // Stale reads are counted in the measuring window, and other errors in the whole run.
         Interval counted = subject.kind() == PictureSubject.Kind.OLD
                         && records.calls().stream()
-                                .anyMatch(one -> wrong(one) && window.contains(one.invokedNanos()))
+                                .anyMatch(operation -> wrong(operation)
+                                        && window.contains(operation.invokedNanos()))
                 ? window
                 : WHOLE_RUN;
         String key = counted.equals(WHOLE_RUN) ? "each tick is an answer" : "only measured answers";
@@ -133,10 +135,11 @@ final class Strip {
     private List<DrawnOperation> drawMarks(double bottom, Interval counted) {
         ruler.drawLine(bottom);
         List<DrawnOperation> own = records.allOf(Set.copyOf(clients)).stream()
-                .filter(one -> counted.contains(Math.max(0, one.invokedNanos())))
+                .filter(operation -> counted.contains(Math.max(0, operation.invokedNanos())))
                 .toList();
-        List<DrawnOperation> good =
-                own.stream().filter(one -> one.ok() && !wrong(one)).toList();
+        List<DrawnOperation> good = own.stream()
+                .filter(operation -> operation.ok() && !wrong(operation))
+                .toList();
         ruler.drawMarks(Styles.ANSWERS, good, bottom - TALL / 4);
         List<DrawnOperation> wrong = own.stream().filter(this::wrong).toList();
         ruler.drawMarks(Styles.WRONG, wrong, bottom - TALL / 2);
@@ -164,7 +167,7 @@ final class Strip {
     /** Writes the number of wrong answers as a legend. On the time axis it would look like a burst of them. */
     private void drawCount(List<DrawnOperation> wrong, double bottom) {
         if (subject.kind() == PictureSubject.Kind.WAITED) {
-            wrong.forEach(one -> drawWait(one, bottom));
+            wrong.forEach(operation -> drawWait(operation, bottom));
             return;
         }
         boolean adds = wrong.stream().allMatch(DrawnOperation::adds);
@@ -182,16 +185,16 @@ final class Strip {
     /** Draws how long a client waited, including its earlier requests without an answer. */
     private void drawWait(DrawnOperation wait, double bottom) {
         List<DrawnOperation> before = records.calls().stream()
-                .filter(one -> one.client() == wait.client())
-                .filter(one -> one.returnedNanos() <= wait.invokedNanos())
+                .filter(operation -> operation.client() == wait.client())
+                .filter(operation -> operation.returnedNanos() <= wait.invokedNanos())
                 .toList();
         long answered = before.stream()
                 .filter(DrawnOperation::ok)
                 .mapToLong(DrawnOperation::returnedNanos)
                 .max()
                 .orElse(0);
-        boolean again =
-                before.stream().anyMatch(one -> !one.ok() && one.invokedNanos() >= answered);
+        boolean again = before.stream()
+                .anyMatch(operation -> !operation.ok() && operation.invokedNanos() >= answered);
         long since = again ? answered : wait.invokedNanos();
         double from = x(since);
         double to = x(wait.returnedNanos());

@@ -84,10 +84,10 @@ public final class SweepCharts {
             draw(CURVE, question, List.of(curves.answer()));
         }
         curves.asked().stream()
-                .filter(one -> !one.equals(curves.answer())
+                .filter(curve -> !curve.equals(curves.answer())
                         || curves.asked().stream()
                                 .skip(1)
-                                .anyMatch(other -> whole(other).equals(whole(one))))
+                                .anyMatch(other -> whole(other).equals(whole(curve))))
                 .collect(Collectors.groupingBy(
                         SweepCharts::whole, LinkedHashMap::new, Collectors.toList()))
                 .forEach((measure, ofClients) -> draw("curve-" + measure, "", ofClients));

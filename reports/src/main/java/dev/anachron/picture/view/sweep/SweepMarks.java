@@ -148,7 +148,7 @@ final class SweepMarks {
 
     /** Of too many labels, an even selection stays. */
     private void addPoints(List<Series> all) {
-        long labels = points.stream().filter(one -> !one.label.isEmpty()).count();
+        long labels = points.stream().filter(marked -> !marked.label.isEmpty()).count();
         long every = 1 + (labels - 1) / LABELS_AT_MOST;
         long seen = 0;
         for (Marked one : points) {

@@ -51,8 +51,9 @@ record CloseLanes(Canvas canvas, TimeScale scale, Highlights highlights) {
     private Map<Integer, Integer> rows(List<Operation> lane) {
         return Overlaps.rows(
                 lane.stream()
-                        .sorted(Comparator.comparing((Operation one) -> !isInProof(one))
-                                .thenComparing(one -> !highlights.marked().contains(one.id())))
+                        .sorted(Comparator.comparing((Operation operation) -> !isInProof(operation))
+                                .thenComparing(
+                                        operation -> !highlights.marked().contains(operation.id())))
                         .toList(),
                 ROWS);
     }
@@ -70,7 +71,7 @@ record CloseLanes(Canvas canvas, TimeScale scale, Highlights highlights) {
         for (Map.Entry<NodeId, List<Operation>> lane : lanes.entrySet()) {
             OperationTimeline.drawName(canvas, lane.getKey().name(), y + 45);
             List<Operation> drawn = lane.getValue().stream()
-                    .filter(one -> places.containsKey(one.id()))
+                    .filter(operation -> places.containsKey(operation.id()))
                     .toList();
             drawLane(drawn, places);
             int more = lane.getValue().size() - drawn.size();

@@ -35,7 +35,8 @@ final class RecordedLanes {
         SortedMap<NodeId, List<Operation>> lanes = new TreeMap<>();
         List<List<Operation>> others = new ArrayList<>();
         byClient.values().forEach(own -> {
-            if (own.stream().anyMatch(one -> highlights.labels().containsKey(one.id()))) {
+            if (own.stream()
+                    .anyMatch(operation -> highlights.labels().containsKey(operation.id()))) {
                 add(lanes, own);
             } else {
                 others.add(own);
@@ -62,8 +63,12 @@ final class RecordedLanes {
     }
 
     private static void add(Map<NodeId, List<Operation>> lanes, List<Operation> lane) {
-        long more = lane.stream().map(one -> one.client().owner()).distinct().count() - 1;
-        String name = shortened(lane.get(0).client().owner() + (more == 0 ? "" : " +" + more));
+        long more = lane.stream()
+                        .map(operation -> operation.client().owner())
+                        .distinct()
+                        .count()
+                - 1;
+        String name = shortened(lane.getFirst().client().owner() + (more == 0 ? "" : " +" + more));
         lanes.computeIfAbsent(new NodeId(name), _ -> new ArrayList<>()).addAll(lane);
     }
 

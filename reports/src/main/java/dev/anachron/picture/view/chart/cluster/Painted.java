@@ -75,8 +75,9 @@ final class Painted {
         }
         return judged.shown().stream()
                 .flatMap(finding -> finding.verdict().evidence().stream())
-                .filter(one -> one.operation() >= 0 && one.operation() < history.size())
-                .map(one -> history.get(one.operation()).client().owner())
+                .filter(evidence ->
+                        evidence.operation() >= 0 && evidence.operation() < history.size())
+                .map(evidence -> history.get(evidence.operation()).client().owner())
                 .distinct()
                 .limit(CLIENTS_AT_MOST)
                 .toList();

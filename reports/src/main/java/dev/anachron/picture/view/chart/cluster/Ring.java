@@ -37,7 +37,7 @@ record Ring(Map<NodeId, Vertex> places, int nodes) {
 
     /** Positions that fill a field of this size around the origin. */
     static Ring of(List<NodeId> nodes, List<NodeId> clients, Vertex field) {
-        Ring best = of(nodes, clients, field, INNER.get(0), TURNS.get(0));
+        Ring best = of(nodes, clients, field, INNER.getFirst(), TURNS.getFirst());
         double widest = best.gap();
         for (double inner : INNER) {
             for (double turn : TURNS) {

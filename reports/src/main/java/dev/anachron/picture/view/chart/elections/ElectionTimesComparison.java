@@ -88,7 +88,7 @@ public final class ElectionTimesComparison extends AbstractChart implements Comp
     public Optional<Figure> draw(Report report) {
         List<Curve> curves = asked(report) ? curves(report) : List.of();
         List<Curve> shown = curves.stream()
-                .filter(curve -> !near || curve.millis().get(0) < NEAR_MILLIS)
+                .filter(curve -> !near || curve.millis().getFirst() < NEAR_MILLIS)
                 .toList();
         boolean sameAgain = near && curves.stream().allMatch(c -> c.last() < NEAR_MILLIS);
         if (shown.isEmpty() || sameAgain) {
@@ -154,7 +154,7 @@ public final class ElectionTimesComparison extends AbstractChart implements Comp
     private Series line(Curve curve) {
         List<Series.Vertex> vertices = new ArrayList<>();
         int count = curve.millis().size();
-        vertices.add(new Series.Vertex(curve.millis().get(0), 0));
+        vertices.add(new Series.Vertex(curve.millis().getFirst(), 0));
         for (int i = 0; i < count; i++) {
             double millis = curve.millis().get(i);
             boolean last = i + 1 == count || curve.millis().get(i + 1) > millis;
@@ -174,8 +174,10 @@ public final class ElectionTimesComparison extends AbstractChart implements Comp
         for (Percentile quantile : QUANTILES) {
             String measure = new ElectionTime(quantile).name();
             curve.published().stream()
-                    .filter(one -> one.measure().equals(measure) && inside(one.value()))
-                    .map(one -> Series.Point.emphasised(one.value(), quantile.perMille() / 10.0))
+                    .filter(published ->
+                            published.measure().equals(measure) && inside(published.value()))
+                    .map(published ->
+                            Series.Point.emphasised(published.value(), quantile.perMille() / 10.0))
                     .forEach(points::add);
         }
         Shape shape = curve.repeats() ? Shape.HOLLOW_DIAMOND : Shape.DIAMOND;

@@ -25,7 +25,8 @@ record LatencyDetails(Judged judged, List<RequestAccount> kinds) {
         add(troubles, RequestAccount::abandoned, " got no result");
         add(troubles, RequestAccount::refused, " failed");
         List<String> counts = kinds.stream()
-                .map(one -> Counts.grouped(one.sent().count(), one.kind().noun()))
+                .map(account ->
+                        Counts.grouped(account.sent().count(), account.kind().noun()))
                 .toList();
         return List.of(
                 Enumerations.all(counts)
@@ -38,7 +39,8 @@ record LatencyDetails(Judged judged, List<RequestAccount> kinds) {
 
     private void add(
             List<String> troubles, Function<RequestAccount, List<Operation>> which, String verb) {
-        long count = kinds.stream().mapToLong(one -> which.apply(one).size()).sum();
+        long count =
+                kinds.stream().mapToLong(account -> which.apply(account).size()).sum();
         if (count > 0) {
             troubles.add(Digits.grouped(count) + verb);
         }

@@ -50,7 +50,7 @@ public final class TimeSpentComparison extends AbstractChart implements Comparis
     public Optional<Figure> draw(Report report) {
         boolean tail = OperationLatency.named(report.summary().subject().key())
                 .map(OperationLatency::percentile)
-                .filter(one -> one.perMille() > Percentile.P50.perMille())
+                .filter(percentile -> percentile.perMille() > Percentile.P50.perMille())
                 .isPresent();
         // If no typical operation got an answer, the slowest answers come nearest to one.
         return tail ? draw(report, true) : draw(report, false).or(() -> draw(report, true));

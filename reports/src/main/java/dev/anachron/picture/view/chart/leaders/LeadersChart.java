@@ -62,7 +62,7 @@ public final class LeadersChart extends AbstractChart implements Chart {
                 nodes,
                 LeaderSpan.of(judged.timeline(), run.simulatedNanos()).stream()
                         .sorted(Comparator.comparingLong(
-                                        (LeaderSpan one) -> one.span().toNanos())
+                                        (LeaderSpan span) -> span.span().toNanos())
                                 .thenComparing(LeaderSpan::node))
                         .toList(),
                 run.trace().shards(),
@@ -156,7 +156,7 @@ public final class LeadersChart extends AbstractChart implements Chart {
                         + shards.all().stream()
                                 .map(shard -> terms(shard, facts) + " of " + shard.name())
                                 .collect(Collectors.joining(", "))
-                : terms(shards.all().get(0), facts) + " had a leader";
+                : terms(shards.all().getFirst(), facts) + " had a leader";
     }
 
     private static String terms(Shard shard, Facts facts) {

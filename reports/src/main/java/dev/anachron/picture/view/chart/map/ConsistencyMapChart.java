@@ -97,7 +97,7 @@ public final class ConsistencyMapChart extends AbstractChart implements Chart {
         SortedMap<Standing, List<String>> models = new TreeMap<>();
         for (Level level : Lattice.LEVELS) {
             models.computeIfAbsent(
-                            Standing.of(verdicts.get(level.name())), one -> new ArrayList<>())
+                            Standing.of(verdicts.get(level.name())), standing -> new ArrayList<>())
                     .add(level.name());
         }
         List<Series> series = new ArrayList<>();

@@ -91,7 +91,7 @@ public final class OddsChart extends AbstractChart implements Chart {
                         "When " + odds.promise() + " was lost",
                         " · ",
                         judged.variant().name()),
-                found + "; " + odds.points().get(0).violated().of()
+                found + "; " + odds.points().getFirst().violated().of()
                         + " futures from each moment on",
                 "How likely the violation of " + odds.promise() + " was at each moment of the run: "
                         + found + ".",

@@ -42,15 +42,15 @@ public final class NodesChart extends AbstractChart implements Chart {
                 new Axis.Lanes("", lanes),
                 OperationsChart.series(
                         judged,
-                        one -> one.servedBy() == null
+                        operation -> operation.servedBy() == null
                                 ? -1
-                                : lanes.indexOf(one.servedBy().name()),
+                                : lanes.indexOf(operation.servedBy().name()),
                         OperationsChart.stale(judged)));
     }
 
     private static List<String> nodes(Judged judged) {
         return judged.operations().stream()
-                .flatMap(one -> Stream.ofNullable(one.servedBy()))
+                .flatMap(operation -> Stream.ofNullable(operation.servedBy()))
                 .map(NodeId::name)
                 .distinct()
                 .sorted()

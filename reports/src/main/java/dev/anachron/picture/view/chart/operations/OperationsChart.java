@@ -72,8 +72,8 @@ public final class OperationsChart extends AbstractChart implements Chart {
                 new Axis.Lanes("", lanes),
                 series(
                         judged,
-                        one -> Collections.binarySearch(
-                                lanes, one.client().owner().name()),
+                        operation -> Collections.binarySearch(
+                                lanes, operation.client().owner().name()),
                         stale));
     }
 

@@ -88,9 +88,12 @@ public final class SameMomentComparison extends AbstractChart implements Compari
         /** Of operations that would cover each other, it has the one of the proof, or else the one nearest to the violation. */
         List<Operation> of(NodeId client, List<Operation> history) {
             List<Operation> seen = history.stream()
-                    .filter(one -> sees(one) && one.client().owner().equals(client))
-                    .sorted(Comparator.comparing((Operation one) -> !proof.contains(one))
-                            .thenComparingLong(one -> Math.abs(one.invokedNanos() - atNanos)))
+                    .filter(operation ->
+                            sees(operation) && operation.client().owner().equals(client))
+                    .sorted(Comparator.comparing(
+                                    (Operation operation) -> !proof.contains(operation))
+                            .thenComparingLong(
+                                    operation -> Math.abs(operation.invokedNanos() - atNanos)))
                     .toList();
             return Overlaps.apart(seen).stream()
                     .sorted(Comparator.comparingInt(Operation::id))
@@ -100,7 +103,7 @@ public final class SameMomentComparison extends AbstractChart implements Compari
         List<NodeId> clients() {
             return proof.stream()
                     .skip(Math.max(0, proof.size() - 2))
-                    .map(one -> one.client().owner())
+                    .map(operation -> operation.client().owner())
                     .distinct()
                     .sorted()
                     .limit(CLIENTS_AT_MOST)
@@ -148,10 +151,15 @@ public final class SameMomentComparison extends AbstractChart implements Compari
                 List<Operation> apart = breach.of(client, own);
                 // The thin bars of a backlog cover nothing, and show that the client kept asking.
                 own.stream()
-                        .filter(one -> breach.sees(one) && (!one.ok() || apart.contains(one)))
-                        .forEach(one -> kinds.computeIfAbsent(
-                                        kind(one, stale, wrong), kind -> new ArrayList<>())
-                                .add(span(one, lanes.size(), breach, apart.contains(one))));
+                        .filter(operation -> breach.sees(operation)
+                                && (!operation.ok() || apart.contains(operation)))
+                        .forEach(operation -> kinds.computeIfAbsent(
+                                        kind(operation, stale, wrong), kind -> new ArrayList<>())
+                                .add(span(
+                                        operation,
+                                        lanes.size(),
+                                        breach,
+                                        apart.contains(operation))));
                 lanes.add(judged.variant().name() + " · " + client);
             }
         }
@@ -178,7 +186,8 @@ public final class SameMomentComparison extends AbstractChart implements Compari
         return operation.ok()
                         && operation.isRead()
                         && !stale.contains(operation.id())
-                        && wrong.filter(one -> one.id() == operation.id()).isPresent()
+                        && wrong.filter(request -> request.id() == operation.id())
+                                .isPresent()
                 ? OperationsChart.WRONG
                 : OperationsChart.kind(operation, stale);
     }

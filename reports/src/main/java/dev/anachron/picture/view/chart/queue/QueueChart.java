@@ -108,7 +108,7 @@ public final class QueueChart extends AbstractChart implements Chart {
                     false,
                     windows.steps(window -> queue.longest[window])));
         }
-        int most = queues.isEmpty() ? 0 : queues.get(0).most();
+        int most = queues.isEmpty() ? 0 : queues.getFirst().most();
         return OverTime.figure(
                 judged.run(),
                 heading(judged, queues),
@@ -119,7 +119,7 @@ public final class QueueChart extends AbstractChart implements Chart {
     private Figure.Heading heading(Judged judged, List<Queue> queues) {
         String words = queues.isEmpty()
                 ? "no request had to wait long"
-                : "at most " + queues.get(0).most() + " at " + queues.get(0).node
+                : "at most " + queues.getFirst().most() + " at " + queues.getFirst().node
                         + ", in windows of "
                         + SimTime.span(Windows.of(judged.run()).lengthNanos());
         return summaryHeading(

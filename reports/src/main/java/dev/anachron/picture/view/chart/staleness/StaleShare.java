@@ -82,7 +82,8 @@ record StaleShare(int reads, Quantiles stale, List<Operation> unanswered, String
                 groups.size() < 2 || !anyStale()
                         ? ""
                         : groups.entrySet().stream()
-                                .map(one -> one.getKey() + ": " + one.getValue().share())
+                                .map(entry ->
+                                        entry.getKey() + ": " + entry.getValue().share())
                                 .collect(Collectors.joining(", ", "Stale reads of ", ".")),
                 unanswered.isEmpty()
                         ? ""

@@ -39,7 +39,8 @@ public final class StalenessDistributionChart extends AbstractChart implements C
     @Override
     public boolean applies(Judged judged) {
         return judged.measures().stream()
-                .anyMatch(one -> one.subject().is(Known.STALE_READS) && one.value() > 0);
+                .anyMatch(
+                        measure -> measure.subject().is(Known.STALE_READS) && measure.value() > 0);
     }
 
     @Override

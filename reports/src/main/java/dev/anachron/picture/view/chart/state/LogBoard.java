@@ -65,7 +65,7 @@ record LogBoard(List<StatesAtMoment> stills, Shards shards, Map<NodeId, Long> pa
                 .flatMap(still -> still.logs().values().stream())
                 .flatMap(log -> log.values().stream())
                 .anyMatch(entry -> !entry.label().id().isEmpty());
-        String era = stills.get(0).eras().values().stream()
+        String era = stills.getFirst().eras().values().stream()
                 .findFirst()
                 .orElse("term")
                 .split(" ", 2)[0];
@@ -113,11 +113,11 @@ record LogBoard(List<StatesAtMoment> stills, Shards shards, Map<NodeId, Long> pa
     /** The last index of the longest log in the node's shard at this moment. */
     private long last(StatesAtMoment still, NodeId node) {
         return stills.stream()
-                .filter(one -> one.atNanos() == still.atNanos())
-                .flatMapToLong(one -> one.logs().entrySet().stream()
+                .filter(moment -> moment.atNanos() == still.atNanos())
+                .flatMapToLong(moment -> moment.logs().entrySet().stream()
                         .filter(other -> shards.together(node, other.getKey()))
                         .mapToLong(other -> other.getValue().isEmpty()
-                                ? one.snapshot(other.getKey())
+                                ? moment.snapshot(other.getKey())
                                 : other.getValue().lastKey()))
                 .max()
                 .orElse(0);

@@ -85,8 +85,8 @@ record ObjectBoard(List<StatesAtMoment> stills, VersionNotation notation, boolea
     /** The objects to show. Those on which nodes disagree come first. */
     private List<String> chosen(StatesAtMoment still, int columns) {
         return stills.stream()
-                .filter(one -> one.atNanos() == still.atNanos())
-                .flatMap(one -> Stream.of(one.objects(), one.hints()))
+                .filter(moment -> moment.atNanos() == still.atNanos())
+                .flatMap(moment -> Stream.of(moment.objects(), moment.hints()))
                 .flatMap(objects -> objects.entrySet().stream())
                 .sorted(Comparator.comparing(object -> agreed(object.getValue())))
                 .map(Map.Entry::getKey)

@@ -75,16 +75,19 @@ public final class StateChart extends AbstractChart implements Chart {
             all.add(Rows.of(
                     judged, shared.subList(from, from + momentsNanos.size()), shared, prefix));
         }
-        Rows first = all.get(0);
+        Rows first = all.getFirst();
         String legend = first.board.legend()
                 + (first.board.key().isEmpty() ? "" : "; " + first.board.key())
                 + (all.stream().anyMatch(rows -> rows.cut(most(all)))
                         ? "; only a part of each node's data fits"
                         : "")
                 + (variants.stream()
-                                .anyMatch(one ->
-                                        one.variant().setup().cluster().nodes().size()
-                                                > NODES_AT_MOST)
+                                .anyMatch(variant -> variant.variant()
+                                                .setup()
+                                                .cluster()
+                                                .nodes()
+                                                .size()
+                                        > NODES_AT_MOST)
                         ? "; only " + NODES_AT_MOST + " nodes fit"
                         : "");
         StatesAtMoment last = first.stills.getLast();
@@ -192,8 +195,12 @@ public final class StateChart extends AbstractChart implements Chart {
                                         rows.nodes.stream().map(node -> rows.prefix + node.name()))
                                 .toList()),
                 cells.entrySet().stream()
-                        .map(one -> (Series) new Series.Cells(
-                                one.getKey().group, one.getKey().role, 0.94, 0.86, one.getValue()))
+                        .map(entry -> (Series) new Series.Cells(
+                                entry.getKey().group,
+                                entry.getKey().role,
+                                0.94,
+                                0.86,
+                                entry.getValue()))
                         .toList(),
                 bands,
                 List.of());
@@ -201,7 +208,7 @@ public final class StateChart extends AbstractChart implements Chart {
 
     /** The limit of columns with data, for each moment. */
     private static int most(List<Rows> all) {
-        int moments = all.get(0).stills.size();
+        int moments = all.getFirst().stills.size();
         boolean whole = all.stream()
                 .allMatch(
                         rows -> rows.board instanceof LogBoard && !rows.cut(WHOLE_LOGS / moments));
