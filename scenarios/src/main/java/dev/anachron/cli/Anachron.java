@@ -213,7 +213,8 @@ final class Anachron {
             scope = ScopeType.INHERIT,
             description =
                     "Load your own code: a Java protocol (jar, class folder or source file), a library that it needs,"
-                            + " or a program to run as the nodes. May be given more than once.")
+                            + " or a program to run as the nodes. May be given more than once."
+                            + " Pass each argument of the program with --with-argument.")
     List<Path> own = new ArrayList<>();
 
     @Option(

@@ -32,6 +32,7 @@ class CommandsReferenceTest {
 
                 - `--with JAR`: scenarios can name the protocols in this jar, folder of classes or Java file, too, or run
                   this program as nodes ([guide](../guide/own-protocol.md)); may be given more than once.
+                - `--with-argument WORD`: an argument for the program that `--with` names; may be given more than once.
                 - `--debug`: prints a stack trace when Anachron itself fails.
                 - `--help` and `--version`.
 

@@ -94,9 +94,12 @@ class OneScreenTest {
     }
 
     @Test
-    void theScenariosOfTheReadmeFitThirtyTwoLinesInTheMedian() throws IOException {
+    void theScenariosForBeginnersFitThirtyTwoLinesInTheMedian() throws IOException {
+        String guide = Files.readString(Path.of("../docs/guide/first-scenario.md"));
+        String examples = Files.readString(Path.of("../README.md"))
+                + guide.substring(guide.indexOf("## Choose each step"));
         List<String> scenarios = Pattern.compile("(?s)```yaml\\R(.*?)```")
-                .matcher(Files.readString(Path.of("../README.md")))
+                .matcher(examples)
                 .results()
                 .map(block -> block.group(1))
                 .toList();

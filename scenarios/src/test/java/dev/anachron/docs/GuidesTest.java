@@ -81,7 +81,7 @@ class GuidesTest {
                             "README.md",
                             readme.substring(
                                     readme.indexOf("## Your own scenario"),
-                                    readme.indexOf("## What else")),
+                                    readme.indexOf("## More commands")),
                             anachron))
                     .isEmpty();
         }

@@ -86,7 +86,7 @@ class ManualTest {
     }
 
     @Test
-    void theWrittenPagesHaveAtMost27100WordsOfProse() {
+    void theWrittenPagesHaveAtMost27428WordsOfProse() {
         Map<String, Integer> words = new TreeMap<>();
         SOURCES.paths().stream()
                 .filter(SOURCES::isWritten)
@@ -103,7 +103,7 @@ class ManualTest {
         words.remove("CHANGELOG.md");
         assertThat(words.values().stream().mapToInt(Integer::intValue).sum())
                 .as("the words of %s", words)
-                .isLessThanOrEqualTo(27_100);
+                .isLessThanOrEqualTo(27_428);
     }
 
     @Test

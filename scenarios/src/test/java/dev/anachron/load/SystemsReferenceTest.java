@@ -93,7 +93,7 @@ class SystemsReferenceTest {
         }
         if (!profile.leftOut().isEmpty()) {
             line("");
-            line("Left out, without changing a verdict or an outage:");
+            line("Left out or simplified:");
             line("");
         }
         for (Tree what : Fields.items(profile.tree().value("left-out"))) {

@@ -14,7 +14,7 @@ settings:
   group-commit: { is: true, source: "Documentation, Performance: etcd batches multiple requests together and submits them to Raft (https://etcd.io/docs/v3.6/op-guide/performance/)" }
   parallel-flush: { is: true, source: "etcdserver/raft.go: the leader can write to its disk in parallel with replicating to the followers. Serializable reads do not go through Raft" }
   preferred-starts: { is: true, source: "ours: a running service has a leader" }
-  read-after-contact: { is: true, source: "etcd 3.4.23, killed and restarted six times: none of 180 answers was empty, and a member that restarted alone gave no answer" }
+  read-after-contact: { is: true, source: "Measured with etcd 3.4.23 (six restarts, 180 answers): a restarted member gives no empty answer, and does not answer while it is alone" }
   forward: { is: propose, source: "etcd-io/raft, raft.go, stepFollower: proposals and requests for a read index go to the leader. server/etcdserver/v3_server.go: the member answers when it has applied them. node.go, run: a member without a leader lets proposals wait" }
   deduplicate: { is: false, source: "etcd-io/etcd, client/v3/retry.go: repeating a write would break its at-most-once semantics" }
   vote-at-once: { is: true, source: "Documentation, Runtime reconfiguration: a member that is added counts for the quorum even if nobody can reach it (https://etcd.io/docs/v3.5/op-guide/runtime-configuration/)" }

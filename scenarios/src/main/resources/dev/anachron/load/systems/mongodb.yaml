@@ -11,7 +11,7 @@ settings:
   check-quorum: { is: true, source: "Manual, Replica set elections: a primary that sees no majority steps down" }
   group-commit: { is: true, source: "WiredTiger, its storage engine, Commit-level durability: the flushes of threads that commit concurrently are grouped" }
   preferred-starts: { is: true, source: "ours: a running service has a leader" }
-  step-down-after: { is: 10s, source: "Manual, Replica set configuration: electionTimeoutMillis. A cut-off primary of 7.0 or 8.3 stepped down after 10.1 to 10.4 s in eight trials" }
+  step-down-after: { is: 10s, source: "Manual, Replica set configuration: electionTimeoutMillis. Measured with 7.0 and 8.3 (eight trials): a cut-off primary steps down after 10.1 to 10.4 s" }
   tell-commit: { is: true, source: "src/mongo/db/repl/README.md, Commit point propagation: secondaries learn of commits with the oplog" }
   read-after-contact: { is: true, source: "ours: a restarted member has its data on its disk, and never answers from an empty store" }
   execute-at-once: { is: true, source: "Manual, Read isolation, consistency, and recency: with read concern local, clients see a write before it is acknowledged, and it may be rolled back" }
