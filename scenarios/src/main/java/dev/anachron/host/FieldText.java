@@ -160,7 +160,7 @@ public final class FieldText {
         if (object instanceof ByteBuffer buffer) {
             return checksum(buffer.duplicate());
         } else if (object instanceof Double || object instanceof Float) {
-            // The digits of Double.toString changed with Java 19.
+            // Plain digits, at most 16: 1 and 0.3, not 1.0 and 0.30000000000000004.
             double number = ((Number) object).doubleValue();
             return Double.isFinite(number)
                     ? new BigDecimal(number)

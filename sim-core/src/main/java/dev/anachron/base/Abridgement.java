@@ -112,8 +112,8 @@ final class Abridgement implements Description {
 
     @Override
     public Description values(List<Value> items) {
-        int from = Math.min(items.size(), Math.max(0, FIRST_WORDS - words));
-        int until = Math.min(items.size(), Math.max(from, FIRST_WORDS + omitted - words));
+        int from = Math.clamp(FIRST_WORDS - words, 0, items.size());
+        int until = Math.clamp(FIRST_WORDS + omitted - words, from, items.size());
         items.subList(0, from).forEach(this::value);
         checksum.values(items.subList(from, until));
         words += until - from;

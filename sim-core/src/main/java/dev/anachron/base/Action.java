@@ -42,7 +42,7 @@ public record Action(Kind kind, String key, Value value, long version, String wr
             return word;
         }
 
-        /** Whether it changes the object. */
+        /** Whether this action changes the object. */
         public boolean writes() {
             return this == WRITE || this == APPEND;
         }

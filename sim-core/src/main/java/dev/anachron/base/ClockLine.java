@@ -73,12 +73,12 @@ public record ClockLine(long sinceNanos, long shownNanos, long driftPpb) {
         return driftPpb == 0 && shownNanos == sinceNanos;
     }
 
-    /** The same clock with another drift from an instant on, without a jump. */
+    /** This clock with another drift from an instant on, without a jump. */
     public ClockLine drifting(long fromNanos, long newDriftPpb) {
         return new ClockLine(fromNanos, at(fromNanos), newDriftPpb);
     }
 
-    /** The same clock, set forward or back at an instant. */
+    /** This clock, set forward or back at an instant. */
     public ClockLine jumping(long fromNanos, long nanos) {
         return new ClockLine(fromNanos, sum(at(fromNanos), nanos), driftPpb);
     }

@@ -40,7 +40,7 @@ public sealed interface Command extends Described
     }
 
     /**
-     * The same command with another argument, as in a corrupted message; null if it has no argument
+     * This command with another argument, as in a corrupted message; null if it has no argument
      * to change.
      */
     default @Nullable Command forged(RandomStream random) {
@@ -55,12 +55,12 @@ public sealed interface Command extends Described
         return before;
     }
 
-    /** Whether it never changes the object. */
+    /** Whether the command never changes the object. */
     default boolean readsOnly() {
         return false;
     }
 
-    /** Whether its answer depends on the object. Other commands only confirm that they are done. */
+    /** Whether the command's answer depends on the object. Other commands only confirm that they are done. */
     default boolean answers() {
         return true;
     }
@@ -73,7 +73,7 @@ public sealed interface Command extends Described
         return false;
     }
 
-    /** Whether it takes effect on an object with this value. */
+    /** Whether the command takes effect on an object with this value. */
     default boolean matches(Value held) {
         return true;
     }
@@ -88,7 +88,7 @@ public sealed interface Command extends Described
         return conditional() ? Value.of(matches(before)) : after;
     }
 
-    /** Whether it is about a lock, not about a value. */
+    /** Whether the command is about a lock, not about a value. */
     default boolean locks() {
         return false;
     }

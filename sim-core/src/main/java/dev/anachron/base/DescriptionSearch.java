@@ -57,7 +57,7 @@ public final class DescriptionSearch extends SimpleDescriptionVisitor {
         return saysVersion(described, wanted::equals);
     }
 
-    /** The same for any of several versions. */
+    /** Whether the description contains a version that {@code wanted} accepts. */
     public static boolean saysVersion(Described described, Predicate<Version> wanted) {
         DescriptionSearch search = new DescriptionSearch("", value -> false, "");
         search.sought = wanted;

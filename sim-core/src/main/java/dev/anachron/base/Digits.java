@@ -123,7 +123,7 @@ public final class Digits {
         if (number == StrictMath.rint(number) && Math.abs(number) < 1e15) {
             return Long.toString((long) number);
         }
-        // Decimal arithmetic: the shortest text of a double differs between Java versions.
+        // Decimal arithmetic: the shortest text of a double may differ in the browser.
         BigDecimal exact = new BigDecimal(number);
         BigDecimal rounded = exact.setScale(decimals, RoundingMode.HALF_EVEN);
         for (int more = decimals + 1; misleads.test(rounded) && more <= DECIMALS_AT_MOST; more++) {

@@ -12,7 +12,7 @@ import java.util.List;
 public final class Fingerprint implements Description {
     private long state;
 
-    /** Whether it passes over the fingerprints that nested objects offer. */
+    /** Whether this fingerprint passes over the fingerprints that nested objects offer. */
     private boolean wordByWord;
 
     /** The fingerprint of an object. */
@@ -20,7 +20,7 @@ public final class Fingerprint implements Description {
         return new Fingerprint().take(described);
     }
 
-    /** One that is equal for an object and its copy in a trace, which has only the description. */
+    /** A fingerprint that is equal for an object and its copy in a trace, which has only the description. */
     static Fingerprint wordByWord() {
         Fingerprint words = new Fingerprint();
         words.wordByWord = true;

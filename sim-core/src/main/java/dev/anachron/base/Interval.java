@@ -18,7 +18,7 @@ public record Interval(long fromNanos, long toNanos) {
         return fromNanos <= nanos && nanos < toNanos;
     }
 
-    /** Its part within another one, which may have no length. */
+    /** The part of this interval that lies within another one; the part may have no length. */
     public Interval within(Interval other) {
         long from = Math.max(fromNanos, other.fromNanos);
         return new Interval(from, Math.max(from, Math.min(toNanos, other.toNanos)));
@@ -29,7 +29,7 @@ public record Interval(long fromNanos, long toNanos) {
         return Math.max(0, Math.min(toNanos, untilNanos) - Math.max(fromNanos, sinceNanos));
     }
 
-    /** The same time in order and without overlaps. Intervals that only touch stay apart. */
+    /** The time that the intervals cover, in order and without overlaps. Intervals that only touch stay apart. */
     public static List<Interval> union(List<Interval> intervals) {
         List<Interval> sorted = new ArrayList<>(intervals);
         sorted.sort(Comparator.comparingLong(Interval::fromNanos));
@@ -45,7 +45,7 @@ public record Interval(long fromNanos, long toNanos) {
         return union;
     }
 
-    /** Whether it overlaps any part of a {@link #union}. */
+    /** Whether this interval overlaps any part of a {@link #union}. */
     public boolean overlaps(List<Interval> union) {
         int first = firstIndex(union, interval -> interval.toNanos > fromNanos);
         return first < union.size() && union.get(first).fromNanos < toNanos;

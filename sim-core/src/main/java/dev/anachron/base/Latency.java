@@ -31,38 +31,38 @@ public record Latency(Distribution nanos, String text) {
         return samples[samples.length / 2];
     }
 
-    /** Its 90th percentile, from its parameters. That of a sum is the sum of its parts'. */
+    /** The 90th percentile, computed from the parameters. For a sum, the percentiles of the parts are added. */
     public long percentile90Nanos() {
         return (long) percentile90(nanos);
     }
 
     private static double percentile90(Distribution of) {
-        if (of instanceof Distribution.Constant constant) {
-            return constant.value();
-        } else if (of instanceof Distribution.Uniform uniform) {
-            return uniform.low() + 0.9 * (uniform.high() - uniform.low());
-        } else if (of instanceof Distribution.Exponential exponential) {
-            return exponential.floor() + exponential.mean() * StrictMath.log(10);
-        } else if (of instanceof Distribution.Normal normal) {
-            return normal.mean() + NORMAL_P90 * normal.deviation();
-        } else if (of instanceof Distribution.Lognormal lognormal) {
-            return StrictMath.exp(lognormal.mu() + NORMAL_P90 * lognormal.sigma());
-        } else if (of instanceof Distribution.Pareto pareto) {
-            return pareto.scale() * PureMath.pow(10, 1 / pareto.alpha());
-        } else if (of instanceof Distribution.Empirical measured) {
-            return measured.values().get((9 * measured.values().size() - 1) / 10);
-        } else if (of instanceof Distribution.Sum sum) {
-            double total = 0;
-            for (Distribution part : sum.parts()) {
-                total += percentile90(part);
+        return switch (of) {
+            case Distribution.Constant(double value) -> value;
+            case Distribution.Uniform(double low, double high) -> low + 0.9 * (high - low);
+            case Distribution.Exponential(double floor, double mean) ->
+                floor + mean * StrictMath.log(10);
+            case Distribution.Normal(double mean, double deviation) ->
+                mean + NORMAL_P90 * deviation;
+            case Distribution.Lognormal(double mu, double sigma) ->
+                StrictMath.exp(mu + NORMAL_P90 * sigma);
+            case Distribution.Pareto(double scale, double alpha) ->
+                scale * PureMath.pow(10, 1 / alpha);
+            case Distribution.Empirical(List<Double> values) ->
+                values.get((9 * values.size() - 1) / 10);
+            case Distribution.Sum sum -> {
+                double total = 0;
+                for (Distribution part : sum.parts()) {
+                    total += percentile90(part);
+                }
+                yield total;
             }
-            return total;
-        }
-        // Values in turn leave nothing to chance.
-        return of instanceof Distribution.Mixture mixture ? percentile90OfMixture(mixture) : 0;
+            case Distribution.Mixture mixture -> percentile90OfMixture(mixture);
+            case Distribution.InTurn _ -> 0; // values in turn leave nothing to chance
+        };
     }
 
-    /** That of the quickest parts that have 90 % together, so that a rare slow part changes nothing. */
+    /** The 90th percentile of the quickest parts that weigh 90 % together, so a rare slow part changes nothing. */
     private static double percentile90OfMixture(Distribution.Mixture mixture) {
         List<Distribution.Mixture.Part> parts = mixture.parts().stream()
                 .sorted(Comparator.comparingDouble(part -> percentile90(part.of())))

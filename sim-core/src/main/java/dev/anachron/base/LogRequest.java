@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 public sealed interface LogRequest extends Command {
     /** A message at its place in a log. In a list of committed offsets, the message is nil. */
     record Entry(String key, long offset, Value message) {
-        /** These entries as the answer to a request. */
+        /** The value that answers a request with the given entries. */
         public static Value answer(List<Entry> entries) {
             return new Value.Listing(entries.stream().map(Entry::value).toList());
         }

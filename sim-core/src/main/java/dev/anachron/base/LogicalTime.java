@@ -12,7 +12,7 @@ public record LogicalTime(List<Long> counts) implements Described {
         counts = List.copyOf(counts);
     }
 
-    /** Whether it is less: not greater in any number, and not equal. */
+    /** Whether this time is less: not greater in any number, and not equal. */
     public boolean isBefore(LogicalTime other) {
         for (int i = 0; i < counts.size(); i++) {
             if (counts.get(i) > other.counts.get(i)) {

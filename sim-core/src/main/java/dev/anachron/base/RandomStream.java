@@ -26,7 +26,7 @@ public final class RandomStream {
 
     /** Null for the root. */
     private final @Nullable RandomStream parent;
-    /** Its name among its parent's children. */
+    /** The name of this stream among the children of its parent. */
     private final String ownName;
 
     private long key;
@@ -232,7 +232,7 @@ public final class RandomStream {
         return multiplyHighUnsigned(word, bound);
     }
 
-    /** As {@code Math.unsignedMultiplyHigh} of Java 18. */
+    /** As {@code Math.unsignedMultiplyHigh}, which the browser's class library (TeaVM 0.16) lacks. */
     static long multiplyHighUnsigned(long x, long y) {
         return Math.multiplyHigh(x, y) + ((x >> 63) & y) + ((y >> 63) & x);
     }

@@ -56,13 +56,13 @@ public final class Shards {
         return new Shards(shards, List.of(), false);
     }
 
-    /** The same shards, with routers: nodes that keep no objects and know the shard of each. */
+    /** A copy of these shards with routers: nodes that keep no objects and know the shard of each. */
     public Shards behind(List<NodeId> front) {
         return new Shards(all, front, prefixed);
     }
 
     /**
-     * The same shards for protocols that let scenarios place objects: one whose name begins with that of
+     * A copy of these shards in which a scenario can place objects. An object whose name begins with the name of
      * a shard and a hyphen belongs to that shard, so that {@code bern-anna} is in bern.
      */
     public Shards prefixed() {
@@ -140,14 +140,14 @@ public final class Shards {
     }
 
     /** Whether two nodes are in the same shard. */
-    public boolean together(NodeId one, NodeId other) {
-        return of(one).equals(of(other));
+    public boolean together(NodeId node, NodeId other) {
+        return of(node).equals(of(other));
     }
 
     /** Whether a party is a node of another shard. Clients are in no shard. */
     public boolean isElsewhere(NodeId party, Shard shard) {
-        Shard its = byNode.get(party);
-        return its != null && !its.name().equals(shard.name());
+        Shard ofParty = byNode.get(party);
+        return ofParty != null && !ofParty.name().equals(shard.name());
     }
 
     /** Divides nodes into groups of almost equal size, called s1, s2, and so on. */

@@ -14,7 +14,7 @@ public sealed interface Statement extends Described {
         return about().orElse("");
     }
 
-    /** Whether it changes an object. */
+    /** Whether the statement changes an object. */
     default boolean writes() {
         return false;
     }

@@ -78,10 +78,13 @@ public sealed interface Value extends Described {
 
     /** Whether the value means that the object is empty, as if it had never been written. */
     static boolean isEmpty(Value held) {
-        return held instanceof Nil
-                || (held instanceof Text text && text.content.isEmpty())
-                || (held instanceof Listing listing && listing.values.isEmpty())
-                || (held instanceof Items items && items.items.isEmpty());
+        return switch (held) {
+            case Nil _ -> true;
+            case Text text -> text.content.isEmpty();
+            case Listing listing -> listing.values.isEmpty();
+            case Items items -> items.items.isEmpty();
+            default -> false;
+        };
     }
 
     /**
@@ -309,14 +312,14 @@ public sealed interface Value extends Described {
         }
 
         /** Numbers come first. */
-        private static int compare(Value one, Value other) {
-            if (one instanceof Int first) {
+        private static int compare(Value value, Value other) {
+            if (value instanceof Int first) {
                 return other instanceof Int second ? Long.compare(first.number, second.number) : -1;
             }
-            if (one instanceof Text first && other instanceof Text second) {
+            if (value instanceof Text first && other instanceof Text second) {
                 return first.compareQuoted(second);
             }
-            return other instanceof Int ? 1 : one.text().compareTo(other.text());
+            return other instanceof Int ? 1 : value.text().compareTo(other.text());
         }
 
         /** A set of items, which may be in any order and occur several times. */
@@ -377,15 +380,15 @@ public sealed interface Value extends Described {
             }
             List<Value> both = new ArrayList<>(Math.max(items.size(), other.items.size()) + 1);
             int own = 0;
-            int its = 0;
-            while (own < items.size() && its < other.items.size()) {
-                int order = compare(items.get(own), other.items.get(its));
-                both.add(order <= 0 ? items.get(own) : other.items.get(its));
+            int inOther = 0;
+            while (own < items.size() && inOther < other.items.size()) {
+                int order = compare(items.get(own), other.items.get(inOther));
+                both.add(order <= 0 ? items.get(own) : other.items.get(inOther));
                 own += order <= 0 ? 1 : 0;
-                its += order >= 0 ? 1 : 0;
+                inOther += order >= 0 ? 1 : 0;
             }
             both.addAll(items.subList(own, items.size()));
-            both.addAll(other.items.subList(its, other.items.size()));
+            both.addAll(other.items.subList(inOther, other.items.size()));
             return both.size() == items.size()
                     ? this
                     : both.size() == other.items.size() ? other : new Items(both);

@@ -39,7 +39,7 @@ public record VersionVector(SortedMap<Long, Long> known, List<Gap> gaps) impleme
         return known.isEmpty();
     }
 
-    /** Whether it includes a version. */
+    /** Whether this vector includes a version. */
     public boolean covers(Version version) {
         return known.getOrDefault(version.epoch(), Long.MIN_VALUE) >= version.position()
                 && (gaps.isEmpty()
@@ -47,7 +47,7 @@ public record VersionVector(SortedMap<Long, Long> known, List<Gap> gaps) impleme
                                 > version.position());
     }
 
-    /** Whether it knows all that the other one knows. */
+    /** Whether this vector knows all that the other one knows. */
     public boolean covers(VersionVector other) {
         return merge(other).equals(this);
     }
@@ -71,10 +71,10 @@ public record VersionVector(SortedMap<Long, Long> known, List<Gap> gaps) impleme
 
     /** The versions of one writer in this vector. */
     public VersionVector of(long epoch) {
-        SortedMap<Long, Long> one = new TreeMap<>(known);
-        one.keySet().removeIf(writer -> writer != epoch);
+        SortedMap<Long, Long> ofWriter = new TreeMap<>(known);
+        ofWriter.keySet().removeIf(writer -> writer != epoch);
         return new VersionVector(
-                one, gaps.stream().filter(gap -> gap.epoch == epoch).toList());
+                ofWriter, gaps.stream().filter(gap -> gap.epoch == epoch).toList());
     }
 
     /** All versions that are in either vector. */

@@ -18,7 +18,7 @@ final class WordCount implements Description {
         return count.words;
     }
 
-    /** Whether it has, at any depth, an object or a list that {@link BriefText} shortens. */
+    /** Whether the description has, at any depth, an object or a list that {@link BriefText} shortens. */
     static boolean hasLongPart(Described described) {
         WordCount count = new WordCount(true);
         count.search(described);
@@ -39,57 +39,57 @@ final class WordCount implements Description {
         if (deep && !hasLongPart && words <= BriefText.WORDS_AT_MOST) {
             search(part);
         }
-        return one();
+        return countWord();
     }
 
-    private Description one() {
+    private Description countWord() {
         words++;
         return this;
     }
 
     @Override
     public Description word(String word) {
-        return one();
+        return countWord();
     }
 
     @Override
     public Description value(long number) {
-        return one();
+        return countWord();
     }
 
     @Override
     public Description value(String text) {
-        return one();
+        return countWord();
     }
 
     @Override
     public Description put(String name, long number) {
-        return one();
+        return countWord();
     }
 
     @Override
     public Description put(String name, String text) {
-        return one();
+        return countWord();
     }
 
     @Override
     public Description put(String name, Version version) {
-        return one();
+        return countWord();
     }
 
     @Override
     public Description value(Version version) {
-        return one();
+        return countWord();
     }
 
     @Override
     public Description serial(long number) {
-        return one();
+        return countWord();
     }
 
     @Override
     public Description assign(String key, long number) {
-        return one();
+        return countWord();
     }
 
     @Override
@@ -99,12 +99,12 @@ final class WordCount implements Description {
 
     @Override
     public Description assign(String key, long number, long other) {
-        return one();
+        return countWord();
     }
 
     @Override
     public Description operation(NodeId client, long serial) {
-        return one();
+        return countWord();
     }
 
     @Override
@@ -132,16 +132,16 @@ final class WordCount implements Description {
         for (int i = 0; deep && !hasLongPart && i < items.size(); i++) {
             search(items.get(i));
         }
-        return one();
+        return countWord();
     }
 
     @Override
     public Description instant(long atNanos) {
-        return one();
+        return countWord();
     }
 
     @Override
     public Description span(long nanos) {
-        return one();
+        return countWord();
     }
 }

@@ -21,7 +21,7 @@ final class Wording implements Description {
 
     private boolean reworded;
 
-    /** Whether it shortens long lists and descriptions, for {@link BriefText}. */
+    /** Whether this wording shortens long lists and descriptions, for {@link BriefText}. */
     private boolean brief;
 
     private enum Form {
@@ -91,7 +91,7 @@ final class Wording implements Description {
         return wording.line.toString();
     }
 
-    /** These words are part of the hash of a trace, so only sentences have plainer ones. */
+    /** Plainer words for a sentence. The original words stay in the trace, because they are part of its hash. */
     private static String translated(String words) {
         return switch (words) {
             case "its own state, unchecked" -> "its own state, without confirming its leadership";

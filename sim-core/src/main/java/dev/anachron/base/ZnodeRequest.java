@@ -34,7 +34,7 @@ public record ZnodeRequest(Verb verb, String key, String session, boolean watch)
         }
     }
 
-    /** One that asks for no news. */
+    /** A request that sets no watch. */
     public ZnodeRequest(Verb verb, String key, String session) {
         this(verb, key, session, false);
     }

@@ -10,11 +10,11 @@ import dev.anachron.spi.Spelling;
 public enum Guarantee {
     /** No guarantee. */
     NONE,
-    /** Everything that it has read: values never go backwards for this client. */
+    /** The client sees everything that it has read before: values never go backwards for this client. */
     MONOTONIC_READS,
-    /** Its own latest write. */
+    /** The client sees its own latest write. */
     READ_YOUR_WRITES,
-    /** Both, so everything on which its next operation may depend. */
+    /** The client sees its earlier reads and writes, so everything on which its next operation may depend. */
     CAUSAL;
 
     public String text() {

@@ -30,10 +30,10 @@ public record Insistence(
     public Insistence(boolean waits, long backoffNanos) {
         this(waits, backoffNanos, false);
     }
-    /** It waits for an answer, and repeats a request without a pause. */
+    /** The client waits for an answer, and repeats a request without a pause. */
     public static final Insistence USUAL = new Insistence(true, 0);
 
-    /** Whether silence alone never makes it send a second copy to a node; see {@link Retries}. */
+    /** Whether silence alone never makes the client send a second copy to a node; see {@link Retries}. */
     public boolean sparesSilentNodes() {
         return defaultRetry && !speculates;
     }

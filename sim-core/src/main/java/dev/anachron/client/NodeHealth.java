@@ -58,21 +58,21 @@ final class NodeHealth {
     }
 
     void refused(NodeId node) {
-        Suspicion one = new Suspicion();
-        one.state = State.REFUSING;
-        one.nextReadNanos = after(RECONNECT_NANOS);
-        one.nextWriteNanos = one.nextReadNanos;
-        suspected.put(node, one);
+        Suspicion suspicion = new Suspicion();
+        suspicion.state = State.REFUSING;
+        suspicion.nextReadNanos = after(RECONNECT_NANOS);
+        suspicion.nextWriteNanos = suspicion.nextReadNanos;
+        suspected.put(node, suspicion);
     }
 
     private boolean isConnected(NodeId node) {
-        Suspicion one = suspected.get(node);
-        return one == null || one.state != State.REFUSING;
+        Suspicion suspicion = suspected.get(node);
+        return suspicion == null || suspicion.state != State.REFUSING;
     }
 
     boolean isHealthy(NodeId node, boolean forRead) {
-        Suspicion one = suspected.get(node);
-        return one == null || (forRead && one.state == State.READ_ONLY);
+        Suspicion suspicion = suspected.get(node);
+        return suspicion == null || (forRead && suspicion.state == State.READ_ONLY);
     }
 
     /** The healthy ones of these nodes, or else the connected ones, or else all. */
@@ -87,10 +87,10 @@ final class NodeHealth {
     /** If no healthy node is left, none is worse than another, so the client starts again with all. */
     void suspect(List<NodeId> silent, List<NodeId> all, boolean byRead) {
         for (NodeId node : silent) {
-            Suspicion one = suspected.computeIfAbsent(node, _ -> new Suspicion());
-            one.nextWriteNanos = after(one.backoffNanos);
-            if (byRead || one.state == State.REFUSING) {
-                one.state = State.SILENT;
+            Suspicion suspicion = suspected.computeIfAbsent(node, _ -> new Suspicion());
+            suspicion.nextWriteNanos = after(suspicion.backoffNanos);
+            if (byRead || suspicion.state == State.REFUSING) {
+                suspicion.state = State.SILENT;
             }
         }
         if (all.stream().noneMatch(node -> isHealthy(node, byRead))) {
@@ -100,10 +100,11 @@ final class NodeHealth {
 
     /** A node that answers the very first read after a failed write was never silent, so its writes stay suspect. */
     void answered(NodeId node) {
-        Suspicion one = suspected.get(node);
-        if (one != null && (one.state == State.TESTING || one.state == State.READ_ONLY)) {
-            one.state = State.READ_ONLY;
-        } else if (one != null) {
+        Suspicion suspicion = suspected.get(node);
+        if (suspicion != null
+                && (suspicion.state == State.TESTING || suspicion.state == State.READ_ONLY)) {
+            suspicion.state = State.READ_ONLY;
+        } else if (suspicion != null) {
             trust(node);
         }
     }
@@ -114,23 +115,25 @@ final class NodeHealth {
 
     /** Whether this request should test a suspected node. If so, the next test is planned. */
     boolean takeTest(NodeId node, boolean byRead) {
-        Suspicion one = suspected.get(node);
-        if (one == null
+        Suspicion suspicion = suspected.get(node);
+        if (suspicion == null
                 || isHealthy(node, byRead)
-                || clock.nowNanos() < (byRead ? one.nextReadNanos : one.nextWriteNanos)) {
+                || clock.nowNanos()
+                        < (byRead ? suspicion.nextReadNanos : suspicion.nextWriteNanos)) {
             return false;
         }
         if (byRead) {
-            one.state = switch (one.state) {
+            suspicion.state = switch (suspicion.state) {
                 case MISSED_WRITE -> State.TESTING;
                 case TESTING -> State.SILENT;
-                default -> one.state;
+                default -> suspicion.state;
             };
-            one.nextReadNanos = after(BETWEEN_READS_NANOS);
+            suspicion.nextReadNanos = after(BETWEEN_READS_NANOS);
         } else {
-            one.backoffNanos = Math.min(2 * one.backoffNanos, BETWEEN_WRITES_AT_MOST_NANOS);
+            suspicion.backoffNanos =
+                    Math.min(2 * suspicion.backoffNanos, BETWEEN_WRITES_AT_MOST_NANOS);
         }
-        one.nextWriteNanos = after(one.backoffNanos);
+        suspicion.nextWriteNanos = after(suspicion.backoffNanos);
         return true;
     }
 

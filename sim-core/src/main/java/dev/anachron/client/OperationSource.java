@@ -67,17 +67,16 @@ final class OperationSource {
     }
 
     void onTimer(Timer timer, Outbox out) {
-        if (timer instanceof ClientTimer.NextOperation) {
-            onNextOperation(out);
-        } else if (timer instanceof ClientTimer.Arrival arrival) {
-            invokeForWorkload(arrival.command(), out);
-        } else if (timer instanceof ClientTimer.WorkDone) {
-            onWorkDone(out);
-        } else if (timer instanceof ScriptStep step) {
-            onScriptStep(step, out);
-        } else if (timer instanceof ClientTimer.FinalRead read) {
-            inFinalReads = true;
-            onScriptStep(new ScriptStep(read.index(), read.command(), null, read.node()), out);
+        switch (timer) {
+            case ClientTimer.NextOperation _ -> onNextOperation(out);
+            case ClientTimer.Arrival arrival -> invokeForWorkload(arrival.command(), out);
+            case ClientTimer.WorkDone _ -> onWorkDone(out);
+            case ScriptStep step -> onScriptStep(step, out);
+            case ClientTimer.FinalRead read -> {
+                inFinalReads = true;
+                onScriptStep(new ScriptStep(read.index(), read.command(), null, read.node()), out);
+            }
+            default -> {}
         }
     }
 
@@ -165,13 +164,14 @@ final class OperationSource {
     }
 
     private void follow(Step step, Outbox out) {
-        if (step instanceof Step.Ask ask) {
-            invokeForWorkload(ask.command(), out);
-        } else if (step instanceof Step.Busy busy) {
-            afterWork = busy.then();
-            out.setTimer(ClientTimer.WORK_DONE, busy.nanos());
-        } else {
-            onIdle(out);
+        switch (step) {
+            case Step.Ask ask -> invokeForWorkload(ask.command(), out);
+            case Step.Busy busy -> {
+                afterWork = busy.then();
+                out.setTimer(ClientTimer.WORK_DONE, busy.nanos());
+            }
+            case Step.Rest _ -> onIdle(out);
+            case null -> onIdle(out);
         }
     }
 

@@ -55,7 +55,7 @@ public final class Reach {
         return distances.getOrDefault(node, Distance.NONE);
     }
 
-    /** Those of some nodes that are in the region of the first one. */
+    /** The given nodes that are in the same region as the first of them. */
     List<NodeId> besideFirst(List<NodeId> nodes) {
         Distance first = distance(nodes.getFirst());
         return allAlike

@@ -7,7 +7,7 @@ import java.util.List;
 
 /** Decides which node a client asks, for each operation and after each failed attempt. */
 public interface ReadPolicy {
-    /** Its name in scenarios. */
+    /** The name of this policy in scenarios. */
     String name();
 
     /** A description in one sentence. */

@@ -44,7 +44,7 @@ public final class Router implements Node {
     private static final class Passed implements Described {
         final Request request;
         final Session shard;
-        /** Those of all attempts. */
+        /** The copies of the request, over all attempts. */
         final Copies copies;
 
         NodeId asked;

@@ -35,7 +35,7 @@ public final class Session {
     private long lastWriteNanos = NEVER;
     private boolean leaderOnly;
 
-    /** When it sent the first of the requests to the leader that it has given up in a row. */
+    /** When the client sent the first of the requests to the leader that it has given up in a row. */
     long silentSinceNanos = SimTime.NEVER;
 
     /** When a leader last served a request. That matters only to requests that overlap it. */

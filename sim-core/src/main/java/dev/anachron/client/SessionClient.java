@@ -91,10 +91,10 @@ public final class SessionClient implements Node {
 
     /** How far the client is with its session. */
     private enum Link {
-        /** It has none. */
+        /** The client has no session. */
         NONE,
         OPENING,
-        /** It looks for a server that goes on with the session. */
+        /** The client looks for a server that goes on with the session. */
         CONNECTING,
         CONNECTED
     }
@@ -143,7 +143,7 @@ public final class SessionClient implements Node {
 
     // Messages
 
-    /** What an earlier server or an earlier session still says is of no use. */
+    /** Ignores what an earlier server or an earlier session still says. */
     @Override
     public void onMessage(NodeId from, Message message, Outbox out) {
         if (message instanceof Call call && recipe.serves()) {
@@ -155,23 +155,21 @@ public final class SessionClient implements Node {
             return;
         }
         heardNanos = nowNanos();
-        if (message instanceof Response response) {
-            onResponse(response, out);
-        } else if (message instanceof Connected connected && isOf(connected.session())) {
-            onConnected(connected, out);
-        } else if (message instanceof Changed changed && isOf(changed.session())) {
-            told.add(changed);
-            onChanged(changed.path(), changed.children(), changed.at(), out);
-        } else if (message instanceof Heard heard && isOf(heard.session())) {
-            if (heard.told() > told.size()) { // a message was lost, which breaks a connection
-                disconnect(out);
+        switch (message) {
+            case Response response -> onResponse(response, out);
+            case Connected connected when isOf(connected.session()) -> onConnected(connected, out);
+            case Changed changed
+            when isOf(changed.session()) -> {
+                told.add(changed);
+                onChanged(changed.path(), changed.children(), changed.at(), out);
             }
-        } else if (message instanceof Closed closed && isOf(closed.session())) {
-            onClosed(out);
-        } else if (message instanceof ConnectionClosed) {
-            onClosed(out);
-        } else if (message instanceof Expired expired && isOf(expired.session())) {
-            onExpired(out);
+            // A message was lost, which breaks a connection.
+            case Heard heard
+            when isOf(heard.session()) && heard.told() > told.size() -> disconnect(out);
+            case Closed closed when isOf(closed.session()) -> onClosed(out);
+            case ConnectionClosed _ -> onClosed(out);
+            case Expired expired when isOf(expired.session()) -> onExpired(out);
+            default -> {}
         }
     }
 
@@ -276,15 +274,15 @@ public final class SessionClient implements Node {
 
     @Override
     public void onTimer(Timer timer, Outbox out) {
-        if (timer instanceof ClientTimer.NextOperation) {
-            open(out);
-        } else if (timer instanceof ClientTimer.RetryDue) {
-            onRetryDue(out);
-        } else if (timer instanceof AliveDue) {
-            onAliveDue(out);
-        } else if (timer instanceof ClientTimer.WorkDone) {
-            recipe.worked(context(out));
-            askNext(out);
+        switch (timer) {
+            case ClientTimer.NextOperation _ -> open(out);
+            case ClientTimer.RetryDue _ -> onRetryDue(out);
+            case AliveDue _ -> onAliveDue(out);
+            case ClientTimer.WorkDone _ -> {
+                recipe.worked(context(out));
+                askNext(out);
+            }
+            default -> {}
         }
     }
 

@@ -7,27 +7,27 @@ import org.jspecify.annotations.Nullable;
 
 /** A kind of event at a node, for which a fault can wait. */
 public enum Cue {
-    /** It asks others to let it lead. */
+    /** The node asks others to let it lead. */
     CANDIDACY,
-    /** It gives its vote or its promise. */
+    /** The node gives its vote or its promise. */
     VOTE,
-    /** It begins to lead. */
+    /** The node begins to lead. */
     ELECTION,
-    /** It appends an entry to its log, accepts a value or stores a version. */
+    /** The node appends an entry to its log, accepts a value or stores a version. */
     APPEND,
-    /** It learns that an entry or a transaction is committed, or that a value is chosen. */
+    /** The node learns that an entry or a transaction is committed, or that a value is chosen. */
     COMMIT,
-    /** It removes entries from the end of its log. */
+    /** The node removes entries from the end of its log. */
     TRUNCATION,
-    /** It takes or installs a snapshot. */
+    /** The node takes or installs a snapshot. */
     SNAPSHOT,
-    /** It answers a read. */
+    /** The node answers a read. */
     READ,
-    /** It starts again after a crash. */
+    /** The node starts again after a crash. */
     RESTART,
-    /** It sends a message. */
+    /** The node sends a message. */
     SENT,
-    /** It begins to handle a message. */
+    /** The node begins to handle a message. */
     RECEIVED;
 
     /** As scenarios write it. */
@@ -41,30 +41,20 @@ public enum Cue {
 
     /** The cue that a fact gives; null for none. */
     public static @Nullable Cue of(Fact fact) {
-        if (fact instanceof Fact.Append || fact instanceof Fact.Accepted) {
-            return APPEND;
-        } else if (fact instanceof Fact.Commit
-                || fact instanceof Fact.Chosen
-                || fact instanceof Fact.Acknowledged) {
-            return COMMIT;
-        } else if (fact instanceof Fact.Served) {
-            return READ;
-        } else if (fact instanceof Fact.Role role) {
-            return role.leads() ? ELECTION : role.stands() ? CANDIDACY : null;
-        } else if (fact instanceof Fact.Voted) {
-            return VOTE;
-        } else if (fact instanceof Fact.Truncate) {
-            return TRUNCATION;
-        } else if (fact instanceof Fact.Snapshot) {
-            return SNAPSHOT;
-        } else if (fact instanceof Fact.Stored stored) {
-            return stored.holding() == Fact.Stored.Holding.TAKEN
-                            || stored.holding() == Fact.Stored.Holding.BESIDE
-                    ? APPEND
-                    : null;
-        }
-        return fact instanceof Fact.Progress step && step.stage() == Fact.Progress.Stage.COMMITTED
-                ? COMMIT
-                : null;
+        return switch (fact) {
+            case Fact.Append _, Fact.Accepted _ -> APPEND;
+            case Fact.Commit _, Fact.Chosen _, Fact.Acknowledged _ -> COMMIT;
+            case Fact.Served _ -> READ;
+            case Fact.Role role when role.leads() -> ELECTION;
+            case Fact.Role role when role.stands() -> CANDIDACY;
+            case Fact.Voted _ -> VOTE;
+            case Fact.Truncate _ -> TRUNCATION;
+            case Fact.Snapshot _ -> SNAPSHOT;
+            case Fact.Stored stored
+            when stored.holding() == Fact.Stored.Holding.TAKEN
+                    || stored.holding() == Fact.Stored.Holding.BESIDE -> APPEND;
+            case Fact.Progress step when step.stage() == Fact.Progress.Stage.COMMITTED -> COMMIT;
+            default -> null;
+        };
     }
 }

@@ -11,12 +11,12 @@ public interface Fault {
     /** Begins the fault, and resolves its targets. */
     Strike inject(World world);
 
-    /** What it does. */
+    /** What the fault does. */
     default FaultType type() {
         return FaultType.OTHER;
     }
 
-    /** Whether it divides parties into groups that cannot reach each other in either direction. */
+    /** Whether the fault divides parties into groups that cannot reach each other in either direction. */
     default boolean splits() {
         return false;
     }
@@ -31,7 +31,7 @@ public interface Fault {
         return List.of(FailureMode.values());
     }
 
-    /** Whether it lasts until it heals. A fault without duration is over at once. */
+    /** Whether the fault lasts until it heals. A fault without duration is over at once. */
     default boolean lasts() {
         return true;
     }
@@ -41,57 +41,57 @@ public interface Fault {
      *
      * @param what its notation in the trace and the hash, with the resolved targets: {@code partition n1 | n2 n3}
      * @param parties the nodes and clients that it affects, for pictures
-     * @param heal ends it; null if it is already over
-     * @param telling the sentences for stories
+     * @param heal ends the fault; null if it is already over
+     * @param narration the sentences for stories
      */
     record Strike(
-            String what, List<NodeId> parties, @Nullable Runnable heal, Telling telling) {
+            String what, List<NodeId> parties, @Nullable Runnable heal, Narration narration) {
         /** A strike whose sentence is its description. */
         public Strike(String what, List<NodeId> parties, @Nullable Runnable heal) {
             this(
                     what,
                     parties,
                     heal,
-                    new Telling(
+                    new Narration(
                             what,
                             "A fault began: " + what + ".",
                             "A fault ended: " + what + ".",
                             false));
         }
 
-        /** This strike with other sentences. */
-        public Strike told(String began, String ended) {
+        public Strike withSentences(String began, String ended) {
             return new Strike(
                     what,
                     parties,
                     heal,
-                    new Telling(telling.label(), began, ended, telling.lies()));
+                    new Narration(narration.label(), began, ended, narration.falsifies()));
         }
 
-        /** This strike with a {@link Telling#label}. */
+        /** This strike with a {@link Narration#label}. */
         public Strike labelled(String label) {
             return new Strike(
                     what,
                     parties,
                     heal,
-                    new Telling(label, telling.began(), telling.ended(), telling.lies()));
+                    new Narration(
+                            label, narration.began(), narration.ended(), narration.falsifies()));
         }
 
         /**
          * A strike that only stops or starts processes. The trace has these changes, so it needs no
          * sentence.
          */
-        public Strike toldByProcesses() {
-            return told("", "");
+        public Strike withoutSentences() {
+            return withSentences("", "");
         }
 
         /** A strike that falsifies messages or disks. */
-        public Strike lying() {
+        public Strike markedAsFalsifying() {
             return new Strike(
                     what,
                     parties,
                     heal,
-                    new Telling(telling.label(), telling.began(), telling.ended(), true));
+                    new Narration(narration.label(), narration.began(), narration.ended(), true));
         }
 
         /** A strike that is over at once, like a restart. */
@@ -101,13 +101,13 @@ public interface Fault {
     }
 
     /**
-     * The sentences for a strike.
+     * How stories and pictures put a strike into words.
      *
      * @param label the fault in words: {@code messages to n3 delayed by 80 ms}. It never begins with a name, so its
      *     first letter may become a capital.
-     * @param began the event at its beginning; empty if the changes of processes tell it
-     * @param ended the event at its end
-     * @param lies whether it falsifies messages or disks
+     * @param began the sentence for the beginning; empty if the changes of processes tell it
+     * @param ended the sentence for the end
+     * @param falsifies whether the strike falsifies messages or disks
      */
-    record Telling(String label, String began, String ended, boolean lies) {}
+    record Narration(String label, String began, String ended, boolean falsifies) {}
 }

@@ -34,22 +34,17 @@ public final class FaultWords {
 
     /** {@code 80 ms}, {@code about 20 ms}. */
     public static String time(Latency latency) {
-        Distribution nanos = latency.nanos();
-        if (nanos instanceof Distribution.Constant constant) {
-            return SimTime.length((long) constant.value());
-        } else if (nanos instanceof Distribution.Uniform uniform) {
-            return range((long) uniform.low(), (long) uniform.high());
-        } else if (nanos instanceof Distribution.Normal normal) {
-            return "about " + SimTime.length((long) normal.mean());
-        } else if (nanos instanceof Distribution.Lognormal lognormal) {
-            return "typically " + SimTime.length(Math.round(StrictMath.exp(lognormal.mu())));
-        } else if (nanos instanceof Distribution.Exponential exponential) {
-            return SimTime.length((long) (exponential.floor() + exponential.mean()))
-                    + " on average";
-        }
-        return nanos instanceof Distribution.Pareto pareto
-                ? SimTime.length((long) pareto.scale()) + " or more"
-                : "a varying time";
+        return switch (latency.nanos()) {
+            case Distribution.Constant(double value) -> SimTime.length((long) value);
+            case Distribution.Uniform(double low, double high) -> range((long) low, (long) high);
+            case Distribution.Normal normal -> "about " + SimTime.length((long) normal.mean());
+            case Distribution.Lognormal lognormal ->
+                "typically " + SimTime.length(Math.round(StrictMath.exp(lognormal.mu())));
+            case Distribution.Exponential(double floor, double mean) ->
+                SimTime.length((long) (floor + mean)) + " on average";
+            case Distribution.Pareto pareto -> SimTime.length((long) pareto.scale()) + " or more";
+            default -> "a varying time";
+        };
     }
 
     /** {@code 10 ms to 50 ms}, {@code up to 20 ms}. */

@@ -99,7 +99,7 @@ public interface World {
      */
     void timeout(NodeId party, String timer);
 
-    /** Those of the nodes that belong to the same shard as {@code node}. A router belongs to none. */
+    /** The given nodes that belong to the same shard as {@code node}. A router belongs to none. */
     List<NodeId> ofSameShard(NodeId node, List<NodeId> nodes);
 
     /** Sends an instruction to the current leader. It is lost if there is none. */

@@ -36,13 +36,13 @@ public interface Guest {
     /** The beginning of a line that it has not ended yet; empty if there is none. */
     String unfinished();
 
-    /** When it goes on by itself, by its monotonic clock; {@link Long#MAX_VALUE} for never. */
+    /** When the program goes on by itself, by its monotonic clock; {@link Long#MAX_VALUE} for never. */
     long wakesAtNanos();
 
-    /** Whether it waits by the machine's clock, which the simulation does not know. */
+    /** Whether the program waits by the machine's clock, which the simulation does not know. */
     boolean keepsTime();
 
-    /** Whether it can no longer write, although it goes on. This may be slow to find out. */
+    /** Whether the program can no longer write, although it goes on. This may be slow to find out. */
     boolean isMute();
 
     /** Ends it, at whatever it is. */

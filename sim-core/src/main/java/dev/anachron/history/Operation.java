@@ -89,7 +89,7 @@ public record Operation(
                         || (returnedNanos < other.invokedNanos && sameClient(other)));
     }
 
-    /** Whether it changed something, or may have. A conditional command that answered "no" did not. */
+    /** Whether the operation changed something, or may have. A conditional command that answered "no" did not. */
     public boolean mayChange() {
         return !command.readsOnly()
                 && outcome != Outcome.FAIL

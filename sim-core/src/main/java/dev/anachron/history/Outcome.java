@@ -2,11 +2,11 @@ package dev.anachron.history;
 
 /** The outcome of an operation for its client, in Jepsen's words. */
 public enum Outcome {
-    /** It took effect, and the client has the result. */
+    /** The operation took effect, and the client has the result. */
     OK,
-    /** It certainly did not take effect. */
+    /** The operation certainly did not take effect. */
     FAIL,
-    /** Unknown: it may have taken effect, may still do so, or never will. */
+    /** Unknown: the operation may have taken effect, may still do so, or never will. */
     INFO;
 
     public String text() {

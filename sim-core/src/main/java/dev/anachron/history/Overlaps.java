@@ -11,16 +11,19 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Finds and separates the operations that one client has under way at once. Those of one connection never count as overlapping. */
+/**
+ * Finds and separates the operations that one client has under way at once. Operations of one
+ * connection never count as overlapping.
+ */
 public final class Overlaps {
     private Overlaps() {}
 
     /** Whether two operations of one client were under way at once. */
-    public static boolean between(Operation one, Operation other) {
-        return one.invokedNanos() < other.returnedNanos()
-                && other.invokedNanos() < one.returnedNanos()
-                && !one.client().equals(other.client())
-                && one.client().owner().equals(other.client().owner());
+    public static boolean between(Operation operation, Operation other) {
+        return operation.invokedNanos() < other.returnedNanos()
+                && other.invokedNanos() < operation.returnedNanos()
+                && !operation.client().equals(other.client())
+                && operation.client().owner().equals(other.client().owner());
     }
 
     /**
@@ -31,14 +34,15 @@ public final class Overlaps {
     public static Set<Integer> among(List<Operation> operations) {
         Set<Integer> overlapping = new LinkedHashSet<>();
         Map<NodeId, Operation> lastToEnd = new LinkedHashMap<>();
-        for (Operation one : operations) {
-            Operation last = lastToEnd.getOrDefault(one.client().owner(), one);
-            if (between(last, one)) {
+        for (Operation operation : operations) {
+            Operation last = lastToEnd.getOrDefault(operation.client().owner(), operation);
+            if (between(last, operation)) {
                 overlapping.add(last.id());
-                overlapping.add(one.id());
+                overlapping.add(operation.id());
             }
             lastToEnd.put(
-                    one.client().owner(), one.returnedNanos() > last.returnedNanos() ? one : last);
+                    operation.client().owner(),
+                    operation.returnedNanos() > last.returnedNanos() ? operation : last);
         }
         return overlapping;
     }
@@ -60,17 +64,18 @@ public final class Overlaps {
     public static Map<Integer, Integer> rows(List<Operation> operations, int most) {
         Map<Integer, Integer> rows = new LinkedHashMap<>();
         Map<NodeId, List<NavigableMap<Long, Operation>>> byClient = new LinkedHashMap<>();
-        for (Operation one : operations) {
+        for (Operation operation : operations) {
             List<NavigableMap<Long, Operation>> own =
-                    byClient.computeIfAbsent(one.client().owner(), _ -> new ArrayList<>());
-            for (int row = 0; row < most && !rows.containsKey(one.id()); row++) {
+                    byClient.computeIfAbsent(operation.client().owner(), _ -> new ArrayList<>());
+            for (int row = 0; row < most && !rows.containsKey(operation.id()); row++) {
                 if (row == own.size()) {
                     own.add(new TreeMap<>());
                 }
-                Map.Entry<Long, Operation> before = own.get(row).lowerEntry(one.returnedNanos());
-                if (before == null || !between(before.getValue(), one)) {
-                    own.get(row).put(one.invokedNanos(), one);
-                    rows.put(one.id(), row);
+                Map.Entry<Long, Operation> before =
+                        own.get(row).lowerEntry(operation.returnedNanos());
+                if (before == null || !between(before.getValue(), operation)) {
+                    own.get(row).put(operation.invokedNanos(), operation);
+                    rows.put(operation.id(), row);
                 }
             }
         }

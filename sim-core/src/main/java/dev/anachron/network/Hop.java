@@ -38,7 +38,7 @@ public final class Hop {
     /** The number of the operation whose call began the path. */
     public final int operation;
 
-    /** Its number on its path, modulo {@link #KEPT}. */
+    /** The number of this hop on its path, modulo {@link #KEPT}. */
     private byte depth;
 
     private @Nullable Hop cause;

@@ -17,7 +17,7 @@ public interface LinkRule {
     @Nullable
     DeliveryDecision decide(Envelope envelope);
 
-    /** Whether it applies before the rules that were installed earlier. */
+    /** Whether this rule applies before the rules that were installed earlier. */
     default boolean comesFirst() {
         return false;
     }

@@ -115,19 +115,23 @@ public final class Network {
                 continue;
             }
             carrier.onDecision(flight, decision, installed.rule, installed.owner);
-            if (decision instanceof DeliveryDecision.Drop
-                    || decision instanceof DeliveryDecision.Hold) {
-                return;
-            } else if (decision instanceof DeliveryDecision.Delay delay) {
-                flight = flight.delayed(delay, installed.normal);
-            } else if (decision instanceof DeliveryDecision.Spare spare) {
-                flight = flight.spared(spare);
-                spared = true;
-            } else if (decision instanceof DeliveryDecision.Alter alter) {
-                flight = flight.altered(alter);
-            } else if (decision instanceof DeliveryDecision.Duplicate twice && !twice.isHeld()) {
-                pass(flight, i + 1, carrier);
-                flight = flight.copied(twice.laterNanos());
+            switch (decision) {
+                case DeliveryDecision.Drop _, DeliveryDecision.Hold _ -> {
+                    return;
+                }
+                case DeliveryDecision.Delay delay ->
+                    flight = flight.delayed(delay, installed.normal);
+                case DeliveryDecision.Spare spare -> {
+                    flight = flight.spared(spare);
+                    spared = true;
+                }
+                case DeliveryDecision.Alter alter -> flight = flight.altered(alter);
+                case DeliveryDecision.Duplicate twice -> {
+                    if (!twice.isHeld()) {
+                        pass(flight, i + 1, carrier);
+                        flight = flight.copied(twice.laterNanos());
+                    }
+                }
             }
         }
         carrier.onPassed(flight);

@@ -31,7 +31,7 @@ public final class SimulationException extends RuntimeException {
         return atNanos;
     }
 
-    /** The same failure, for a reader who does not know which run had it. */
+    /** This failure with the seed in its message, for a reader who does not know which run failed. */
     public SimulationException withSeed(long seed) {
         return new SimulationException(getMessage() + " (seed " + seed + ")", this);
     }

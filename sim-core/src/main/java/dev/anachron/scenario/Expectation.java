@@ -80,7 +80,7 @@ public record Expectation(String subject, Demand demand, Sense sense, Written wr
 
     /** The forms of a demand. */
     public sealed interface Demand {
-        /** Whether it is about a measure, not about a promise. */
+        /** Whether the expectation is about a measure, not about a promise. */
         default boolean aboutNumber() {
             return false;
         }

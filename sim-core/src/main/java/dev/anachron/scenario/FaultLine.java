@@ -62,31 +62,31 @@ public final class FaultLine {
     }
 
     /** The faults of a variant that another one lacks. */
-    public static String of(Variant one, List<Variant> all) {
-        if (faults(one).isEmpty()) {
+    public static String of(Variant variant, List<Variant> all) {
+        if (faults(variant).isEmpty()) {
             // Readers compare with the first variant. It says so itself if no other is like it.
-            long spared = all.stream().filter(its -> faults(its).isEmpty()).count();
+            long spared = all.stream().filter(other -> faults(other).isEmpty()).count();
             boolean notable = spared < all.size()
                     && (spared == 1
                             || !faults(all.getFirst()).isEmpty()
                             || !shared(all).isEmpty());
             return notable ? NONE : "";
         }
-        return text(own(one, all));
+        return text(own(variant, all));
     }
 
-    /** The same for a legend, whose later lines say only what they change in the first. */
-    public static String inLegend(Variant one, List<Variant> all) {
+    /** The faults of a variant for a legend, whose later lines say only how they differ from the first line. */
+    public static String inLegend(Variant variant, List<Variant> all) {
         List<Words> ofFirst = own(all.getFirst(), all);
-        List<Words> own = own(one, all);
-        if (one.name().equals(all.getFirst().name())
+        List<Words> own = own(variant, all);
+        if (variant.name().equals(all.getFirst().name())
                 || ofFirst.isEmpty()
-                || faults(one).isEmpty()) {
-            return of(one, all);
+                || faults(variant).isEmpty()) {
+            return of(variant, all);
         } else if (own.isEmpty()) {
             return "without " + text(ofFirst);
         } else if (!own.containsAll(ofFirst)) {
-            return of(one, all);
+            return of(variant, all);
         }
         own.removeAll(ofFirst);
         return own.isEmpty() ? "" : "also " + text(own);
@@ -103,8 +103,8 @@ public final class FaultLine {
         return shared;
     }
 
-    private static List<Words> own(Variant one, List<Variant> all) {
-        List<Words> own = new ArrayList<>(faults(one));
+    private static List<Words> own(Variant variant, List<Variant> all) {
+        List<Words> own = new ArrayList<>(faults(variant));
         own.removeAll(shared(all));
         return own;
     }

@@ -10,7 +10,7 @@ import java.util.List;
  * @param variants none if there is only one
  */
 public record Legend(String shared, List<String> sets, List<Entry> variants) {
-    /** That of a sweep which an older version stored. */
+    /** The empty legend, for a sweep that an older version stored without one. */
     public static final Legend NONE = new Legend("", List.of(), List.of());
 
     /** A variant, and what sets it apart. */

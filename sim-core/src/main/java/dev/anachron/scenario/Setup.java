@@ -99,7 +99,7 @@ public record Setup(
         return new Setup(nanos, cluster, network, clients, script, faults, finalReads, measuring);
     }
 
-    /** Whether it has final reads. */
+    /** Whether the run has final reads. */
     public boolean endsWithReads() {
         return !finalReads.equals(FinalReads.NONE);
     }
@@ -424,7 +424,7 @@ public record Setup(
             this(settings, workload, workloadSettings, "");
         }
 
-        /** Whether it has a session with a coordination service, and does only what its workload says. */
+        /** Whether the client has a session with a coordination service, and does only what its workload says. */
         public boolean hasSession() {
             return workload != null
                     && workload.factory().apply(workloadSettings, 1).needsSessions();
@@ -449,17 +449,17 @@ public record Setup(
             this(atNanos, client, command, level, null);
         }
 
-        /** The same step at another time. */
+        /** This step at another time. */
         public ScriptStep at(long nanos) {
             return new ScriptStep(nanos, client, command, level, asks);
         }
 
-        /** The same step, first sent to this node; to the client's choice if it is null. */
+        /** This step, sent first to the given node; null lets the client choose. */
         public ScriptStep asking(@Nullable NodeId node) {
             return new ScriptStep(atNanos, client, command, level, node);
         }
 
-        /** The same step by another client. */
+        /** This step, taken by another client. */
         public ScriptStep by(NodeId other) {
             return new ScriptStep(atNanos, other, command, level, asks);
         }
@@ -516,7 +516,7 @@ public record Setup(
             this(atNanos, forNanos, everyNanos, fault, null, null);
         }
 
-        /** Whether its beginning or its end depends on the run. */
+        /** Whether the beginning or the end of the fault depends on the run. */
         public boolean isTriggered() {
             return when != null || until != null;
         }

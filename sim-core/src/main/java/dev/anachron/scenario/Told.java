@@ -48,7 +48,7 @@ public record Told(
         this(answer, about, questions, changed, unanswered, slides, new TreeMap<>());
     }
 
-    /** These texts with the stories that changed variants had. */
+    /** A copy that also has the stories which the variants had before they were changed. */
     public Told withOutdated(SortedMap<String, String> stories) {
         return new Told(answer, about, questions, changed, unanswered, slides, stories);
     }

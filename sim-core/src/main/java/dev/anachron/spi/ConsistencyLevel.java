@@ -15,7 +15,7 @@ public record ConsistencyLevel(String text) {
     /** The value of the leader, which does not check that it still leads. */
     public static final ConsistencyLevel LEADER = new ConsistencyLevel("leader");
 
-    /** The same without uncommitted changes, in a store whose other reads show them. */
+    /** Like {@link #LEADER}, but without uncommitted changes, in a store whose other reads show them. */
     public static final ConsistencyLevel COMMITTED = new ConsistencyLevel("committed");
 
     /** The newest value of a majority of the replicas, or of the number in the settings. */
@@ -39,7 +39,7 @@ public record ConsistencyLevel(String text) {
     /** A majority of the replicas, which agree by Paxos. */
     public static final ConsistencyLevel SERIAL = new ConsistencyLevel("serial");
 
-    /** Whether it counts only the replicas in the coordinator's region. */
+    /** Whether this level counts only the replicas in the coordinator's region. */
     public boolean isLocal() {
         return equals(LOCAL_ONE) || equals(LOCAL_QUORUM);
     }

@@ -69,9 +69,9 @@ public sealed interface Fact extends Described {
     record Ring(Step step) implements Fact {
         /** The steps, in their order; each node takes them by its own clock. */
         public enum Step {
-            /** It writes to the old replicas and to the new ones. */
+            /** The node writes to the old replicas and to the new ones. */
             WRITES_TO_BOTH("writes to old and new replicas"),
-            /** It asks the new replicas. */
+            /** The node reads from the new replicas. */
             READS_FROM_NEW("reads from the new replicas"),
             /** The old replicas get nothing any more. */
             WRITES_TO_NEW("writes to the new replicas alone");
@@ -176,7 +176,7 @@ public sealed interface Fact extends Described {
             GIVEN("given to"),
             /** The client gave it back. */
             RELEASED("released by"),
-            /** Its time was over. */
+            /** The lease ran out. */
             EXPIRED("lease over for"),
             /** The client's session ended, and everything that it had in a coordination service with it. */
             SESSION_ENDED("session over for");
@@ -309,17 +309,17 @@ public sealed interface Fact extends Described {
         /** An object, and its value in this version. */
         public record Content(String key, Value value) {}
 
-        /** It comes, or goes. */
+        /** Whether the node gains or loses the version, and how. */
         public enum Holding {
-            /** The node holds it from now on, until a newer one comes. */
+            /** The node holds the version from now on, until a newer one comes. */
             TAKEN("keeps"),
-            /** The node holds it from now on, beside others that it does not replace. */
+            /** The node holds the version from now on, beside others that it does not replace. */
             BESIDE("keeps beside others"),
-            /** It holds it for another node. */
+            /** The node holds the version for another node. */
             HINTED("keeps for another"),
-            /** It no longer does, since the other has it or took too long to come back. */
+            /** The node gives up a hint, since the other node has the version or stayed away too long. */
             DISCARDED("discards"),
-            /** The node no longer has it: others replaced it, or it was a deletion and is forgotten. */
+            /** The node no longer has the version: others replaced it, or it was a deletion and is forgotten. */
             DROPPED("drops");
 
             private final String words;
@@ -429,7 +429,7 @@ public sealed interface Fact extends Described {
         /** How far a transaction is. */
         public enum Stage {
             RUNS,
-            /** It takes effect. */
+            /** The transaction takes effect. */
             COMMITTED,
             /** This attempt had no effect. */
             ABORTED

@@ -46,7 +46,7 @@ public record InitialLogs(SortedMap<NodeId, List<Long>> terms) {
         return settings.has(SETTING) ? settings.get(SETTING, InitialLogs.class) : NONE;
     }
 
-    /** They travel with the settings, so that every copy of a cluster has them. */
+    /** Adds the logs to the settings, so that every copy of a cluster has them. */
     public Settings addedTo(Settings settings) {
         return isEmpty() ? settings : settings.with(SETTING, this);
     }

@@ -15,15 +15,15 @@ public record Liveness(
     /** After a fault, the cluster may stop serving for good. */
     public static final Liveness NONE = despite(-1);
 
-    /** It serves when all nodes are up and connected. */
+    /** The cluster serves when all nodes are up and connected. */
     public static final Liveness ALL_NODES = despite(0);
 
-    /** It serves while this many nodes are away. */
+    /** The cluster serves while this many nodes are away. */
     public static Liveness despite(int nodes) {
         return new Liveness(nodes, false, false, false);
     }
 
-    /** It serves when a majority of these nodes is up and connected. */
+    /** The cluster serves when a majority of its nodes is up and connected. */
     public static Liveness majority(Deployment deployment) {
         return despite((deployment.nodes().size() - 1) / 2);
     }

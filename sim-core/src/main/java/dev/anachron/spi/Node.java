@@ -29,17 +29,20 @@ public interface Node {
         return null;
     }
 
-    /** What it does while its disk flushes; null if it only waits. Asked for once, when its start is on the disk. */
+    /**
+     * What the node does while its disk flushes; null if it only waits. Asked for once, when its
+     * start is on the disk.
+     */
     default @Nullable ParallelFlush parallelFlush() {
         return null;
     }
 
-    /** Whether it gets {@link ConnectionClosed} when a process crashes that has sent it something. */
+    /** Whether the node gets {@link ConnectionClosed} when a process crashes that has sent it something. */
     default boolean watchesConnections() {
         return false;
     }
 
-    /** Whether it now gets {@link ConnectionClosed} for each of its messages that finds a process crashed. */
+    /** Whether the node now gets {@link ConnectionClosed} for each of its messages that finds a process crashed. */
     default boolean heedsRefusals() {
         return false;
     }

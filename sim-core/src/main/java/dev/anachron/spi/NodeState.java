@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A node's state, for faults that strike a leader and for the report. Each protocol describes it in its own words.
- * It changes only when the node does something, never because time passes.
+ * The state changes only when the node does something, never because time passes.
  *
  * @param role the protocol's own word, for example {@code leader}
  * @param epoch its term, view or epoch
@@ -65,9 +65,9 @@ public record NodeState(
             MATCH,
             /** The nodes of whom it needs a majority. */
             MEMBERS,
-            /** Its name says what the node is if it is no full member, and its value what it lacks. */
+            /** For a node that is no full member: the name says what the node is, and the value what it lacks. */
             DUTY,
-            /** The same for a node whose replies count for no quorum. */
+            /** Like {@link #DUTY}, for a node whose replies count for no quorum. */
             NO_VOTE;
 
             public boolean isDuty() {

@@ -67,7 +67,7 @@ public interface Protocol {
     }
 
     /** Why nodes with these two settings cannot read each other's messages and disks; empty if they can. */
-    default List<Objection> incompatibilities(Settings one, Settings other) {
+    default List<Objection> incompatibilities(Settings settings, Settings other) {
         return List.of();
     }
 
@@ -116,7 +116,7 @@ public interface Protocol {
         return transactions();
     }
 
-    /** Whether its nodes know such commands. Few serve {@link Command.Generate} or {@link LogRequest}. */
+    /** Whether the protocol's nodes know such commands. Few serve {@link Command.Generate} or {@link LogRequest}. */
     default boolean serves(Class<? extends Command> kind) {
         return kind != Command.Generate.class && kind != LogRequest.class;
     }
@@ -130,9 +130,9 @@ public interface Protocol {
     enum Repeatability {
         /** A run that differs shows a mistake. */
         CERTAIN,
-        /** Its nodes may have threads, whose races the simulation does not decide. */
+        /** The protocol's nodes may have threads, whose races the simulation does not decide. */
         LIKELY,
-        /** Its nodes follow the machine's clock. */
+        /** The protocol's nodes follow the machine's clock. */
         NONE
     }
 

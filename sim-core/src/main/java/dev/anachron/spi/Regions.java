@@ -28,7 +28,7 @@ public record Regions(SortedMap<String, List<NodeId>> nodes) {
                 .orElse(null);
     }
 
-    /** These regions with some of their nodes only. */
+    /** A copy of the regions that has only the given nodes. */
     public Regions among(List<NodeId> some) {
         SortedMap<String, List<NodeId>> fewer = new TreeMap<>();
         nodes.forEach((region, members) ->

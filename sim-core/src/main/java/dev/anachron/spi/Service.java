@@ -280,7 +280,10 @@ public record Service(
         return writers == Writers.ANY;
     }
 
-    /** Whether it offers the level {@code session} without a log, so that a session remembers a version of each object. */
+    /**
+     * Whether the service offers the level {@code session} without a log, so that a session
+     * remembers a version of each object.
+     */
     public boolean hasSessionsPerObject() {
         return leaderless() && !heedsTokens && reads.contains(ConsistencyLevel.SESSION);
     }

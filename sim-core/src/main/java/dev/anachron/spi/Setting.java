@@ -59,10 +59,10 @@ public record Setting(
     public <E extends Enum<E>> Setting eachNeeding(
             E[] names, Function<E, @Nullable Requirement> requirement) {
         List<Requirement> all = new ArrayList<>();
-        for (E one : names) {
-            Requirement needed = requirement.apply(one);
+        for (E constant : names) {
+            Requirement needed = requirement.apply(constant);
             if (needed != null) {
-                all.add(needed.forName(Spelling.of(one)));
+                all.add(needed.forName(Spelling.of(constant)));
             }
         }
         return needing(all.toArray(Requirement[]::new));

@@ -31,7 +31,7 @@ public final class Settings {
         return new Settings(new TreeMap<>(values));
     }
 
-    /** These settings with another value for one of them. */
+    /** A copy of the settings in which one setting has another value. */
     public Settings with(String name, Object value) {
         SortedMap<String, Object> changed = new TreeMap<>(values);
         changed.put(name, value);
@@ -41,7 +41,7 @@ public final class Settings {
     /** A span between two durations, ends included. */
     public record Range(long lowNanos, long highNanos) {}
 
-    /** Whether it was given or has a default. */
+    /** Whether the setting was given or has a default. */
     public boolean has(String name) {
         return values.containsKey(name);
     }

@@ -14,7 +14,7 @@ public interface Timer extends Described {
         return text.substring(0, text.indexOf(' '));
     }
 
-    /** Whether it fires even while the node waits for its disk; see {@link Message#isUrgent}. */
+    /** Whether the timer fires even while the node waits for its disk; see {@link Message#isUrgent}. */
     default boolean isPunctual() {
         return false;
     }

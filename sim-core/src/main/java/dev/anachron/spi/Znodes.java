@@ -37,7 +37,7 @@ public final class Znodes {
             return path.substring(0, Math.max(0, path.lastIndexOf('/')));
         }
 
-        /** Its name below that node. */
+        /** The last part of the path, which is the name below the parent node. */
         public String name() {
             return path.substring(path.lastIndexOf('/') + 1);
         }
@@ -62,7 +62,7 @@ public final class Znodes {
         return List.copyOf(sessions.keySet());
     }
 
-    /** Whether it has begun and not ended. */
+    /** Whether the session has begun and not ended. */
     public boolean isOpen(String session) {
         return sessions.containsKey(session);
     }

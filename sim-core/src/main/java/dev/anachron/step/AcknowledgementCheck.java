@@ -35,14 +35,12 @@ final class AcknowledgementCheck implements StepCheck {
     }
 
     private static Version entry(Noted noted) {
-        if (noted.fact() instanceof Fact.Append append) {
-            return append.entry();
-        } else if (noted.fact() instanceof Fact.Accepted accepted) {
-            return accepted.proposal();
-        }
-        return noted.fact() instanceof Fact.Snapshot snapshot && snapshot.installed()
-                ? snapshot.last()
-                : Version.NONE;
+        return switch (noted.fact()) {
+            case Fact.Append append -> append.entry();
+            case Fact.Accepted accepted -> accepted.proposal();
+            case Fact.Snapshot snapshot when snapshot.installed() -> snapshot.last();
+            default -> Version.NONE;
+        };
     }
 
     @Override

@@ -41,14 +41,17 @@ final class EpochCheck implements StepCheck {
 
     @Override
     public void noted(Noted noted, NodeSteps node) {
-        if (noted.fact() instanceof Fact.Voted vote && isForAllInstances(node)) {
-            checkPromise(node, "voted in", vote.epoch(), noted);
-            raisePromise(node, vote.epoch(), noted);
-        } else if (noted.fact() instanceof Fact.Chosen decision) {
-            chosen.putIfAbsent(decision.proposal().position(), noted);
-        } else if (noted.fact() instanceof Fact.Accepted accepted
-                && chosen.get(accepted.proposal().position()) == null) {
-            checkAcceptance(noted, accepted.proposal(), node);
+        switch (noted.fact()) {
+            case Fact.Voted vote
+            when isForAllInstances(node) -> {
+                checkPromise(node, "voted in", vote.epoch(), noted);
+                raisePromise(node, vote.epoch(), noted);
+            }
+            case Fact.Chosen decision -> chosen.putIfAbsent(decision.proposal().position(), noted);
+            case Fact.Accepted accepted
+            when chosen.get(accepted.proposal().position()) == null ->
+                checkAcceptance(noted, accepted.proposal(), node);
+            default -> {}
         }
     }
 

@@ -30,7 +30,7 @@ public final class NodeSteps {
     @Nullable
     Noted role;
 
-    /** Whether it has said what its disk had kept, or never crashed. */
+    /** Whether the node has said what its disk had kept, or never crashed. */
     boolean recovered = true;
 
     /** The time of its latest crash; negative for none. */
@@ -66,7 +66,7 @@ public final class NodeSteps {
     }
 
     /**
-     * It begins to handle a message.
+     * The node begins to handle a message.
      *
      * @param number the message's place in the order of sending
      */
@@ -147,7 +147,7 @@ public final class NodeSteps {
         return votersChanged ? List.of() : reportedVoters;
     }
 
-    /** Whether its log or its snapshot has an entry. Until it has recovered, what it had at its crash counts. */
+    /** Whether the node's log or its snapshot has an entry. Until it has recovered, what it had at its crash counts. */
     boolean stores(Version entry) {
         return has(log.log(), log.base().position(), entry)
                 || (!recovered && has(log.disk(), baseOnDisk, entry));

@@ -44,15 +44,16 @@ final class ProposalCheck implements StepCheck {
 
     @Override
     public void noted(Noted noted, NodeSteps node) {
-        if (noted.fact() instanceof Fact.Accepted accepted) {
-            ballot(noted, accepted).acceptors().add(node);
-            unchecked.add(noted);
-        } else if (noted.fact() instanceof Fact.Chosen) {
-            unchecked.add(noted);
-        } else if (noted.fact() instanceof Fact.Role role
-                && role.stands()
-                && node.state.promised() != ConsensusState.UNKNOWN) {
-            checkFreshBallot(noted, role.epoch(), node);
+        switch (noted.fact()) {
+            case Fact.Accepted accepted -> {
+                ballot(noted, accepted).acceptors().add(node);
+                unchecked.add(noted);
+            }
+            case Fact.Chosen _ -> unchecked.add(noted);
+            case Fact.Role role
+            when role.stands() && node.state.promised() != ConsensusState.UNKNOWN ->
+                checkFreshBallot(noted, role.epoch(), node);
+            default -> {}
         }
     }
 
@@ -74,10 +75,10 @@ final class ProposalCheck implements StepCheck {
 
     private Ballot ballot(Noted noted, Fact.Accepted accepted) {
         List<Ballot> all = ballots(accepted.proposal());
-        for (Ballot one : all) {
-            if (one.number() == accepted.proposal().epoch()
-                    && one.value().equals(accepted.value())) {
-                return one;
+        for (Ballot ballot : all) {
+            if (ballot.number() == accepted.proposal().epoch()
+                    && ballot.value().equals(accepted.value())) {
+                return ballot;
             }
         }
         Ballot first =
@@ -127,12 +128,12 @@ final class ProposalCheck implements StepCheck {
 
     private void checkChoice(Noted noted, Fact.Chosen chosen, NodeSteps node) {
         List<NodeSteps> most = List.of();
-        for (Ballot one : ballots(chosen.proposal())) {
-            if (one.value().equals(chosen.value())) {
-                if (belowQuorum(one.acceptors(), node) == null) {
+        for (Ballot ballot : ballots(chosen.proposal())) {
+            if (ballot.value().equals(chosen.value())) {
+                if (belowQuorum(ballot.acceptors(), node) == null) {
                     return;
                 }
-                most = one.acceptors().size() > most.size() ? one.acceptors() : most;
+                most = ballot.acceptors().size() > most.size() ? ballot.acceptors() : most;
             }
         }
         group.report(

@@ -234,10 +234,10 @@ public final class Disk<T> {
             return damage == null || damage.detected ? NOBODY : damage.rottenBy;
         });
         int unreadableBy = NOBODY;
-        for (Damage one : damages.values()) {
-            if (one.rottenBy != NOBODY) {
-                toll.count(one.rottenBy, "writesUnreadable");
-                unreadableBy = one.rottenBy;
+        for (Damage damage : damages.values()) {
+            if (damage.rottenBy != NOBODY) {
+                toll.count(damage.rottenBy, "writesUnreadable");
+                unreadableBy = damage.rottenBy;
             }
         }
         return unreadableBy;

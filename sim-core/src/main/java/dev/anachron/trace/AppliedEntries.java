@@ -20,13 +20,15 @@ public final class AppliedEntries {
     public record Behind(NodeId node, long entry, long sinceNanos) {}
 
     public void noted(long atNanos, NodeId node, Fact fact) {
-        if (fact instanceof Fact.Apply apply) {
-            applied.put(node, apply.entry().position());
-            firstNanos.putIfAbsent(apply.entry().position(), atNanos);
-        } else if (fact instanceof Fact.Snapshot snapshot) {
-            applied.merge(node, snapshot.last().position(), Math::max);
-        } else if (fact instanceof Fact.Role) {
-            applied.putIfAbsent(node, 0L);
+        switch (fact) {
+            case Fact.Apply apply -> {
+                applied.put(node, apply.entry().position());
+                firstNanos.putIfAbsent(apply.entry().position(), atNanos);
+            }
+            case Fact.Snapshot snapshot ->
+                applied.merge(node, snapshot.last().position(), Math::max);
+            case Fact.Role _ -> applied.putIfAbsent(node, 0L);
+            default -> {}
         }
     }
 

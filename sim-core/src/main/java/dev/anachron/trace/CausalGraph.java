@@ -64,12 +64,12 @@ public final class CausalGraph {
     }
 
     void add(TraceEvent event) {
-        if (event instanceof Sent sent) {
-            sends.add(sent.id(), sent);
-        } else if (event instanceof Delivered delivered) {
-            inputs.add(delivered.number(), new Link(delivered, sends.get(delivered.id())));
-        } else if (event instanceof TimerFired fired) {
-            inputs.add(fired.number(), new Link(fired, null));
+        switch (event) {
+            case Sent sent -> sends.add(sent.id(), sent);
+            case Delivered delivered ->
+                inputs.add(delivered.number(), new Link(delivered, sends.get(delivered.id())));
+            case TimerFired fired -> inputs.add(fired.number(), new Link(fired, null));
+            default -> {}
         }
     }
 

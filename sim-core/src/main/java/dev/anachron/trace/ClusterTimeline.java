@@ -69,23 +69,27 @@ public final class ClusterTimeline {
     }
 
     private void see(Insight event) {
-        if (event instanceof Noted noted && noted.fact() instanceof Fact.Role role) {
-            end(roles.get(noted.node()), event);
-            RoleSpan span = new RoleSpan(noted, role);
-            roles.computeIfAbsent(noted.node(), _ -> new ArrayList<>()).add(span);
-            rolesAsNoted.add(span);
-            if (role.leads()) {
-                beginsToLead(noted);
-            } else {
-                ceasesToLead(noted.node(), event);
+        switch (event) {
+            case Noted noted
+            when noted.fact() instanceof Fact.Role role -> {
+                end(roles.get(noted.node()), event);
+                RoleSpan span = new RoleSpan(noted, role);
+                roles.computeIfAbsent(noted.node(), _ -> new ArrayList<>()).add(span);
+                rolesAsNoted.add(span);
+                if (role.leads()) {
+                    beginsToLead(noted);
+                } else {
+                    ceasesToLead(noted.node(), event);
+                }
             }
-        } else if (event instanceof ProcessChanged changed) {
-            see(changed);
-        } else if (event instanceof FaultChanged fault) {
-            end(faults.get(fault.fault()), event);
-            if (fault.began()) {
-                begin(faults, fault.fault(), fault);
+            case ProcessChanged changed -> see(changed);
+            case FaultChanged fault -> {
+                end(faults.get(fault.fault()), event);
+                if (fault.began()) {
+                    begin(faults, fault.fault(), fault);
+                }
             }
+            default -> {}
         }
     }
 
@@ -320,26 +324,31 @@ public final class ClusterTimeline {
         }
 
         void see(Insight event) {
-            if (event instanceof Noted noted) {
-                begin(noted.node());
-                if (noted.cause() != TraceEvent.NO_INPUT) {
-                    settle(noted.node());
+            switch (event) {
+                case Noted noted -> {
+                    begin(noted.node());
+                    if (noted.cause() != TraceEvent.NO_INPUT) {
+                        settle(noted.node());
+                    }
+                    takeOmitted(noted);
+                    take(noted);
                 }
-                takeOmitted(noted);
-                take(noted);
-            } else if (event instanceof ProcessChanged changed
-                    && changed.change() == Change.CRASHED) {
-                silent.remove(changed.node());
-                settle(changed.node());
-                observer.crashed(changed, state(changed.node()));
-            } else if (event instanceof ProcessChanged changed
-                    && changed.change() == Change.RESTARTED) {
-                silent.put(changed.node(), changed);
-                if (changed.found() != null) {
-                    begin(changed.node());
-                    changed.notes().forEach(this::take);
+                case ProcessChanged changed
+                when changed.change() == Change.CRASHED -> {
+                    silent.remove(changed.node());
                     settle(changed.node());
+                    observer.crashed(changed, state(changed.node()));
                 }
+                case ProcessChanged changed
+                when changed.change() == Change.RESTARTED -> {
+                    silent.put(changed.node(), changed);
+                    if (changed.found() != null) {
+                        begin(changed.node());
+                        changed.notes().forEach(this::take);
+                        settle(changed.node());
+                    }
+                }
+                default -> {}
             }
         }
 

@@ -55,7 +55,7 @@ public final class CriticalPaths {
     private record Flush(long nanos, long totalNanos) {}
 
     private static final class Handler {
-        /** When it was done; {@link SimTime#NEVER} until it has had an effect. */
+        /** When the handler was done; {@link SimTime#NEVER} until it has had an effect. */
         long doneNanos = SimTime.NEVER;
     }
 
@@ -258,13 +258,13 @@ public final class CriticalPaths {
                 parts.merge(
                         List.of(kind, parties),
                         new Part(kind, parties, name.isEmpty() ? List.of() : List.of(name), nanos),
-                        (later, one) -> new Part(
+                        (later, earlier) -> new Part(
                                 kind,
                                 parties,
-                                Stream.concat(one.names.stream(), later.names.stream())
+                                Stream.concat(earlier.names.stream(), later.names.stream())
                                         .distinct()
                                         .toList(),
-                                one.nanos + later.nanos));
+                                earlier.nanos + later.nanos));
             }
         }
     }

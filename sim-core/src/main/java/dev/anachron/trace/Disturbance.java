@@ -14,7 +14,7 @@ public record Disturbance(Effect effect, int fault) {
         QUEUE_FULL,
         HELD,
         DELAYED,
-        /** It arrived for the second time. */
+        /** The message arrived for the second time. */
         DUPLICATED,
         ALTERED
     }

@@ -72,7 +72,7 @@ public interface Events extends Iterable<TraceEvent> {
         return WaitingRequests.longest(this);
     }
 
-    /** These events, or only those that {@link LeaderEvents} picks. */
+    /** All events, or only the ones that {@link LeaderEvents} picks. */
     default Events aboutLeaders() {
         return this;
     }

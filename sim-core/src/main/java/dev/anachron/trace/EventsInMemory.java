@@ -4,14 +4,9 @@ import dev.anachron.base.Series;
 import dev.anachron.base.Shards;
 import dev.anachron.base.Shards.Shard;
 import dev.anachron.spi.Fact;
-import dev.anachron.trace.TraceEvent.Completed;
-import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Insight;
-import dev.anachron.trace.TraceEvent.Invoked;
 import dev.anachron.trace.TraceEvent.Noted;
-import dev.anachron.trace.TraceEvent.Saved;
 import dev.anachron.trace.TraceEvent.Sent;
-import dev.anachron.trace.TraceEvent.TimerFired;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -40,20 +35,24 @@ final class EventsInMemory implements Events {
     private @Nullable DividedInsights divided;
 
     void add(TraceEvent event) {
-        if (event instanceof Noted noted) {
-            add(noted);
-            byFact.of(noted.fact(), first -> new Series.Builder<>()).add(noted);
-        } else if (!isFrequent(event) && event instanceof Insight insight) {
-            add(insight);
-            changes.add(insight);
-        } else {
-            if (onlyInsights) {
-                onlyInsights = false;
-                insights.series().forEach(all::add);
+        switch (event) {
+            case Noted noted -> {
+                add(noted);
+                byFact.of(noted.fact(), first -> new Series.Builder<>()).add(noted);
             }
-            all.add(event);
-            if (event instanceof Sent message) {
-                sent.add(message);
+            case Insight insight -> {
+                add(insight);
+                changes.add(insight);
+            }
+            default -> {
+                if (onlyInsights) {
+                    onlyInsights = false;
+                    insights.series().forEach(all::add);
+                }
+                all.add(event);
+                if (event instanceof Sent message) {
+                    sent.add(message);
+                }
             }
         }
     }
@@ -67,19 +66,6 @@ final class EventsInMemory implements Events {
 
     private Series<? extends TraceEvent> all() {
         return onlyInsights ? insights.series() : all.series();
-    }
-
-    /**
-     * Whether the event is of a frequent kind, and no insight. On Java 17, a test for the interface
-     * {@code Insight} would take longer than all other work here.
-     */
-    private static boolean isFrequent(TraceEvent event) {
-        return event instanceof Sent
-                || event instanceof Delivered
-                || event instanceof TimerFired
-                || event instanceof Saved
-                || event instanceof Invoked
-                || event instanceof Completed;
     }
 
     @Override

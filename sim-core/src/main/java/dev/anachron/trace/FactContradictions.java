@@ -52,7 +52,8 @@ public final class FactContradictions {
                 && before.lastIndex() == 0
                 && !before.disk().isEmpty()
                 && !recovered.contains(noted.node())) {
-            recovering.put(noted.node(), noted); // it knows its term, so its disk is not empty
+            recovering.put(
+                    noted.node(), noted); // the node knows its term, so its disk is not empty
         }
         if (!hasLogs
                 || !FACTS.contains(fact.getClass())
@@ -141,9 +142,9 @@ public final class FactContradictions {
 
     /** The first contradiction of any of these nodes; null for none. */
     public @Nullable BrokenRule of(Collection<NodeId> nodes) {
-        for (Map.Entry<NodeId, BrokenRule> one : found.entrySet()) {
-            if (nodes.contains(one.getKey())) {
-                return one.getValue();
+        for (Map.Entry<NodeId, BrokenRule> broken : found.entrySet()) {
+            if (nodes.contains(broken.getKey())) {
+                return broken.getValue();
             }
         }
         return null;

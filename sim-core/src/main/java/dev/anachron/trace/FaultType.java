@@ -39,7 +39,7 @@ public enum FaultType {
         this.noun = noun;
     }
 
-    /** Its name in a sentence, without an article. */
+    /** The name of this type of fault in a sentence, without an article. */
     public String noun() {
         return noun;
     }

@@ -9,6 +9,6 @@ import dev.anachron.base.NodeId;
  * @param level such as {@code info}, {@code warn} or {@code error}
  */
 public record LogLine(long atNanos, NodeId node, int cause, String level, String text) {
-    /** Its kind in {@code trace.jsonl}. */
+    /** The kind that marks a log line in {@code trace.jsonl}. */
     public static final String KIND = "log";
 }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 public class LogState {
     private final boolean logsAccepted;
 
-    /** Its role; null before the first one, and after a crash. */
+    /** The node's role; null before the first one, and after a crash. */
     private Fact.@Nullable Role role;
 
     private long term;
@@ -19,7 +19,7 @@ public class LogState {
     private Version applied = Version.NONE;
     private long committed;
 
-    /** Whether it has a log. After a restart, such a node applies its entries again. */
+    /** Whether the node has a log. After a restart, such a node applies its entries again. */
     private boolean hasLog;
 
     /** The last index in the state that a node without a log found on its disk; 0 if there is none. */
@@ -39,36 +39,42 @@ public class LogState {
 
     /** Takes the node's next fact. */
     public void take(Fact fact) {
-        if (fact instanceof Fact.Role taken) {
-            role = taken;
-            term = taken.epoch();
-        } else if (fact instanceof Fact.Append append && append.entry().position() > 0) {
-            log.put(append.entry().position(), append);
-            hasLog = true;
-        } else if (fact instanceof Fact.Accepted accepted) {
-            if (logsAccepted) {
-                Version entry = accepted.proposal();
-                log.put(entry.position(), new Fact.Append(entry, accepted.value()));
+        switch (fact) {
+            case Fact.Role taken -> {
+                role = taken;
+                term = taken.epoch();
             }
-            hasLog = true;
-        } else if (fact instanceof Fact.Truncate truncate) {
-            log.removeFrom(truncate.fromIndex());
-        } else if (fact instanceof Fact.Commit commit) {
-            committed = Math.max(committed, commit.index());
-        } else if (fact instanceof Fact.Apply apply) {
-            applied = apply.entry();
-        } else if (fact instanceof Fact.Recover recover) {
-            log = disk.copy();
-            copyUpTo(replaced.last(), replaced, log);
-            replaced = new ByPosition<>();
-            log.removeFrom(recover.lastIndex() + 1);
-            resumed = hasLog ? 0 : recover.lastIndex();
-        } else if (fact instanceof Fact.Snapshot snapshot && snapshot.installed()) {
-            copyUpTo(snapshot.last().position(), log, replaced);
-            base = snapshot.last();
-            applied = base;
-            log.removeUpTo(base.position());
-            committed = Math.max(committed, base.position());
+            case Fact.Append append
+            when append.entry().position() > 0 -> {
+                log.put(append.entry().position(), append);
+                hasLog = true;
+            }
+            case Fact.Accepted accepted -> {
+                if (logsAccepted) {
+                    Version entry = accepted.proposal();
+                    log.put(entry.position(), new Fact.Append(entry, accepted.value()));
+                }
+                hasLog = true;
+            }
+            case Fact.Truncate truncate -> log.removeFrom(truncate.fromIndex());
+            case Fact.Commit commit -> committed = Math.max(committed, commit.index());
+            case Fact.Apply apply -> applied = apply.entry();
+            case Fact.Recover recover -> {
+                log = disk.copy();
+                copyUpTo(replaced.last(), replaced, log);
+                replaced = new ByPosition<>();
+                log.removeFrom(recover.lastIndex() + 1);
+                resumed = hasLog ? 0 : recover.lastIndex();
+            }
+            case Fact.Snapshot snapshot
+            when snapshot.installed() -> {
+                copyUpTo(snapshot.last().position(), log, replaced);
+                base = snapshot.last();
+                applied = base;
+                log.removeUpTo(base.position());
+                committed = Math.max(committed, base.position());
+            }
+            default -> {}
         }
     }
 

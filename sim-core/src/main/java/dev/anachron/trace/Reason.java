@@ -17,7 +17,7 @@ public record Reason(
     public enum Kind {
         REFUSES,
         WAITS,
-        /** It served or chose the party by a rule, whose words follow the name of the node. */
+        /** The node served or chose the party by a rule, whose words follow the name of the node. */
         ACTS
     }
 }

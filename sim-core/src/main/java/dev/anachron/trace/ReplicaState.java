@@ -52,7 +52,10 @@ public final class ReplicaState extends LogState {
                 : Collections.unmodifiableSortedSet(held);
     }
 
-    /** Whether it holds one of these versions of an object. Both sets may be large, so each skips to the other's next. */
+    /**
+     * Whether the replica holds one of these versions of an object. Both sets may be large, so each
+     * skips to the other's next.
+     */
     public boolean holdsAny(String key, NavigableSet<Version> wanted) {
         NavigableSet<Version> held = versions.get(key);
         Version next = wanted.isEmpty() ? null : wanted.first();
@@ -66,7 +69,7 @@ public final class ReplicaState extends LogState {
         return false;
     }
 
-    /** Whether it keeps a version for another node. */
+    /** Whether the replica keeps a version for another node. */
     public boolean keepsHint(Version version) {
         return hints.containsKey(version);
     }

@@ -89,22 +89,16 @@ record ShardEvents(Events whole, Shards shards, Shard shard) implements Events {
 
     /** The shard that an event concerns; null if it concerns all. */
     private static @Nullable Shard home(TraceEvent event, Shards shards) {
-        if (event instanceof Insight insight) {
-            return insight.home(shards);
-        } else if (event instanceof Sent sent) {
-            return between(sent.from(), sent.to(), shards);
-        } else if (event instanceof Delivered delivered) {
-            return between(delivered.from(), delivered.to(), shards);
-        } else if (event instanceof Dropped dropped) {
-            return between(dropped.from(), dropped.to(), shards);
-        } else if (event instanceof TimerFired fired) {
-            return shards.home(fired.node());
-        } else if (event instanceof Saved saved) {
-            return shards.home(saved.node());
-        } else if (event instanceof Invoked invoked) {
-            return shards.of(invoked.command().key());
-        }
-        return shards.of(((Completed) event).command().key());
+        return switch (event) {
+            case Insight insight -> insight.home(shards);
+            case Sent sent -> between(sent.from(), sent.to(), shards);
+            case Delivered delivered -> between(delivered.from(), delivered.to(), shards);
+            case Dropped dropped -> between(dropped.from(), dropped.to(), shards);
+            case TimerFired fired -> shards.home(fired.node());
+            case Saved saved -> shards.home(saved.node());
+            case Invoked invoked -> shards.of(invoked.command().key());
+            case Completed completed -> shards.of(completed.command().key());
+        };
     }
 
     private static @Nullable Shard between(NodeId from, NodeId to, Shards shards) {

@@ -25,7 +25,7 @@ public class Span<E extends Insight> {
         return began;
     }
 
-    /** Null if it lasted to the end of the run. */
+    /** Null if the span lasted to the end of the run. */
     public @Nullable Insight ended() {
         return ended;
     }
@@ -44,7 +44,7 @@ public class Span<E extends Insight> {
         return ended instanceof ProcessChanged changed && changed.change() == change;
     }
 
-    /** Whether it lasted after all events of this instant. */
+    /** Whether the span lasted after all events of this instant. */
     public boolean contains(long nanos) {
         return fromNanos() <= nanos && nanos < toNanos();
     }

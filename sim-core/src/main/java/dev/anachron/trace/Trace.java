@@ -55,23 +55,23 @@ public record Trace(
         this(Events.of(events), hash, Shards.UNDIVIDED);
     }
 
-    /** The same trace with these measurements. */
+    /** A copy of this trace with the given measurements. */
     public Trace with(Visibility measured) {
         return new Trace(events, hash, shards, measured, aftermath, reasons, log, journal);
     }
 
-    /** The same trace with this state at the end. */
+    /** A copy of this trace with the given state at the end. */
     public Trace with(Aftermath found) {
         return new Trace(
                 events, hash, shards, visibility, found.asKeptIn(events), reasons, log, journal);
     }
 
-    /** The same trace with these words of its nodes. */
+    /** A copy of this trace with the reasons that its nodes gave and the lines that they logged. */
     public Trace with(List<Reason> given, List<LogLine> logged) {
         return new Trace(events, hash, shards, visibility, aftermath, given, logged, journal);
     }
 
-    /** The same trace with these steps of transactions. */
+    /** A copy of this trace with the given steps of transactions. */
     public Trace withJournal(List<JournalEntry> steps) {
         return new Trace(events, hash, shards, visibility, aftermath, reasons, log, steps);
     }

@@ -458,7 +458,7 @@ public sealed interface TraceEvent {
             RESTARTED,
             PAUSED,
             RESUMED,
-            /** It could not start, since its disk has unreadable data. */
+            /** The process could not start, since its disk has unreadable data. */
             REFUSED
         }
 

@@ -4,12 +4,15 @@ package dev.anachron.trace;
 public interface TraceSink {
     void take(TraceEvent event);
 
-    /** Whether it needs only {@link TraceEvent.Insight insights}. */
+    /** Whether this sink needs only {@link TraceEvent.Insight insights}. */
     default boolean wantsInsightsOnly() {
         return false;
     }
 
-    /** Whether it wants the calls and returns of clients, even if it otherwise {@linkplain #wantsInsightsOnly wants only insights}. */
+    /**
+     * Whether this sink wants the calls and returns of clients, even if it otherwise {@linkplain
+     * #wantsInsightsOnly wants only insights}.
+     */
     default boolean wantsCalls() {
         return !wantsInsightsOnly();
     }

@@ -68,14 +68,16 @@ public final class WaitingRequests {
 
     private void see(TraceEvent event) {
         long atNanos = event.atNanos();
-        if (event instanceof Sent sent && sent.message() instanceof Request) {
-            sent(atNanos, sent.id(), sent.to());
-        } else if (event instanceof Delivered delivered && delivered.message() instanceof Request) {
-            left(atNanos, delivered.id());
-        } else if (event instanceof Dropped dropped && dropped.message() instanceof Request) {
-            left(atNanos, dropped.id());
-        } else if (event instanceof ProcessChanged process && process.change() == Change.CRASHED) {
-            crashed(atNanos, process.node());
+        switch (event) {
+            case Sent sent
+            when sent.message() instanceof Request -> sent(atNanos, sent.id(), sent.to());
+            case Delivered delivered
+            when delivered.message() instanceof Request -> left(atNanos, delivered.id());
+            case Dropped dropped
+            when dropped.message() instanceof Request -> left(atNanos, dropped.id());
+            case ProcessChanged process
+            when process.change() == Change.CRASHED -> crashed(atNanos, process.node());
+            default -> {}
         }
     }
 

@@ -140,7 +140,7 @@ public final class WarsLatencies implements TraceSink {
         this.trials = trials;
     }
 
-    /** Whether it has measured enough pairs, or most requests gave none. */
+    /** Whether this meter has measured enough pairs, or most requests gave none. */
     public boolean enough() {
         return answered >= trials || requests >= 4L * trials;
     }
@@ -152,12 +152,11 @@ public final class WarsLatencies implements TraceSink {
 
     @Override
     public void take(TraceEvent event) {
-        if (event instanceof Delivered delivered) {
-            delivered(delivered);
-        } else if (event instanceof Sent sent) {
-            sent(sent);
-        } else if (event instanceof Dropped dropped) {
-            underWay.remove(dropped.id());
+        switch (event) {
+            case Delivered delivered -> delivered(delivered);
+            case Sent sent -> sent(sent);
+            case Dropped dropped -> underWay.remove(dropped.id());
+            default -> {}
         }
     }
 

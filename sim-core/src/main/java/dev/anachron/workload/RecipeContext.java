@@ -25,16 +25,16 @@ public interface RecipeContext {
     /** An operation begins that consists of several questions. The history has the operation, not the questions. */
     void begin(Command operation);
 
-    /** It has succeeded. */
+    /** The operation has succeeded. */
     void done(Value value);
 
-    /** It was a read, which the client answered itself from its copy; the version is that of the write. */
+    /** The operation was a read that the client answered from its own copy; the version is that of the write. */
     void doneFromCopy(Value value, Version version);
 
-    /** It has succeeded at another client, which is a server. */
+    /** The operation has succeeded at another client, which is a server. */
     void doneBy(NodeId server);
 
-    /** It has failed, certainly without effect. */
+    /** The operation has failed, certainly without effect. */
     void failed();
 
     /** The client works for this long; then {@link Recipe#worked} is called. */

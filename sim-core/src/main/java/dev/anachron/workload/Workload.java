@@ -58,7 +58,7 @@ public interface Workload {
         return List.of();
     }
 
-    /** Whether it has conditional commands, which check and write in one step. */
+    /** Whether the workload has conditional commands, which check and write in one step. */
     default boolean conditional() {
         return false;
     }
@@ -68,12 +68,15 @@ public interface Workload {
         return false;
     }
 
-    /** Whether its clients need sessions with the service, which few protocols have. */
+    /** Whether the workload's clients need sessions with the service, which few protocols have. */
     default boolean needsSessions() {
         return false;
     }
 
-    /** Whether it may send the first kind of its {@link #changes} for this key, which gives the object a type. */
+    /**
+     * Whether the workload may send the first kind of its {@link #changes} for this key, which
+     * gives the object a type.
+     */
     default boolean mayChange(String key) {
         return false;
     }

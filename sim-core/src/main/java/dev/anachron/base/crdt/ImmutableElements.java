@@ -109,8 +109,8 @@ final class ImmutableElements extends AbstractList<Element> implements RandomAcc
         int same = block * BLOCK;
         for (int most = Math.min(size(), other.size()); same < most; same++) {
             Element own = get(same);
-            Element its = other.get(same);
-            if (own != its && !own.equals(its)) {
+            Element counterpart = other.get(same);
+            if (own != counterpart && !own.equals(counterpart)) {
                 break;
             }
         }
@@ -142,7 +142,9 @@ final class ImmutableElements extends AbstractList<Element> implements RandomAcc
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof ImmutableElements its ? hasElementsOf(its) : super.equals(other);
+        return other instanceof ImmutableElements immutable
+                ? hasElementsOf(immutable)
+                : super.equals(other);
     }
 
     private boolean hasElementsOf(ImmutableElements other) {

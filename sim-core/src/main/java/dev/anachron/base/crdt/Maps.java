@@ -31,9 +31,9 @@ public final class Maps {
 
     /** Merging a value with itself must not change it. */
     public static <K extends Comparable<K>, V> SortedMap<K, V> union(
-            SortedMap<K, V> one, SortedMap<K, V> other, BinaryOperator<V> merge) {
-        SortedMap<K, V> both = copyOf(one);
-        for (Map.Entry<K, V> entry : changes(one, other)) {
+            SortedMap<K, V> map, SortedMap<K, V> other, BinaryOperator<V> merge) {
+        SortedMap<K, V> both = copyOf(map);
+        for (Map.Entry<K, V> entry : changes(map, other)) {
             both = with(both, entry.getKey(), entry.getValue(), merge);
         }
         // Replicas that agree then share one tree, so their next merge has nothing to visit.

@@ -65,9 +65,9 @@ public record OrSet(SortedMap<Version, Value> added, VersionVector seen, Value.I
     @Override
     public OrSet merge(OrSet other) {
         PersistentMap<Version, Value> both = PersistentMap.of(added);
-        for (Map.Entry<Version, Value> its : Maps.changes(added, other.added)) {
-            if (!added.containsKey(its.getKey()) && !seen.covers(its.getKey())) {
-                both = both.with(its.getKey(), its.getValue());
+        for (Map.Entry<Version, Value> addition : Maps.changes(added, other.added)) {
+            if (!added.containsKey(addition.getKey()) && !seen.covers(addition.getKey())) {
+                both = both.with(addition.getKey(), addition.getValue());
             }
         }
         for (Map.Entry<Version, Value> own : Maps.changes(other.added, added)) {
@@ -91,8 +91,8 @@ public record OrSet(SortedMap<Version, Value> added, VersionVector seen, Value.I
     }
 
     private static List<Value> itemsOnlyIn(
-            SortedMap<Version, Value> one, SortedMap<Version, Value> other) {
-        return Maps.changes(other, one).stream().map(Entry::getValue).toList();
+            SortedMap<Version, Value> additions, SortedMap<Version, Value> other) {
+        return Maps.changes(other, additions).stream().map(Entry::getValue).toList();
     }
 
     @Override

@@ -60,7 +60,7 @@ final class PersistentMap<K extends Comparable<K>, V> extends AbstractMap<K, V>
         return find(key) == null ? this : new PersistentMap<>(removed(root, key), size - 1);
     }
 
-    /** Its greatest keys, in order. */
+    /** The greatest keys of this map, in ascending order. */
     List<K> lastKeys(int most) {
         List<K> keys = new ArrayList<>();
         addLastKeys(root, most, keys);
@@ -78,7 +78,7 @@ final class PersistentMap<K extends Comparable<K>, V> extends AbstractMap<K, V>
         }
     }
 
-    /** Its entries in order, without subtrees that another map shares with it. Only these can differ there. */
+    /** The entries, in order, that may differ in the other map: all but the subtrees that both maps share. */
     List<Map.Entry<K, V>> unshared(PersistentMap<K, V> other) {
         List<Map.Entry<K, V>> entries = new ArrayList<>();
         unshared(root, other, entries);

@@ -52,8 +52,9 @@ public record PnCounter(
                 merged(deleted, other.deleted));
     }
 
-    private static @Nullable PnCounter merged(@Nullable PnCounter one, @Nullable PnCounter other) {
-        return one == null ? other : other == null ? one : one.merge(other);
+    private static @Nullable PnCounter merged(
+            @Nullable PnCounter counter, @Nullable PnCounter other) {
+        return counter == null ? other : other == null ? counter : counter.merge(other);
     }
 
     public long sum() {

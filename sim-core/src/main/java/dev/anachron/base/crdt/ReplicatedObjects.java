@@ -61,26 +61,28 @@ public record ReplicatedObjects(
      */
     public @Nullable Update update(Command command, Types types, Version id) {
         String key = command.key();
-        if (command instanceof Command.Add add) {
-            boolean shrinks = add.delta() < 0;
-            return shrinks && types.counters() == Types.Counters.G_COUNTER
-                    ? null
-                    : new Added(key, id.epoch(), add.delta());
-        } else if (command instanceof Command.Insert insert) {
-            return types.sets() == Types.Sets.G_SET
-                    ? new Included(key, insert.item())
-                    : new Inserted(key, insert.item(), id);
-        } else if (command instanceof Command.Remove remove) {
-            return types.sets() == Types.Sets.G_SET
-                    ? null
-                    : new Removed(key, sets.getOrDefault(key, OrSet.EMPTY).tagsOf(remove.item()));
-        } else if (command instanceof Command.Append append) {
-            Version last = sequences.getOrDefault(key, Rga.EMPTY).last();
-            return new Placed(key, id, last, Rga.elementsOf(append.item()));
-        } else if (command instanceof Command.Write write) {
-            return new Assigned(key, write.value(), id);
-        }
-        return command instanceof Command.Delete ? deletion(key, types, id) : null;
+        return switch (command) {
+            case Command.Add add ->
+                add.delta() < 0 && types.counters() == Types.Counters.G_COUNTER
+                        ? null
+                        : new Added(key, id.epoch(), add.delta());
+            case Command.Insert insert ->
+                types.sets() == Types.Sets.G_SET
+                        ? new Included(key, insert.item())
+                        : new Inserted(key, insert.item(), id);
+            case Command.Remove remove ->
+                types.sets() == Types.Sets.G_SET
+                        ? null
+                        : new Removed(
+                                key, sets.getOrDefault(key, OrSet.EMPTY).tagsOf(remove.item()));
+            case Command.Append append -> {
+                Version last = sequences.getOrDefault(key, Rga.EMPTY).last();
+                yield new Placed(key, id, last, Rga.elementsOf(append.item()));
+            }
+            case Command.Write write -> new Assigned(key, write.value(), id);
+            case Command.Delete _ -> deletion(key, types, id);
+            default -> null;
+        };
     }
 
     /** Null for a type that only grows. */
@@ -99,30 +101,29 @@ public record ReplicatedObjects(
         return growingSets.containsKey(key) ? null : new Assigned(key, Value.NIL, id);
     }
 
-    /** These objects after an update of this replica or another one. */
+    /** The state of the objects after an update of this replica or another one. */
     public ReplicatedObjects after(Update update) {
         String key = update.key();
-        if (update instanceof Added added) {
-            return withCounter(key, old -> old.plus(added.replica(), added.amount()));
-        } else if (update instanceof Inserted inserted) {
-            return withSet(key, old -> old.with(inserted.item(), inserted.tag()));
-        } else if (update instanceof Removed removed) {
-            return withSet(key, old -> old.without(removed.tags()));
-        } else if (update instanceof Included included) {
-            return withGrowingSet(key, old -> old.with(included.item()));
-        } else if (update instanceof Placed placed) {
-            return withSequence(key, old -> old.with(placed.id(), placed.after(), placed.items()));
-        } else if (update instanceof Reset reset) {
-            return withCounter(key, old -> old.without(reset.seen()));
-        } else if (update instanceof Cleared cleared) {
-            ReplicatedObjects rest = sequences.containsKey(key)
-                    ? withSequence(key, old -> old.without(cleared.seen()))
-                    : withSet(key, old -> old.without(cleared.seen()));
-            return rest.after(new Assigned(key, Value.NIL, cleared.time()));
-        }
-        Assigned assigned = (Assigned) update;
-        LwwMap map = registers.with(key, assigned.value(), assigned.time());
-        return new ReplicatedObjects(counters, growingSets, sets, map, sequences);
+        return switch (update) {
+            case Added added -> withCounter(key, old -> old.plus(added.replica(), added.amount()));
+            case Inserted inserted ->
+                withSet(key, old -> old.with(inserted.item(), inserted.tag()));
+            case Removed removed -> withSet(key, old -> old.without(removed.tags()));
+            case Included included -> withGrowingSet(key, old -> old.with(included.item()));
+            case Placed placed ->
+                withSequence(key, old -> old.with(placed.id(), placed.after(), placed.items()));
+            case Reset reset -> withCounter(key, old -> old.without(reset.seen()));
+            case Cleared cleared -> {
+                ReplicatedObjects rest = sequences.containsKey(key)
+                        ? withSequence(key, old -> old.without(cleared.seen()))
+                        : withSet(key, old -> old.without(cleared.seen()));
+                yield rest.after(new Assigned(key, Value.NIL, cleared.time()));
+            }
+            case Assigned assigned -> {
+                LwwMap map = registers.with(key, assigned.value(), assigned.time());
+                yield new ReplicatedObjects(counters, growingSets, sets, map, sequences);
+            }
+        };
     }
 
     private ReplicatedObjects withCounter(String key, UnaryOperator<PnCounter> change) {

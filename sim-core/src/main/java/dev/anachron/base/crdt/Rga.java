@@ -101,15 +101,16 @@ public record Rga(List<Element> elements) implements Crdt<Rga> {
     @Override
     public Rga merge(Rga other) {
         int same = blocks().inCommon(other.blocks());
-        List<Element> its = new ArrayList<>(other.elements.subList(same, other.elements.size()));
-        if (its.isEmpty()) {
+        List<Element> incoming =
+                new ArrayList<>(other.elements.subList(same, other.elements.size()));
+        if (incoming.isEmpty()) {
             return this;
         }
-        its.sort(Comparator.comparing(Element::id));
-        int from = firstNamed(its, same);
+        incoming.sort(Comparator.comparing(Element::id));
+        int from = firstNamed(incoming, same);
         // The other's blocks, so that replicas come to share them.
         return new Rga(other.blocks()
-                .replacing(from, RgaMerge.of(elements.subList(from, elements.size()), its)));
+                .replacing(from, RgaMerge.of(elements.subList(from, elements.size()), incoming)));
     }
 
     /** The place of the first element before this place that others follow. Nothing before it changes by their insertion. */

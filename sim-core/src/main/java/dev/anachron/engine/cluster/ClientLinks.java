@@ -61,11 +61,11 @@ final class ClientLinks {
     }
 
     private boolean isLike(ClientPlan client, Known known) {
-        ClientSettings one = client.settings();
+        ClientSettings settings = client.settings();
         ClientSettings other = known.client.settings();
-        boolean standardLinks = !linked.contains(one.id()) && !linked.contains(other.id());
-        return one.sees().equals(other.sees())
-                && one.policy().byDistance() == other.policy().byDistance()
+        boolean standardLinks = !linked.contains(settings.id()) && !linked.contains(other.id());
+        return settings.sees().equals(other.sees())
+                && settings.policy().byDistance() == other.policy().byDistance()
                 && client.region().equals(known.client.region())
                 && (standardLinks || distances(client).equals(known.distances));
     }

@@ -73,8 +73,8 @@ final class Triggers implements Observer {
         }
     }
 
-    private void await(Waiting one) {
-        waiting.computeIfAbsent(one.trigger.cue(), _ -> new ArrayList<>()).add(one);
+    private void await(Waiting waiter) {
+        waiting.computeIfAbsent(waiter.trigger.cue(), _ -> new ArrayList<>()).add(waiter);
     }
 
     @Override
@@ -110,20 +110,20 @@ final class Triggers implements Observer {
         }
         String type = message == null ? null : message.type();
         for (int i = 0; i < some.size(); i++) {
-            Waiting one = some.get(i);
-            if (atNanos >= one.fromNanos
-                    && matches(one, party, type)
-                    && ++one.seen == one.trigger.nth()) {
+            Waiting waiter = some.get(i);
+            if (atNanos >= waiter.fromNanos
+                    && matches(waiter, party, type)
+                    && ++waiter.seen == waiter.trigger.nth()) {
                 some.remove(i--);
-                one.world.later(one.trigger.afterNanos(), () -> one.then.accept(party));
+                waiter.world.later(waiter.trigger.afterNanos(), () -> waiter.then.accept(party));
             }
         }
     }
 
-    private boolean matches(Waiting one, NodeId party, @Nullable String type) {
-        Trigger trigger = one.trigger;
+    private boolean matches(Waiting waiter, NodeId party, @Nullable String type) {
+        Trigger trigger = waiter.trigger;
         return (type == null || trigger.type().equals(type))
                 && processes.get(party).party.isNode()
-                && (trigger.on().isEmpty() || one.world.means(trigger.on(), party));
+                && (trigger.on().isEmpty() || waiter.world.means(trigger.on(), party));
     }
 }

@@ -22,6 +22,6 @@ record UncaughtException(NodeException exception) implements Fault {
         NodeId node = exception.node();
         world.crash(node);
         return new Strike("exception in " + node, List.of(node), () -> {})
-                .told(exception.sentence(), "");
+                .withSentences(exception.sentence(), "");
     }
 }

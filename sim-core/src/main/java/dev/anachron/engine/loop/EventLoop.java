@@ -84,7 +84,7 @@ public final class EventLoop {
         return events;
     }
 
-    /** That of the present event, until it schedules another. */
+    /** The present event's place in the order of scheduling; valid until that event schedules another. */
     long sequence() {
         return queue.sequence();
     }

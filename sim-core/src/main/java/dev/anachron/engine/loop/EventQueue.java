@@ -132,7 +132,7 @@ final class EventQueue {
         return near.atNanos();
     }
 
-    /** Its place in the order of scheduling, from 0. */
+    /** The place of the event taken last in the order of scheduling, from 0. */
     long sequence() {
         return near.sequence();
     }

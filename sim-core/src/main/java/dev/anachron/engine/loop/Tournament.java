@@ -203,13 +203,15 @@ final class Tournament {
         }
     }
 
-    private long earlier(long one, long other) {
+    private long earlier(long player, long other) {
         // Different times differ in bits above the seat. Two empty seats do not differ at all,
         // which becomes -1.
-        if (((one ^ other) - 1) >>> SEAT_BITS == 0) {
-            return entries.sequence(seatOf(one)) < entries.sequence(seatOf(other)) ? one : other;
+        if (((player ^ other) - 1) >>> SEAT_BITS == 0) {
+            return entries.sequence(seatOf(player)) < entries.sequence(seatOf(other))
+                    ? player
+                    : other;
         }
-        return one < other ? one : other;
+        return player < other ? player : other;
     }
 
     private static int seatOf(long player) {

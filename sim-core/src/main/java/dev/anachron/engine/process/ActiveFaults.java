@@ -26,7 +26,7 @@ public final class ActiveFaults {
         return Arrays.binarySearch(ascending, fault) >= 0;
     }
 
-    /** The one with the greatest number; there must be one. */
+    /** The active fault with the greatest number; at least one must be active. */
     int last() {
         return ascending[ascending.length - 1];
     }
@@ -42,7 +42,7 @@ public final class ActiveFaults {
     }
 
     public ActiveFaults without(int fault) {
-        int[] fewer = IntStream.of(ascending).filter(one -> one != fault).toArray();
+        int[] fewer = IntStream.of(ascending).filter(active -> active != fault).toArray();
         return fewer.length == 0 ? NONE : new ActiveFaults(fewer);
     }
 

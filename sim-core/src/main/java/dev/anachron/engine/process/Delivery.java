@@ -46,13 +46,14 @@ public final class Delivery extends Event implements Input {
 
     public static Delivery of(
             Deque<Delivery> unused, long id, NodeId from, SimProcess to, Message message) {
-        Delivery one = unused.isEmpty() ? new Delivery(unused, from, to, message) : unused.pop();
-        one.id = id;
-        one.handler = null;
-        one.from = from;
-        one.to = to;
-        one.message = message;
-        return one;
+        Delivery delivery =
+                unused.isEmpty() ? new Delivery(unused, from, to, message) : unused.pop();
+        delivery.id = id;
+        delivery.handler = null;
+        delivery.from = from;
+        delivery.to = to;
+        delivery.message = message;
+        return delivery;
     }
 
     /** Notes the hop and the party that sent it, and the time that it normally needs from then on. */

@@ -127,9 +127,9 @@ public final class Handlers {
             recorder.saved(process.party, done.saves[i], process.disk.flushedNanos());
         }
         for (int i = 0; i < done.steps.size() && recorder.causes != null; i++) {
-            Effects.Step one = done.steps.get(i);
+            Effects.Step step = done.steps.get(i);
             recorder.causes.step(
-                    loop.nowNanos(), process.id, done.cause, one.attempt(), one.step());
+                    loop.nowNanos(), process.id, done.cause, step.attempt(), step.step());
         }
         for (int i = 0; i < done.factCount; i++) {
             done.facts[i] = withLead(done.facts[i]);

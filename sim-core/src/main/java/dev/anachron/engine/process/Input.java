@@ -12,7 +12,7 @@ sealed interface Input permits Delivery, Timers.Timeout, LifeCycle.Start {
 
     void handle(Node node, Outbox out);
 
-    /** Whether it overtakes a write to the disk; see {@link Message#isUrgent}. */
+    /** Whether this input overtakes a write to the disk; see {@link Message#isUrgent}. */
     default boolean isUrgent() {
         return false;
     }

@@ -18,7 +18,10 @@ public final class LifeCycle {
     /** The faults that will pause it in the middle of its next handler. */
     public ActiveFaults pausesWithin = ActiveFaults.NONE;
 
-    /** Whether its machine refuses connections, from a crash until the restart. A machine without power stays silent. */
+    /**
+     * Whether the machine refuses connections, from a crash until the restart. A machine without
+     * power stays silent.
+     */
     public boolean refusesConnections;
 
     private final SimProcess process;
@@ -135,7 +138,7 @@ public final class LifeCycle {
         return node != null;
     }
 
-    /** Whether it has said what its disk had kept; right after a restart it has not. */
+    /** Whether the process has said what its disk had kept; right after a restart it has not. */
     public boolean hasRecovered() {
         return isUp() && !starting;
     }

@@ -27,7 +27,7 @@ public record ProcessContext(
         /** A process could not take this message. */
         void lost(NodeId from, NodeId to, Message message);
 
-        /** Those of these nodes whose heartbeats would not reach the listener. */
+        /** The given nodes whose heartbeats would not reach the listener. */
         List<Heartbeats.Silent> silentAt(NodeId listener, List<NodeId> nodes);
 
         /** What clients and routers may know of their requests. */

@@ -90,9 +90,9 @@ public final class ProcessDisk {
             waiting.handlers.get(i).hop.awaitsFlush(nanos);
         }
         for (int i = 0; i < slow.size(); i++) {
-            Slowness one = slow.get(i);
-            long more = one.more.sampleNanos(one.random);
-            faults.add(one.fault, "writesSlowed", more > 0 ? 1 : 0);
+            Slowness slowness = slow.get(i);
+            long more = slowness.more.sampleNanos(slowness.random);
+            faults.add(slowness.fault, "writesSlowed", more > 0 ? 1 : 0);
             nanos = SimTime.plus(nanos, more);
         }
         return nanos;

@@ -56,7 +56,7 @@ public final class Processor {
     /** Calls {@link SimProcess#workDone} when the time for this input has passed. */
     void work(Input input, Effects effects, boolean flushes) {
         if (input instanceof Timers.Timeout due && !effects.isSeen() && !due.timer.isTraced()) {
-            process.workDone(); // it took no time, since it did nothing
+            process.workDone(); // the handler took no time, since it did nothing
             return;
         }
         long nanos = handlerNanos == VARIES ? latency(input).sampleNanos(random) : handlerNanos;

@@ -189,7 +189,7 @@ public final class SimProcess {
         context.sender().lost(lost.from, id, lost.message);
     }
 
-    /** Whether it is paused, or a message that arrived by this moment still waits in its inbox. */
+    /** Whether the process is paused, or a message that arrived by this moment still waits in its inbox. */
     public boolean hasYetToRead(long arrivedNanos) {
         return life.isPaused() || inbox.oldestArrivalNanos() <= arrivedNanos;
     }

@@ -37,7 +37,7 @@ public final class Timers {
     private final Consumer<Input> whenDue;
     private final Map<Timer, Timeout> timeouts = new LinkedHashMap<>();
 
-    /** The one that was set last, which is usually the next, too. */
+    /** The timer that was set last, which is usually the next, too. */
     private @Nullable Timeout latest;
 
     private int pruneAt;
@@ -50,7 +50,7 @@ public final class Timers {
         /** The place of its latest setting among all of this process, from 1. */
         public long generation;
 
-        /** Whether it is due and waits for its process. */
+        /** Whether the timer is due and waits for its process. */
         public boolean waiting;
 
         public long localSetNanos;
@@ -58,7 +58,7 @@ public final class Timers {
         private long localDueNanos;
         private long dueNanos;
 
-        /** When it would be due if no fault had changed the clock's speed since it was set. */
+        /** When the timer would be due if no fault had changed the clock's speed since it was set. */
         private long properlyDueNanos;
 
         /** The input whose handler set it last. */
@@ -154,19 +154,19 @@ public final class Timers {
 
     /** Sets a timer for an instant of this process's own clock. */
     public void arm(Timer timer, long localDueNanos) {
-        Timeout one = find(timer);
-        if (one == null || one.waiting) {
-            one = replace(timer);
+        Timeout timeout = find(timer);
+        if (timeout == null || timeout.waiting) {
+            timeout = replace(timer);
         }
-        latest = one;
-        one.generation = ++settings;
-        one.armed = true;
-        one.cause = recorder.cause();
-        one.setBy = recorder.allowances.current();
-        one.localSetNanos = clock.monotonicNanos();
-        one.localDueNanos = localDueNanos;
-        one.dueAt(clock.trueAt(localDueNanos));
-        one.properlyDueNanos = clock.trueAtOwnPace(localDueNanos, one.dueNanos);
+        latest = timeout;
+        timeout.generation = ++settings;
+        timeout.armed = true;
+        timeout.cause = recorder.cause();
+        timeout.setBy = recorder.allowances.current();
+        timeout.localSetNanos = clock.monotonicNanos();
+        timeout.localDueNanos = localDueNanos;
+        timeout.dueAt(clock.trueAt(localDueNanos));
+        timeout.properlyDueNanos = clock.trueAtOwnPace(localDueNanos, timeout.dueNanos);
     }
 
     /** An earlier setting that waits in the inbox stays there, disarmed. */
@@ -190,9 +190,9 @@ public final class Timers {
         return latest != null && latest.timer == timer ? latest : timeouts.get(timer);
     }
 
-    private static void disarm(@Nullable Timeout one) {
-        if (one != null) {
-            one.armed = false;
+    private static void disarm(@Nullable Timeout timeout) {
+        if (timeout != null) {
+            timeout.armed = false;
         }
     }
 
@@ -238,11 +238,11 @@ public final class Timers {
             return null;
         }
         Timeout longest = null;
-        for (Timeout one : timeouts.values()) {
-            if (one.armed
-                    && one.timer.isTraced()
-                    && (longest == null || BY_LENGTH.compare(one, longest) > 0)) {
-                longest = one;
+        for (Timeout timeout : timeouts.values()) {
+            if (timeout.armed
+                    && timeout.timer.isTraced()
+                    && (longest == null || BY_LENGTH.compare(timeout, longest) > 0)) {
+                longest = timeout;
             }
         }
         return longest;

@@ -90,14 +90,14 @@ public final class AllowanceMeter {
 
     /** A retry may overtake an attempt that was going well. The operation is then allowed the time of that attempt. */
     private void answersLate(Hop hop, Message message) {
-        Retried one = overtaken.get(hop.to);
-        if (one != null
+        Retried retried = overtaken.get(hop.to);
+        if (retried != null
                 && message instanceof Response.Done done
-                && done.serial() == one.answer.serial()
-                && done.attempt() < one.answer.attempt()) {
+                && done.serial() == retried.answer.serial()
+                && done.attempt() < retried.answer.attempt()) {
             overtaken.remove(hop.to);
-            allow(one.operation, hop);
-            waiting[one.operation.id()] = null;
+            allow(retried.operation, hop);
+            waiting[retried.operation.id()] = null;
         }
     }
 
@@ -154,12 +154,12 @@ public final class AllowanceMeter {
         }
     }
 
-    private void allow(Operation one, Hop answer) {
-        Hop latest = waiting[one.id()];
+    private void allow(Operation operation, Hop answer) {
+        Hop latest = waiting[operation.id()];
         if (latest != null) {
-            nanos[one.id()] = Math.max(
-                    nanos[one.id()],
-                    path.normalNanos(one.id(), one.invokedNanos(), answer, latest));
+            nanos[operation.id()] = Math.max(
+                    nanos[operation.id()],
+                    path.normalNanos(operation.id(), operation.invokedNanos(), answer, latest));
         }
     }
 
@@ -167,15 +167,15 @@ public final class AllowanceMeter {
     Allowances of(List<Operation> operations) {
         long[] all = Arrays.copyOf(nanos, operations.size());
         Map<NodeId, Long> largest = new LinkedHashMap<>();
-        for (Operation one : operations) {
-            NodeId client = one.client().owner();
-            if (all[one.id()] > largest.getOrDefault(client, 0L)) {
-                largest.put(client, all[one.id()]);
+        for (Operation operation : operations) {
+            NodeId client = operation.client().owner();
+            if (all[operation.id()] > largest.getOrDefault(client, 0L)) {
+                largest.put(client, all[operation.id()]);
             }
         }
-        for (Operation one : operations) {
-            if (!one.ok()) {
-                all[one.id()] = largest.getOrDefault(one.client().owner(), 0L);
+        for (Operation operation : operations) {
+            if (!operation.ok()) {
+                all[operation.id()] = largest.getOrDefault(operation.client().owner(), 0L);
             }
         }
         return new Allowances(all);

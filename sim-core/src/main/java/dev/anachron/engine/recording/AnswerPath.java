@@ -70,12 +70,12 @@ final class AnswerPath {
             return nanos;
         }
         long sinceNanos = own ? start(answer).handledNanos : calledNanos;
-        for (Hop one = latestArrival;
-                one != null && one.handledNanos >= sinceNanos;
-                one = one.earlier()) {
-            Hop next = nextAtSameNode(answer, one);
-            if (next != null && (!own || next.isTimer()) && !isSpare(one, answer)) {
-                nanos = Math.max(nanos, joined(calledNanos, answer, one, next));
+        for (Hop arrival = latestArrival;
+                arrival != null && arrival.handledNanos >= sinceNanos;
+                arrival = arrival.earlier()) {
+            Hop next = nextAtSameNode(answer, arrival);
+            if (next != null && (!own || next.isTimer()) && !isSpare(arrival, answer)) {
+                nanos = Math.max(nanos, joined(calledNanos, answer, arrival, next));
             }
         }
         return nanos;
@@ -123,10 +123,10 @@ final class AnswerPath {
         return false;
     }
 
-    /** Whether its operation was at this node before. A transaction that is aborted often has hundreds of arrivals. */
+    /** Whether the operation reached this node before. An often aborted transaction has hundreds of arrivals. */
     private static boolean returns(Hop arrival) {
-        for (Hop one = arrival.earlier(); one != null; one = one.earlier()) {
-            if (one.to == arrival.to) {
+        for (Hop before = arrival.earlier(); before != null; before = before.earlier()) {
+            if (before.to == arrival.to) {
                 return true;
             }
         }

@@ -31,7 +31,7 @@ final class Burst {
         types.merge(type, 1, Integer::sum);
     }
 
-    /** Whether it is still rising, with more than this many events. */
+    /** Whether the burst is still rising, with more than this many events. */
     boolean exceeds(long events, long nowNanos) {
         return bucket.burst() - backlog > events && bucket.isRising(nowNanos);
     }

@@ -44,14 +44,15 @@ public final class CauseRecorder {
 
     /** A rule has affected a message that may still arrive. */
     public void disturbed(long id, DeliveryDecision decision, int fault) {
-        if (decision instanceof DeliveryDecision.Hold) {
-            underWay.put(id, new Disturbance(Effect.HELD, fault));
-        } else if (decision instanceof DeliveryDecision.Delay) {
-            underWay.putIfAbsent(id, new Disturbance(Effect.DELAYED, fault));
-        } else if (decision instanceof DeliveryDecision.Alter) {
-            underWay.put(id, new Disturbance(Effect.ALTERED, fault));
-        } else if (decision instanceof DeliveryDecision.Duplicate) {
-            copies.put(id, new Disturbance(Effect.DUPLICATED, fault));
+        switch (decision) {
+            case DeliveryDecision.Hold _ -> underWay.put(id, new Disturbance(Effect.HELD, fault));
+            case DeliveryDecision.Delay _ ->
+                underWay.putIfAbsent(id, new Disturbance(Effect.DELAYED, fault));
+            case DeliveryDecision.Alter _ ->
+                underWay.put(id, new Disturbance(Effect.ALTERED, fault));
+            case DeliveryDecision.Duplicate _ ->
+                copies.put(id, new Disturbance(Effect.DUPLICATED, fault));
+            case DeliveryDecision.Drop _, DeliveryDecision.Spare _ -> {}
         }
     }
 

@@ -38,13 +38,18 @@ final class RepeatedFacts {
         marks = null;
         facts = count;
         for (int i = 0; i < count; i++) {
-            if (all[i] instanceof Fact.Apply apply) {
-                long hash = hash(apply, apply.content(), apply.command());
-                applied.take(i, apply.entry().position(), apply.effective() ? hash : ~hash);
-            } else if (all[i] instanceof Fact.Chosen one) {
-                chosen.take(i, one.proposal().position(), hash(one, one.value(), one.command()));
-            } else {
-                endRows(); // the other fact must find the node's state as it was then
+            switch (all[i]) {
+                case Fact.Apply apply -> {
+                    long hash = hash(apply, apply.content(), apply.command());
+                    applied.take(i, apply.entry().position(), apply.effective() ? hash : ~hash);
+                }
+                case Fact.Chosen choice ->
+                    chosen.take(
+                            i,
+                            choice.proposal().position(),
+                            hash(choice, choice.value(), choice.command()));
+                // Any other fact must find the state of the node as it was then.
+                default -> endRows();
             }
         }
         endRows();

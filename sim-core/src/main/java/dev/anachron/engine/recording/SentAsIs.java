@@ -19,7 +19,7 @@ public final class SentAsIs implements TraceSink {
     private static final int SHOWN = 120;
 
     private final TraceSink next;
-    /** Those that are under way. */
+    /** The watched messages that are under way, by id. */
     private final SortedMap<Long, Original> sent = new TreeMap<>();
 
     private record Original(Message message, String text) {}
@@ -35,16 +35,15 @@ public final class SentAsIs implements TraceSink {
 
     @Override
     public void take(TraceEvent event) {
-        if (event instanceof TraceEvent.Sent one) {
-            if (isForeign(one.message())) {
-                sent.put(one.id(), new Original(one.message(), one.message().text()));
-            }
-        } else if (event instanceof TraceEvent.Delivered delivered) {
-            if (!sent.isEmpty()) {
-                compare(delivered);
-            }
-        } else if (event instanceof TraceEvent.Dropped dropped) {
-            sent.remove(dropped.id());
+        switch (event) {
+            case TraceEvent.Sent sending
+            when isForeign(sending.message()) ->
+                sent.put(
+                        sending.id(),
+                        new Original(sending.message(), sending.message().text()));
+            case TraceEvent.Delivered delivered when !sent.isEmpty() -> compare(delivered);
+            case TraceEvent.Dropped dropped -> sent.remove(dropped.id());
+            default -> {}
         }
         next.take(event);
     }

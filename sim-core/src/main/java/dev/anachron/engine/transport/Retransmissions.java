@@ -86,7 +86,8 @@ final class Retransmissions {
         if (gap == null || gap.undelivered.isEmpty()) {
             return false;
         }
-        // Its acknowledgement reveals the earlier losses, and ends the doubling of the timeout.
+        // Acknowledging this message reveals the earlier losses, and ends the doubling of the
+        // timeout.
         for (Segment lost : gap.unnoticed) {
             long atNanos = SimTime.plus(loop.nowNanos(), roundTripNanos(flight));
             loop.at(atNanos, "a fast retransmit", () -> retransmit(gap, lost, 0));
@@ -105,7 +106,7 @@ final class Retransmissions {
 
     private void retransmit(Gap gap, Segment lost, int timeouts) {
         if (!gap.undelivered.remove(lost)) {
-            return; // it has already been sent again
+            return; // the segment has already been sent again
         }
         gap.timeouts = timeouts;
         if (!send(gap, lost)) {

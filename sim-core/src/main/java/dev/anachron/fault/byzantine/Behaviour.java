@@ -24,7 +24,7 @@ public sealed interface Behaviour {
     /** For each traitor, the changes of its messages during the fault. */
     Function<NodeId, Betrayal> of(Plot plot);
 
-    /** They receive messages, and send none. */
+    /** The traitors receive messages, and send none. */
     record Mute() implements Behaviour {
         @Override
         public String text() {
@@ -43,7 +43,7 @@ public sealed interface Behaviour {
     }
 
     /**
-     * They send different messages to some of the receivers, always the same ones.
+     * The traitors send different messages to some of the receivers, always the same ones.
      *
      * @param share the share of these receivers
      * @param colluding whether several traitors send the same false message
@@ -131,7 +131,7 @@ public sealed interface Behaviour {
     }
 
     /**
-     * They send messages to some receivers late.
+     * The traitors send messages to some receivers late.
      *
      * @param by the delay, drawn for each message
      */

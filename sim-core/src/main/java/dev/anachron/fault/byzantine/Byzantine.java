@@ -152,13 +152,13 @@ public record Byzantine(List<String> targets, List<String> to, Behaviour behavio
                         traitors,
                         () -> traitors.forEach(world::betrayNoMore))
                 .labelled(behaviour.noun() + " from " + FaultWords.parties(traitors) + victims)
-                .told(
+                .withSentences(
                         "From here on, " + who + " broke the protocol (" + behaviour.noun()
                                 + victims + ").",
                         "From here on, " + who + " kept to the protocol again.");
         boolean lies =
                 behaviour instanceof Behaviour.Equivocate || behaviour instanceof Behaviour.Forge;
-        return lies ? strike.lying() : strike;
+        return lies ? strike.markedAsFalsifying() : strike;
     }
 
     /** Limits a change to these receivers. All others get the true messages. */

@@ -187,22 +187,23 @@ public record ClockFault(List<String> targets, Trouble trouble, Back back) imple
                 + NodeId.list(nodes);
         return new Strike(what, nodes, () -> clocks.forEach(this::end))
                 .labelled(FaultWords.of("clock", nodes) + " " + state())
-                .told(clock + " " + began() + ".", clock + " " + ended(nodes.size() > 1) + ".");
+                .withSentences(
+                        clock + " " + began() + ".", clock + " " + ended(nodes.size() > 1) + ".");
     }
 
     private String began() {
-        if (trouble instanceof Drift drift) {
-            return "began to run " + Shares.percent(Math.abs(drift.share())) + " too "
-                    + (drift.share() < 0 ? "slow" : "fast");
-        }
-        if (trouble instanceof Jump jump) {
-            return "jumped " + (jump.nanos() < 0 ? "back" : "forward") + " by "
-                    + SimTime.length(Math.abs(jump.nanos()));
-        }
-        if (trouble instanceof Strobe strobe) {
-            return "began to jump to and fro by " + SimTime.length(Math.abs(strobe.nanos()));
-        }
-        return trouble instanceof Correction ? "began to return to the true time" : "stopped";
+        return switch (trouble) {
+            case Drift(double share) ->
+                "began to run " + Shares.percent(Math.abs(share)) + " too "
+                        + (share < 0 ? "slow" : "fast");
+            case Jump(long nanos) ->
+                "jumped " + (nanos < 0 ? "back" : "forward") + " by "
+                        + SimTime.length(Math.abs(nanos));
+            case Strobe strobe ->
+                "began to jump to and fro by " + SimTime.length(Math.abs(strobe.nanos()));
+            case Correction _ -> "began to return to the true time";
+            case Frozen _ -> "stopped";
+        };
     }
 
     private String ended(boolean many) {
@@ -217,34 +218,26 @@ public record ClockFault(List<String> targets, Trouble trouble, Back back) imple
     }
 
     private String what() {
-        if (trouble instanceof Drift drift) {
-            return "runs " + Shares.percent(Math.abs(drift.share())) + " "
-                    + (drift.share() < 0 ? "slow" : "fast");
-        }
-        if (trouble instanceof Jump jump) {
-            return "jumps by " + SimTime.span(jump.nanos());
-        }
-        if (trouble instanceof Strobe strobe) {
-            return "strobes by " + SimTime.span(strobe.nanos()) + " every "
-                    + SimTime.span(strobe.periodNanos());
-        }
-        return trouble instanceof Correction ? "is led back to true time" : "stands still";
+        return switch (trouble) {
+            case Drift(double share) ->
+                "runs " + Shares.percent(Math.abs(share)) + " " + (share < 0 ? "slow" : "fast");
+            case Jump(long nanos) -> "jumps by " + SimTime.span(nanos);
+            case Strobe(long nanos, long periodNanos) ->
+                "strobes by " + SimTime.span(nanos) + " every " + SimTime.span(periodNanos);
+            case Correction _ -> "is led back to true time";
+            case Frozen _ -> "stands still";
+        };
     }
 
     private Consumer<ClockControl> begin(World world) {
-        if (trouble instanceof Drift drift) {
-            return clock -> clock.drift(ppb(drift.share()));
-        }
-        if (trouble instanceof Jump jump) {
-            return clock -> clock.jump(jump.nanos());
-        }
-        if (trouble instanceof Strobe strobe) {
-            return clock -> strobe(world, clock, strobe.nanos(), strobe.periodNanos());
-        }
-        if (trouble instanceof Correction correction) {
-            return clock -> clock.slew(correction.ppb());
-        }
-        return ClockControl::freeze;
+        return switch (trouble) {
+            case Drift(double share) -> clock -> clock.drift(ppb(share));
+            case Jump(long nanos) -> clock -> clock.jump(nanos);
+            case Strobe(long nanos, long periodNanos) ->
+                clock -> strobe(world, clock, nanos, periodNanos);
+            case Correction(long ppb) -> clock -> clock.slew(ppb);
+            case Frozen _ -> ClockControl::freeze;
+        };
     }
 
     private static void strobe(World world, ClockControl clock, long nanos, long periodNanos) {
@@ -267,17 +260,14 @@ public record ClockFault(List<String> targets, Trouble trouble, Back back) imple
 
     /** The end of the label, which suits one clock or several. */
     private String state() {
-        if (trouble instanceof Drift drift) {
-            return "running " + Shares.percent(Math.abs(drift.share()))
-                    + (drift.share() < 0 ? " slow" : " fast");
-        }
-        if (trouble instanceof Jump jump) {
-            return (jump.nanos() < 0 ? "set back by " : "set ahead by ")
-                    + SimTime.length(jump.nanos());
-        }
-        if (trouble instanceof Strobe strobe) {
-            return "jumping back and forth by " + SimTime.length(strobe.nanos());
-        }
-        return trouble instanceof Correction ? "returning to the true time" : "standing still";
+        return switch (trouble) {
+            case Drift(double share) ->
+                "running " + Shares.percent(Math.abs(share)) + (share < 0 ? " slow" : " fast");
+            case Jump(long nanos) ->
+                (nanos < 0 ? "set back by " : "set ahead by ") + SimTime.length(nanos);
+            case Strobe strobe -> "jumping back and forth by " + SimTime.length(strobe.nanos());
+            case Correction _ -> "returning to the true time";
+            case Frozen _ -> "standing still";
+        };
     }
 }

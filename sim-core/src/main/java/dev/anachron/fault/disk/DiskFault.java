@@ -167,94 +167,72 @@ public record DiskFault(List<String> targets, Trouble trouble) implements Fault 
                 ? new Strike(what, nodes, () -> disks.forEach(DiskControl::mend))
                 : Strike.instant(what, nodes);
         String disk = (nodes.size() > 1 ? "The disks of " : "The disk of ") + NodeId.list(nodes);
-        Strike told = strike.labelled(FaultWords.of("disk", nodes) + " " + state())
-                .told(
+        Strike narrated = strike.labelled(FaultWords.of("disk", nodes) + " " + state())
+                .withSentences(
                         disk + " " + began(nodes.size() > 1) + ".",
                         disk + (nodes.size() > 1 ? " were" : " was") + " in order again.");
-        return trouble instanceof Rot rot && !rot.detected() ? told.lying() : told;
+        return trouble instanceof Rot rot && !rot.detected()
+                ? narrated.markedAsFalsifying()
+                : narrated;
     }
 
     /** The sentence for the beginning, about one disk or several. */
     private String began(boolean several) {
-        if (trouble instanceof Rollback rollback) {
-            return (several ? "were" : "was") + " replaced by a copy that was "
-                    + SimTime.length(rollback.nanos()) + " old, to be used from the next start on";
-        }
-        if (trouble instanceof Lost lost) {
-            return "began to lose " + Shares.percent(lost.share())
-                    + " of the writes, which shows after a crash";
-        }
-        if (trouble instanceof Rot rot) {
-            return "lost " + Shares.percent(rot.share()) + " of the records"
-                    + (rot.detected() ? "" : ", and no checksum shows it");
-        }
-        if (trouble instanceof Slow slow) {
-            return "took longer for each write, by " + FaultWords.time(slow.more());
-        }
-        if (trouble instanceof Full) {
-            return several ? "were full" : "was full";
-        }
-        return trouble instanceof Stall
-                ? "stopped answering"
-                : "began to tear the last write at a power cut";
+        return switch (trouble) {
+            case Rollback(long nanos) ->
+                (several ? "were" : "was") + " replaced by a copy that was " + SimTime.length(nanos)
+                        + " old, to be used from the next start on";
+            case Lost(double share) ->
+                "began to lose " + Shares.percent(share)
+                        + " of the writes, which shows after a crash";
+            case Rot(double share, boolean detected) ->
+                "lost " + Shares.percent(share) + " of the records"
+                        + (detected ? "" : ", and no checksum shows it");
+            case Slow(Latency more) -> "took longer for each write, by " + FaultWords.time(more);
+            case Full _ -> several ? "were full" : "was full";
+            case Stall _ -> "stopped answering";
+            case Torn _ -> "began to tear the last write at a power cut";
+        };
     }
 
     private void befall(DiskControl disk) {
-        if (trouble instanceof Slow slow) {
-            disk.slow(slow.more());
-        } else if (trouble instanceof Stall) {
-            disk.stall();
-        } else if (trouble instanceof Full) {
-            disk.fill();
-        } else if (trouble instanceof Torn) {
-            disk.tear();
-        } else if (trouble instanceof Lost lost) {
-            disk.lose(lost.share());
-        } else if (trouble instanceof Rollback rollback) {
-            disk.rollBack(rollback.nanos());
-        } else if (trouble instanceof Rot rot) {
-            disk.rot(rot.share(), rot.detected());
+        switch (trouble) {
+            case Slow(Latency more) -> disk.slow(more);
+            case Stall _ -> disk.stall();
+            case Full _ -> disk.fill();
+            case Torn _ -> disk.tear();
+            case Lost(double share) -> disk.lose(share);
+            case Rollback(long nanos) -> disk.rollBack(nanos);
+            case Rot(double share, boolean detected) -> disk.rot(share, detected);
         }
     }
 
     private String what() {
-        if (trouble instanceof Slow slow) {
-            return "slower by " + slow.more().text();
-        }
-        if (trouble instanceof Lost lost) {
-            return "loses " + Shares.percent(lost.share()) + " of its writes";
-        }
-        if (trouble instanceof Rollback rollback) {
-            return "goes back by " + SimTime.span(rollback.nanos()) + " at the next start";
-        }
-        if (trouble instanceof Rot rot) {
-            return "rots by " + Shares.percent(rot.share())
-                    + (rot.detected() ? "" : ", undetected");
-        }
-        if (trouble instanceof Stall) {
-            return "stalls";
-        }
-        return trouble instanceof Full ? "is full" : "tears writes at the next power cut";
+        return switch (trouble) {
+            case Slow(Latency more) -> "slower by " + more.text();
+            case Lost(double share) -> "loses " + Shares.percent(share) + " of its writes";
+            case Rollback(long nanos) ->
+                "goes back by " + SimTime.span(nanos) + " at the next start";
+            case Rot(double share, boolean detected) ->
+                "rots by " + Shares.percent(share) + (detected ? "" : ", undetected");
+            case Stall _ -> "stalls";
+            case Full _ -> "is full";
+            case Torn _ -> "tears writes at the next power cut";
+        };
     }
 
     /** The end of the label, which suits one disk or several. */
     private String state() {
-        if (trouble instanceof Slow slow) {
-            return "slower by " + FaultWords.time(slow.more());
-        }
-        if (trouble instanceof Lost lost) {
-            return "losing " + FaultWords.share(lost.share(), "writes");
-        }
-        if (trouble instanceof Rollback rollback) {
-            return "set back by " + SimTime.length(rollback.nanos()) + " at the next start";
-        }
-        if (trouble instanceof Rot rot) {
-            return "losing " + FaultWords.share(rot.share(), "records")
-                    + (rot.detected() ? "" : " unnoticed");
-        }
-        if (trouble instanceof Stall) {
-            return "not answering";
-        }
-        return trouble instanceof Full ? "without space" : "tearing a write at the next power cut";
+        return switch (trouble) {
+            case Slow(Latency more) -> "slower by " + FaultWords.time(more);
+            case Lost(double share) -> "losing " + FaultWords.share(share, "writes");
+            case Rollback(long nanos) ->
+                "set back by " + SimTime.length(nanos) + " at the next start";
+            case Rot(double share, boolean detected) ->
+                "losing " + FaultWords.share(share, "records") + (detected ? "" : " unnoticed");
+            case Stall _ -> "not answering";
+            case Full _ -> "without space";
+            case Torn _ -> "tearing a write at the next power cut";
+        };
     }
 }

@@ -44,6 +44,6 @@ public record PowerCut(List<String> targets) implements Fault {
                         nodes,
                         () -> nodes.forEach(world::endCrash))
                 .labelled("power cut at " + FaultWords.parties(nodes))
-                .told(NodeId.list(nodes) + " lost power.", "");
+                .withSentences(NodeId.list(nodes) + " lost power.", "");
     }
 }

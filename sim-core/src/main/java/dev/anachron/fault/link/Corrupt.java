@@ -43,8 +43,8 @@ public record Corrupt(double share, boolean undetected) implements LinkEffect {
     }
 
     @Override
-    public Fault.Strike told(Fault.Strike strike, String messages) {
-        return undetected ? strike.lying() : strike;
+    public Fault.Strike narrated(Fault.Strike strike, String messages) {
+        return undetected ? strike.markedAsFalsifying() : strike;
     }
 
     @Override

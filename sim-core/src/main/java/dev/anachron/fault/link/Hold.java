@@ -49,11 +49,11 @@ public record Hold(String name, long atMost) implements LinkEffect {
     }
 
     @Override
-    public Fault.Strike told(Fault.Strike strike, String messages) {
+    public Fault.Strike narrated(Fault.Strike strike, String messages) {
         String held = atMost == Long.MAX_VALUE
                 ? "Messages "
                 : "At most " + Counts.of(atMost, "message") + " ";
-        return strike.told(
+        return strike.withSentences(
                 held + messages + (atMost == 1 ? " was" : " were") + " held back from here on.",
                 "The messages " + messages + " that had been held back went on, all at once.");
     }

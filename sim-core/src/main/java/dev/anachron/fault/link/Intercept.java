@@ -91,14 +91,14 @@ public record Intercept(Filter filter, long nth, Then then) implements Fault {
         if (selected.size() < nth) {
             return Strike.instant("interception of nothing " + which.text(world), List.of())
                     .labelled("interception of " + which.label(world))
-                    .told("No message " + which.told(world) + " was intercepted.", "");
+                    .withSentences("No message " + which.inWords(world) + " was intercepted.", "");
         }
-        Envelope one = selected.get((int) nth - 1);
-        String message = one.message().type() + " from " + one.from().owner() + " to "
-                + one.to().owner();
+        Envelope envelope = selected.get((int) nth - 1);
+        String message = envelope.message().type() + " from " + envelope.from().owner() + " to "
+                + envelope.to().owner();
         String what = "interception to " + Spelling.of(then) + " " + message;
         world.intercept(
-                one,
+                envelope,
                 switch (then) {
                     case LOSE -> new DeliveryDecision.Drop(what);
                     case HOLD -> new DeliveryDecision.Hold();
@@ -107,10 +107,10 @@ public record Intercept(Filter filter, long nth, Then then) implements Fault {
         String effect = then.like.label();
         return new Strike(
                         what,
-                        List.of(one.from().owner(), one.to().owner()),
+                        List.of(envelope.from().owner(), envelope.to().owner()),
                         lasts() ? world::release : null)
                 .labelled("one " + message + " " + effect)
-                .told(
+                .withSentences(
                         "One " + message + " was " + effect + " on its way.",
                         lasts() ? "The " + message + " that had been held back went on." : "");
     }

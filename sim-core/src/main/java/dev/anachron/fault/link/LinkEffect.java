@@ -10,13 +10,13 @@ import java.util.List;
 
 /** An effect of a fault on messages. */
 public interface LinkEffect {
-    /** What it does. */
+    /** What the effect does. */
     FaultType type();
 
     /** The failures that it causes. */
     List<FailureMode> failureModes();
 
-    /** Its notation in the trace: {@code loss of 10%}. */
+    /** The notation of this effect in the trace: {@code loss of 10%}. */
     String text();
 
     /** What happens to the messages, in words: {@code delayed by 80 ms}. */
@@ -37,7 +37,7 @@ public interface LinkEffect {
      *
      * @param messages the affected messages: {@code of the 2nd Get from n1 to n2}
      */
-    default Fault.Strike told(Fault.Strike strike, String messages) {
+    default Fault.Strike narrated(Fault.Strike strike, String messages) {
         return strike;
     }
 

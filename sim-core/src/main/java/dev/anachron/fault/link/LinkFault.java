@@ -55,12 +55,12 @@ public record LinkFault(Filter filter, LinkEffect effect) implements Fault {
         String what = effect.text() + " " + which.text(world);
         LinkRule rule = new Selective(which, effect.rule(world.random(), what), effect.stopsAll());
         world.install(rule);
-        String messages = which.told(world);
-        return effect.told(
+        String messages = which.inWords(world);
+        return effect.narrated(
                 new Strike(what, which.parties(), () -> world.remove(rule))
                         .labelled(FaultWords.share(effect.share(), which.label(world)) + " "
                                 + effect.label())
-                        .told(
+                        .withSentences(
                                 "From here on, " + FaultWords.share(effect.share(), "messages ")
                                         + messages + " were " + effect.label() + ".",
                                 "Messages " + messages + " were no longer " + effect.label() + "."),

@@ -93,9 +93,9 @@ public record Loss(double share, double burst) implements LinkEffect {
     }
 
     @Override
-    public Fault.Strike told(Fault.Strike strike, String messages) {
+    public Fault.Strike narrated(Fault.Strike strike, String messages) {
         String bursts = burst == 0 ? "" : ", in bursts of " + plain(burst) + " on average";
-        return strike.told(
+        return strike.withSentences(
                 "From here on, " + (share >= 1 ? "all" : Shares.percent(share) + " of the")
                         + " messages " + messages + " were lost" + bursts + ".",
                 "The loss of " + (share >= 1 ? "all" : Shares.percent(share) + " of the")

@@ -68,8 +68,8 @@ record LostConnections(double probability) implements LinkEffect {
         }
 
         /** The name of the connection, which is the same in both directions. */
-        private static String pair(NodeId one, NodeId other) {
-            return one.compareTo(other) < 0 ? one + "-" + other : other + "-" + one;
+        private static String pair(NodeId node, NodeId other) {
+            return node.compareTo(other) < 0 ? node + "-" + other : other + "-" + node;
         }
     }
 }

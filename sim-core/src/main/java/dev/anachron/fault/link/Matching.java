@@ -38,12 +38,12 @@ record Matching(
         return new Matching(filter, from, to, new LinkedHashSet<>(from), new LinkedHashSet<>(to));
     }
 
-    /** Whether it may match messages from one party to another. */
+    /** Whether this filter may match messages from one party to another. */
     boolean matches(NodeId sender, NodeId receiver) {
         return senders.contains(sender.owner()) && receivers.contains(receiver.owner());
     }
 
-    /** Whether it matches every message from one party to another. */
+    /** Whether this filter matches every message from one party to another. */
     boolean matchesAll(NodeId sender, NodeId receiver) {
         return matches(sender, receiver)
                 && filter.number() == null
@@ -79,7 +79,7 @@ record Matching(
      * The filter within a sentence: {@code of type AppendEntries with term=3 from n1 to n2 and n3}. A
      * side that includes all parties is left out.
      */
-    String told(World world) {
+    String inWords(World world) {
         String types = String.join(" and ", filter.types());
         String number = filter.number() == null ? "" : "with number " + filter.number() + " ";
         return (types.isEmpty() ? "" : "of type " + types + " ")

@@ -30,8 +30,8 @@ public record Replay(double share) implements LinkEffect {
     }
 
     @Override
-    public Fault.Strike told(Fault.Strike strike, String messages) {
-        return strike.told(
+    public Fault.Strike narrated(Fault.Strike strike, String messages) {
+        return strike.withSentences(
                 "From here on, the network kept copies of "
                         + (share < 1 ? Shares.percent(share) + " of the " : "the ") + "messages "
                         + messages + ".",

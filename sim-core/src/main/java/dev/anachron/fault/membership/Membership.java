@@ -49,7 +49,7 @@ public record Membership(List<String> add, List<String> remove) implements Fault
         return Strike.instant(what, concerned)
                 .labelled("request to " + (added.isEmpty() ? "remove " : "add ")
                         + FaultWords.parties(concerned))
-                .told(
+                .withSentences(
                         "The leader was told to " + (added.isEmpty() ? "remove " : "add ")
                                 + NodeId.list(concerned) + ".",
                         "");

@@ -38,6 +38,6 @@ public record Transfer(List<String> targets) implements Fault {
         to.forEach(node -> world.administer(new Administer.TransferLeadership(node)));
         return Strike.instant("transfer leadership to " + Targets.text(to), to)
                 .labelled("request to hand over to " + FaultWords.parties(to))
-                .told("The leader was told to hand over to " + NodeId.list(to) + ".", "");
+                .withSentences("The leader was told to hand over to " + NodeId.list(to) + ".", "");
     }
 }

@@ -43,6 +43,6 @@ public record Crash(List<String> targets) implements Fault {
         return new Strike(
                         "crash " + Targets.text(nodes), nodes, () -> nodes.forEach(world::endCrash))
                 .labelled("crash of " + FaultWords.parties(nodes))
-                .toldByProcesses();
+                .withoutSentences();
     }
 }

@@ -92,7 +92,7 @@ public record Failovers(List<String> targets, int behind, long withinNanos, long
                         List.of(),
                         rounds::end)
                 .labelled("repeated crashes of the leader")
-                .told(
+                .withSentences(
                         "From here on, the leader crashed again and again.",
                         "The leader was left alone again.");
     }
@@ -168,7 +168,7 @@ public record Failovers(List<String> targets, int behind, long withinNanos, long
             letCatchUp();
             NodeId leader = victim;
             if (leader == null || !Targets.resolve(world, plan.targets).contains(leader)) {
-                begin(); // it was deposed in the meantime
+                begin(); // the leader was deposed in the meantime
                 return;
             }
             world.crash(leader);

@@ -106,7 +106,7 @@ public record Gc(
                 : FaultWords.parties(nodes);
         return new Strike(what, nodes, () -> nodes.forEach(node -> world.resume(node, timersFirst)))
                 .labelled("repeated pauses of " + whose + ", each for " + FaultWords.time(pause))
-                .toldByProcesses();
+                .withoutSentences();
     }
 
     /** The series of pauses of one strike. */

@@ -69,6 +69,6 @@ public record Pause(List<String> targets, boolean withinHandler, boolean timersF
                         () -> nodes.forEach(node -> world.resume(node, timersFirst)))
                 .labelled("pause of " + FaultWords.parties(nodes)
                         + (withinHandler ? " in the middle of a step" : ""))
-                .toldByProcesses();
+                .withoutSentences();
     }
 }

@@ -39,6 +39,6 @@ public record Restart(List<String> targets) implements Fault {
         nodes.forEach(world::restart);
         return Strike.instant("restart " + Targets.text(nodes), nodes)
                 .labelled("restart of " + FaultWords.parties(nodes))
-                .toldByProcesses();
+                .withoutSentences();
     }
 }

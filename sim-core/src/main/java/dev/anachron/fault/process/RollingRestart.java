@@ -63,12 +63,12 @@ public record RollingRestart(List<String> targets, long downNanos, long everyNan
                 + " down, every " + SimTime.span(everyNanos) + ")";
         String label = "rolling restart of " + FaultWords.parties(nodes);
         if (nodes.isEmpty()) {
-            return Strike.instant(what, nodes).labelled(label).toldByProcesses();
+            return Strike.instant(what, nodes).labelled(label).withoutSentences();
         }
         restart(world, nodes, node -> {});
         return new Strike(what, nodes, () -> nodes.forEach(world::endCrash))
                 .labelled(label)
-                .toldByProcesses();
+                .withoutSentences();
     }
 
     void restart(World world, List<NodeId> nodes, Consumer<NodeId> whileDown) {

@@ -56,7 +56,7 @@ public record Slow(List<String> targets, double times) implements Fault {
                         nodes,
                         () -> nodes.forEach(world::slowNoMore))
                 .labelled("slowdown of " + FaultWords.parties(nodes) + " by a factor of " + factor)
-                .told(
+                .withSentences(
                         "From here on, " + who + " took " + factor + " times as long for all work.",
                         "From here on, " + who + " worked at normal speed again.");
     }

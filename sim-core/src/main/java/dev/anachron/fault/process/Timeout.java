@@ -55,6 +55,6 @@ public record Timeout(List<String> targets, String timer) implements Fault {
         String fired = timer.isEmpty() ? "The next timer" : "The timer " + timer;
         return Strike.instant("timeout" + which + " at " + Targets.text(parties), parties)
                 .labelled("early timeout" + which + " at " + FaultWords.parties(parties))
-                .told(fired + " of " + NodeId.list(parties) + " fired early.", "");
+                .withSentences(fired + " of " + NodeId.list(parties) + " fired early.", "");
     }
 }

@@ -74,7 +74,7 @@ public record Upgrade(
                 + SimTime.span(downNanos) + " down, every " + SimTime.span(everyNanos)
                 + (backNanos == 0 ? "" : ", back after " + SimTime.span(backNanos)) + ")";
         if (nodes.isEmpty()) {
-            return Strike.instant(what, nodes).labelled(label(nodes)).toldByProcesses();
+            return Strike.instant(what, nodes).labelled(label(nodes)).withoutSentences();
         }
         List<NodeId> upgraded = nodes.subList(0, turns(nodes.size()));
         restart(world, upgraded, version);
@@ -83,7 +83,7 @@ public record Upgrade(
         }
         return new Strike(what, nodes, () -> nodes.forEach(world::endCrash))
                 .labelled(label(upgraded))
-                .told(
+                .withSentences(
                         "The upgrade of " + NodeId.list(upgraded) + " to version " + version
                                 + " began"
                                 + (upgraded.size() > 1 ? ", one after the other" : "")

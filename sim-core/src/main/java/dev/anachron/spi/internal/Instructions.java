@@ -18,7 +18,7 @@ public interface Instructions {
             this.effect = effect;
         }
 
-        /** Its name among the effects of a fault. */
+        /** The name of this failure among the effects of a fault. */
         public String effect() {
             return effect;
         }

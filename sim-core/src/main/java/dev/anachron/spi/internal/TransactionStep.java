@@ -8,7 +8,7 @@ import java.util.List;
 
 /** What a node did for a transaction, with the rule that it followed. */
 public sealed interface TransactionStep {
-    /** It chose the time of the last commit that reads will see. */
+    /** The node chose the time of the last commit that reads will see. */
     record Snapshot(long time, Source source) implements TransactionStep {
         /** Where the time came from. */
         public enum Source {
@@ -19,7 +19,7 @@ public sealed interface TransactionStep {
         }
     }
 
-    /** It executed a statement. */
+    /** The node executed a statement. */
     record Executed(List<Action> actions, Guard guard) implements TransactionStep {}
 
     /** What protects a statement from other transactions. */
@@ -52,7 +52,7 @@ public sealed interface TransactionStep {
     record Waited(String target, List<AttemptId> blockers, boolean held)
             implements TransactionStep {}
 
-    /** It chose the transaction as the victim of a deadlock, in which each one waits for the next. */
+    /** The node chose the transaction as the victim of a deadlock, in which each one waits for the next. */
     record Victim(List<AttemptId> cycle) implements TransactionStep {}
 
     /** The coordinator asked these nodes or shards for their votes. */
@@ -67,7 +67,7 @@ public sealed interface TransactionStep {
     /** The coordinator began to wait until the time of the commit is past on all clocks. */
     record CommitWait(long nanos) implements TransactionStep {}
 
-    /** It decided to commit, at this time of the snapshots. */
+    /** The node decided to commit, at this time of the snapshots. */
     record Committed(long time, Validation validation, Decision decision)
             implements TransactionStep {}
 
@@ -102,7 +102,7 @@ public sealed interface TransactionStep {
     /** The coordinator answered a participant with an abort, since it has no record of the transaction. */
     record PresumedAbort(NodeId participant) implements TransactionStep {}
 
-    /** It learned that a majority has accepted an abort. */
+    /** The node learned that a majority has accepted an abort. */
     record AbortChosen() implements TransactionStep {}
 
     /** A participant undid its part, and released the locks. */
@@ -126,15 +126,15 @@ public sealed interface TransactionStep {
         DEADLOCK,
         /** An object has changed since the snapshot. */
         CHANGED,
-        /** It has missed a write, and might not be serializable. */
+        /** The transaction has missed a write, and might not be serializable. */
         DANGEROUS,
-        /** Its commit needed a lock of another transaction. */
+        /** The commit needed a lock of another transaction. */
         LOCKED,
         TIME_OUT,
         /** A participant no longer has its statements. */
         FORGOTTEN,
         MAJORITY,
-        /** Its client has sent the next transaction. */
+        /** The client has sent the next transaction. */
         GIVEN_UP
     }
 }

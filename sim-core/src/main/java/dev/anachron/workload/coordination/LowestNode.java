@@ -152,7 +152,7 @@ public final class LowestNode implements Recipe {
         context.ask(Verb.CHILDREN, parent, false);
     }
 
-    /** One that has the lock has left the queue: a second answer about it changes nothing. */
+    /** A client that has the lock has left the queue: a second answer about it changes nothing. */
     @Override
     public void answered(ZnodeRequest asked, Value answer, Version changed, RecipeContext context) {
         if (phase == Phase.CREATING || phase == Phase.WAITING) {
@@ -173,7 +173,7 @@ public final class LowestNode implements Recipe {
             token = changed.position();
             hold(context);
         } else if (asked.verb() == Verb.EXISTS && answer.equals(Value.of(false))) {
-            list(context); // it has gone since the list was made
+            list(context); // the watched node has gone since the list was made
         } else if (asked.watch()) {
             context.waits(to -> to.value(
                     "the deletion of /" + asked.key() + ", a node before its own that it watched"));

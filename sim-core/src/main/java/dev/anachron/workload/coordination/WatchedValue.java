@@ -41,7 +41,7 @@ public final class WatchedValue implements Recipe {
 
     private Value value = Value.NIL;
     private Version version = Version.NONE;
-    /** Whether it has read the value at least once. */
+    /** Whether the client has read the value at least once. */
     private boolean known;
 
     private WatchedValue(Settings settings) {
@@ -101,7 +101,7 @@ public final class WatchedValue implements Recipe {
         }
     }
 
-    // Its use
+    // Using the client's copy
 
     @Override
     public void worked(RecipeContext context) {

@@ -75,7 +75,7 @@ public final class KafkaWorkload implements Workload {
             offsets = new TreeMap<>();
         }
         return new LogRequest.ListOffsets(LongStream.range(0, keys)
-                .mapToObj(one -> RegisterWorkload.keyName(active.at(one)))
+                .mapToObj(index -> RegisterWorkload.keyName(active.at(index)))
                 .toList());
     }
 

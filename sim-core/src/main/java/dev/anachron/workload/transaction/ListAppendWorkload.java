@@ -33,7 +33,7 @@ public final class ListAppendWorkload extends TransactionWorkload {
             false,
             (settings, client) -> new ListAppendWorkload(settings, client, Statement.Append::new));
 
-    /** The same with registers, whose values show less of their order. */
+    /** Transactions like those of list-append, but on registers, whose values show less of their order. */
     public static final WorkloadKind RW_REGISTER = new WorkloadKind(
             "rw-register",
             "Transactions that read and write registers; every written value is unique.",
