@@ -68,8 +68,11 @@ final class Cache implements Node {
     /** A client with its request, or another cache with the time of its fetch. */
     private record Asker(NodeId who, @Nullable Request request, long sinceNanos) {}
 
+    /** The timers of a cache. */
+    sealed interface CacheTimer extends Timer {}
+
     /** There was no answer to a fetch. */
-    record FetchAgain(String key) implements Timer {
+    record FetchAgain(String key) implements CacheTimer {
         @Override
         public void describe(Description to) {
             to.word("FetchAgain").key(key);
@@ -77,7 +80,7 @@ final class Cache implements Node {
     }
 
     /** Time to tell another cache. */
-    record GossipDue() implements Timer {
+    record GossipDue() implements CacheTimer {
         static final GossipDue ONLY = new GossipDue();
 
         @Override
@@ -113,14 +116,17 @@ final class Cache implements Node {
     public void onMessage(NodeId from, Message message, Outbox out) {
         if (message instanceof Request request) {
             onRequest(request, out);
-        } else if (message instanceof Fetch fetch) {
-            ask(fetch.key(), new Asker(from, null, fetch.sinceNanos()), out);
-        } else if (message instanceof Fetched fetched) {
-            onFetched(fetched.copy(), fetched.sinceNanos(), out);
-        } else if (message instanceof Invalidate change) {
-            onInvalidate(change, out);
-        } else if (message instanceof Gossip gossip) {
-            gossip.copies().forEach(copy -> hear(copy, out));
+        } else if (message instanceof CacheMessage ofPeer) {
+            onPeerMessage(from, ofPeer, out);
+        }
+    }
+
+    private void onPeerMessage(NodeId from, CacheMessage message, Outbox out) {
+        switch (message) {
+            case Fetch fetch -> ask(fetch.key(), new Asker(from, null, fetch.sinceNanos()), out);
+            case Fetched fetched -> onFetched(fetched.copy(), fetched.sinceNanos(), out);
+            case Invalidate change -> onInvalidate(change, out);
+            case Gossip gossip -> gossip.copies().forEach(copy -> hear(copy, out));
         }
     }
 
@@ -187,7 +193,7 @@ final class Cache implements Node {
     // Answers
 
     /**
-     * Its age counts from the moment at which the cache asked, since the value may have changed right
+     * The copy's age counts from the moment at which the cache asked, since the value may have changed right
      * after the origin gave it away (RFC 9111, section 4.2.3).
      */
     private void onFetched(CachedValue copy, long sinceNanos, Outbox out) {
@@ -260,23 +266,28 @@ final class Cache implements Node {
 
     @Override
     public void onTimer(Timer timer, Outbox out) {
-        if (timer instanceof FetchAgain again) {
-            onNoAnswer(again.key(), out);
-        } else {
-            List<NodeId> caches = context.peers().stream()
-                    .filter(node -> !node.equals(context.nodes().getFirst()))
-                    .toList();
-            List<CachedValue> copies = new ArrayList<>();
-            entries.forEach((key, entry) -> {
-                if (age(entry) < ttlNanos) {
-                    copies.add(new CachedValue(key, entry.value(), entry.version(), age(entry)));
-                }
-            });
-            if (!caches.isEmpty() && !copies.isEmpty()) {
-                out.send(context.random().pick(caches), new Gossip(copies));
+        if (timer instanceof CacheTimer due) {
+            switch (due) {
+                case FetchAgain again -> onNoAnswer(again.key(), out);
+                case GossipDue _ -> onGossipDue(out);
             }
-            out.setTimer(GossipDue.ONLY, gossipNanos);
         }
+    }
+
+    private void onGossipDue(Outbox out) {
+        List<NodeId> caches = context.peers().stream()
+                .filter(node -> !node.equals(context.nodes().getFirst()))
+                .toList();
+        List<CachedValue> copies = new ArrayList<>();
+        entries.forEach((key, entry) -> {
+            if (age(entry) < ttlNanos) {
+                copies.add(new CachedValue(key, entry.value(), entry.version(), age(entry)));
+            }
+        });
+        if (!caches.isEmpty() && !copies.isEmpty()) {
+            out.send(context.random().pick(caches), new Gossip(copies));
+        }
+        out.setTimer(GossipDue.ONLY, gossipNanos);
     }
 
     /** An old answer can be better than none (RFC 8767). */

@@ -68,15 +68,26 @@ final class Origin implements Node {
 
     @Override
     public void onMessage(NodeId from, Message message, Outbox out) {
-        if (message instanceof Fetch fetch) {
-            Store.Cell cell = store.read(fetch.key());
-            out.send(
-                    from,
-                    new Fetched(
-                            new CachedValue(fetch.key(), cell.value(), cell.version(), 0),
-                            fetch.sinceNanos()));
-        } else if (message instanceof Request request) {
+        if (message instanceof Request request) {
             onRequest(request, out);
+        } else if (message instanceof CacheMessage ofPeer) {
+            onPeerMessage(from, ofPeer, out);
+        }
+    }
+
+    private void onPeerMessage(NodeId from, CacheMessage message, Outbox out) {
+        switch (message) {
+            case Fetch fetch -> {
+                Store.Cell cell = store.read(fetch.key());
+                out.send(
+                        from,
+                        new Fetched(
+                                new CachedValue(fetch.key(), cell.value(), cell.version(), 0),
+                                fetch.sinceNanos()));
+            }
+            case CacheMessage.Fetched _,
+                    CacheMessage.Invalidate _,
+                    CacheMessage.Gossip _ -> {} // for caches
         }
     }
 

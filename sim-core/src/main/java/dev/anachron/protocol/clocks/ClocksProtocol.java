@@ -53,8 +53,8 @@ public final class ClocksProtocol implements Protocol {
     }
 
     @Override
-    public List<Objection> incompatibilities(Settings one, Settings other) {
-        return one.choice("clock").equals(other.choice("clock"))
+    public List<Objection> incompatibilities(Settings settings, Settings other) {
+        return settings.choice("clock").equals(other.choice("clock"))
                 ? List.of()
                 : List.of(
                         new Objection(

@@ -11,7 +11,7 @@ import java.util.List;
 /**
  * An order, and the generals that passed it on.
  *
- * @param instance its number among the commander's orders
+ * @param instance the order's number among the commander's orders
  * @param path the commander first, its sender last; each says that the one before told him the plan
  */
 record Order(long instance, List<NodeId> path, Plan plan) implements Message, OralMessage {

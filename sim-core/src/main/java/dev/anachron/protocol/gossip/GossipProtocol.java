@@ -108,19 +108,23 @@ public final class GossipProtocol implements Protocol {
     @Override
     public List<Objection> objections(Deployment deployment, Demand demand) {
         List<Objection> objections = new ArrayList<>();
-        if (demand instanceof Demand.Run) {
-            if (deployment.settings().duration("interval") <= 0) {
-                objections.add(new Objection("interval", "'interval' is 0ms; expected more"));
+        switch (demand) {
+            case Demand.Run _ -> {
+                if (deployment.settings().duration("interval") <= 0) {
+                    objections.add(new Objection("interval", "'interval' is 0ms; expected more"));
+                }
+                if (deployment.settings().number("partners") <= 0) {
+                    objections.add(
+                            new Objection("partners", "'partners' is 0; expected 1 or more"));
+                }
             }
-            if (deployment.settings().number("partners") <= 0) {
-                objections.add(new Objection("partners", "'partners' is 0; expected 1 or more"));
-            }
-        } else if (demand instanceof Demand.Conditions) {
-            objections.add(new Objection(
-                    "replicas that merge their states cannot test a condition; expected for example"
-                            + " protocol: raft"));
-        } else if (demand instanceof Demand.MixedTypes) {
-            objections.add(new Objection("replicas merge each object by its one type"));
+            case Demand.Conditions _ ->
+                objections.add(new Objection(
+                        "replicas that merge their states cannot test a condition; expected for example"
+                                + " protocol: raft"));
+            case Demand.MixedTypes _ ->
+                objections.add(new Objection("replicas merge each object by its one type"));
+            default -> {}
         }
         return objections;
     }

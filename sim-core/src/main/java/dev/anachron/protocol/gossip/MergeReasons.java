@@ -5,10 +5,10 @@ import dev.anachron.base.crdt.ReplicatedObjects;
 import dev.anachron.spi.Outbox;
 
 /** Says what a naive merge has dropped, for stories. Nothing here changes a run. */
-record MergeReasons(Rules rules, SavedState mine, SavedState its, SavedState both) {
+record MergeReasons(Rules rules, SavedState mine, SavedState theirs, SavedState both) {
 
     void tell(NodeId from, Outbox out) {
-        ReplicatedObjects right = mine.objects().merge(its.objects());
+        ReplicatedObjects right = mine.objects().merge(theirs.objects());
         for (String key : both.newest().keySet()) {
             if (sharesCount(key) || !right.value(key).equals(both.objects().value(key))) {
                 out.refuses(from, to -> to.value(rule(key) + values(key)));
@@ -20,8 +20,8 @@ record MergeReasons(Rules rules, SavedState mine, SavedState its, SavedState bot
     private boolean sharesCount(String key) {
         return rules.bugs().contains(Bug.SHARED_COUNT)
                 && mine.objects().counters().containsKey(key)
-                && its.objects().counters().containsKey(key)
-                && !mine.newest(key).equals(its.newest(key));
+                && theirs.objects().counters().containsKey(key)
+                && !mine.newest(key).equals(theirs.newest(key));
     }
 
     private String rule(String key) {
@@ -42,7 +42,7 @@ record MergeReasons(Rules rules, SavedState mine, SavedState its, SavedState bot
     private String values(String key) {
         return both.objects().count() == 1 && both.objects().counters().containsKey(key)
                 ? " (" + mine.objects().value(key).text() + " and "
-                        + its.objects().value(key).text() + " gave "
+                        + theirs.objects().value(key).text() + " gave "
                         + both.objects().value(key).text() + ")"
                 : "";
     }

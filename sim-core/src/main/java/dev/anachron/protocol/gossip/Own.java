@@ -10,7 +10,7 @@ import dev.anachron.spi.Durable;
 /**
  * A client's change, at the replica that received it.
  *
- * @param version its time and the replica's number
+ * @param version the time of the change, and the replica's number
  * @param answer the answer to the client, for repeated requests
  */
 record Own(Version version, NodeId client, long serial, Update update, Value answer)

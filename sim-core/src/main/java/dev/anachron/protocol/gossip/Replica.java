@@ -57,15 +57,15 @@ final class Replica implements Node {
 
     /** The exchange between two replicas (Demers and others, 1987, section 1.3). */
     enum Style {
-        /** It sends its state. */
+        /** A replica sends its state to its partner. */
         PUSH,
-        /** It asks for the other one's state. */
+        /** A replica asks for its partner's state. */
         PULL,
-        /** It does both. */
+        /** A replica sends its state, and asks for its partner's. */
         PUSH_PULL
     }
 
-    /** It is time for the next exchange. */
+    /** The next exchange is due. */
     record GossipDue() implements Timer {
         static final GossipDue ONLY = new GossipDue();
 
@@ -175,20 +175,25 @@ final class Replica implements Node {
     public void onMessage(NodeId from, Message message, Outbox out) {
         if (message instanceof Request request) {
             onRequest(request, out);
-        } else if (message instanceof Push push) {
-            merge(from, push.kept(), out);
-        } else if (message instanceof Pull) {
-            out.send(from, new Push(kept));
+        } else if (message instanceof GossipMessage ofPeer) {
+            onPeerMessage(from, ofPeer, out);
         }
     }
 
-    private void merge(NodeId from, SavedState its, Outbox out) {
-        SavedState both = kept.merge(its, rules);
+    private void onPeerMessage(NodeId from, GossipMessage message, Outbox out) {
+        switch (message) {
+            case Push push -> merge(from, push.kept(), out);
+            case Pull _ -> out.send(from, new Push(kept));
+        }
+    }
+
+    private void merge(NodeId from, SavedState theirs, Outbox out) {
+        SavedState both = kept.merge(theirs, rules);
         if (!rules.keepsAll()) {
-            new MergeReasons(rules, kept, its, both).tell(from, out);
+            new MergeReasons(rules, kept, theirs, both).tell(from, out);
         }
         if (both.equals(kept)) {
-            kept = both; // it shares more memory with the other replica
+            kept = both; // the merged state shares more memory with the other replica
             return;
         }
         if (rules.keepsAll()) {
@@ -196,7 +201,7 @@ final class Replica implements Node {
                     .forEach(newer -> out.note(new Fact.Stored(newer.getValue(), Holding.BESIDE)));
         }
         if (rules.saves()) {
-            out.save(its);
+            out.save(theirs);
         }
         kept = both;
     }

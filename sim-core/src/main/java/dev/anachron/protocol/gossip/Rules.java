@@ -52,46 +52,49 @@ record Rules(Set<Bug> bugs) {
         return bugs.isEmpty();
     }
 
-    ReplicatedObjects merged(ReplicatedObjects mine, ReplicatedObjects its) {
-        ReplicatedObjects both = mine.merge(its);
+    ReplicatedObjects merged(ReplicatedObjects mine, ReplicatedObjects theirs) {
+        ReplicatedObjects both = mine.merge(theirs);
         return bugs.isEmpty()
                 ? both
                 : new ReplicatedObjects(
                         broken(Bug.GREATEST_SUM)
-                                ? Maps.union(mine.counters(), its.counters(), Rules::greater)
+                                ? Maps.union(mine.counters(), theirs.counters(), Rules::greater)
                                 : both.counters(),
                         both.growingSets(),
                         broken(Bug.UNION_OF_SETS)
-                                ? Maps.union(mine.sets(), its.sets(), Rules::union)
+                                ? Maps.union(mine.sets(), theirs.sets(), Rules::union)
                                 : both.sets(),
                         broken(Bug.FIRST_VALUE_STAYS)
                                 ? new LwwMap(Maps.union(
                                         mine.registers().entries(),
-                                        its.registers().entries(),
+                                        theirs.registers().entries(),
                                         (first, second) -> first))
                                 : both.registers(),
                         broken(Bug.ORDER_OF_ARRIVAL)
-                                ? Maps.union(mine.sequences(), its.sequences(), Rules::asItArrives)
+                                ? Maps.union(
+                                        mine.sequences(), theirs.sequences(), Rules::asItArrives)
                                 : both.sequences());
     }
 
-    private static PnCounter greater(PnCounter mine, PnCounter its) {
-        return its.sum() > mine.sum() ? its : mine;
+    private static PnCounter greater(PnCounter mine, PnCounter theirs) {
+        return theirs.sum() > mine.sum() ? theirs : mine;
     }
 
-    private static OrSet union(OrSet mine, OrSet its) {
+    private static OrSet union(OrSet mine, OrSet theirs) {
         return new OrSet(
-                Maps.union(mine.added(), its.added(), (first, second) -> first),
-                mine.seen().merge(its.seen()));
+                Maps.union(mine.added(), theirs.added(), (first, second) -> first),
+                mine.seen().merge(theirs.seen()));
     }
 
-    private static Rga asItArrives(Rga mine, Rga its) {
+    private static Rga asItArrives(Rga mine, Rga theirs) {
         List<Element> all = new ArrayList<>(mine.elements());
         Set<Version> known = new LinkedHashSet<>();
         all.forEach(own -> known.add(own.id()));
-        its.elements().stream().filter(element -> !known.contains(element.id())).forEach(all::add);
+        theirs.elements().stream()
+                .filter(element -> !known.contains(element.id()))
+                .forEach(all::add);
         return new Rga(all)
-                .without(its.elements().stream()
+                .without(theirs.elements().stream()
                         .filter(Element::erased)
                         .map(Element::id)
                         .toList());

@@ -27,7 +27,7 @@ sealed interface LabMessage extends Message {
         }
     }
 
-    /** It has them. */
+    /** A follower answers the leader's {@link Replicate} of this round. */
     record Replicated(long round) implements LabMessage {
         @Override
         public void describe(Description to) {

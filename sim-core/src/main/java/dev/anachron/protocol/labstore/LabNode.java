@@ -80,8 +80,11 @@ final class LabNode implements Node {
         }
     }
 
+    /** The timers of a node. */
+    sealed interface LabTimer extends Timer {}
+
     /** The leader makes itself heard. */
-    record HeartbeatDue() implements Timer {
+    record HeartbeatDue() implements LabTimer {
         @Override
         public void describe(Description to) {
             to.word("HeartbeatDue");
@@ -89,7 +92,7 @@ final class LabNode implements Node {
     }
 
     /** Has there been a leader since? */
-    record ElectionCheck() implements Timer {
+    record ElectionCheck() implements LabTimer {
         @Override
         public void describe(Description to) {
             to.word("ElectionCheck");
@@ -97,7 +100,7 @@ final class LabNode implements Node {
     }
 
     /** The requests to the others have failed or been answered. */
-    record PeersLate(long round) implements Timer {
+    record PeersLate(long round) implements LabTimer {
         @Override
         public void describe(Description to) {
             to.word("PeersLate").put("round", round);
@@ -128,19 +131,23 @@ final class LabNode implements Node {
 
     @Override
     public void onTimer(Timer timer, Outbox out) {
-        if (timer instanceof ElectionCheck) {
-            boolean silent = context.clock().nowNanos() - heardNanos >= electionNanos;
-            if (silent && !leads) {
-                elect(out);
+        if (timer instanceof LabTimer due) {
+            switch (due) {
+                case ElectionCheck _ -> {
+                    boolean silent = context.clock().nowNanos() - heardNanos >= electionNanos;
+                    if (silent && !leads) {
+                        elect(out);
+                    }
+                    out.setTimer(timer, electionNanos);
+                }
+                case HeartbeatDue _ -> {
+                    if (leads) {
+                        context.peers().forEach(peer -> out.send(peer, new Heartbeat(term)));
+                    }
+                    out.setTimer(timer, heartbeatNanos);
+                }
+                case PeersLate late -> finish(late.round(), out);
             }
-            out.setTimer(timer, electionNanos);
-        } else if (timer instanceof HeartbeatDue) {
-            if (leads) {
-                context.peers().forEach(peer -> out.send(peer, new Heartbeat(term)));
-            }
-            out.setTimer(timer, heartbeatNanos);
-        } else if (timer instanceof PeersLate late) {
-            finish(late.round(), out);
         }
     }
 
@@ -159,8 +166,8 @@ final class LabNode implements Node {
         }
     }
 
-    private void follow(NodeId from, long its) {
-        term = its;
+    private void follow(NodeId from, long leadersTerm) {
+        term = leadersTerm;
         leader = from;
         leads = false;
         heardNanos = context.clock().nowNanos();
@@ -174,30 +181,37 @@ final class LabNode implements Node {
 
     @Override
     public void onMessage(NodeId from, Message message, Outbox out) {
-        if (message instanceof Request request) {
-            onRequest(request, out);
-        } else if (message instanceof Heartbeat heartbeat) {
-            if (heartbeat.term() >= term) {
-                follow(from, heartbeat.term());
-            } else {
-                out.refuses(from, LATER_TERM);
+        switch (message) {
+            case LabMessage ofPeer -> onPeerMessage(from, ofPeer, out);
+            case Request request -> onRequest(request, out);
+            case ConnectionClosed _ ->
+                new LinkedHashMap<>(open)
+                        .forEach((number, round) -> settle(number, round, from, out));
+            default -> {}
+        }
+    }
+
+    private void onPeerMessage(NodeId from, LabMessage message, Outbox out) {
+        switch (message) {
+            case Heartbeat heartbeat -> {
+                if (heartbeat.term() >= term) {
+                    follow(from, heartbeat.term());
+                } else {
+                    out.refuses(from, LATER_TERM);
+                }
             }
-        } else if (message instanceof Replicate replicate) {
-            if (replicate.term() >= term) {
-                follow(from, replicate.term());
-                take(replicate.data(), out);
-            } else {
-                out.refuses(from, LATER_TERM);
+            case Replicate replicate -> {
+                if (replicate.term() >= term) {
+                    follow(from, replicate.term());
+                    take(replicate.data(), out);
+                } else {
+                    out.refuses(from, LATER_TERM);
+                }
+                out.send(from, new Replicated(replicate.round()));
             }
-            out.send(from, new Replicated(replicate.round()));
-        } else if (message instanceof Replicated replicated) {
-            heard(replicated.round(), from, null, out);
-        } else if (message instanceof Get get) {
-            out.send(from, new Got(get.round(), data.get(get.key())));
-        } else if (message instanceof Got got) {
-            heard(got.round(), from, got.cell(), out);
-        } else if (message instanceof ConnectionClosed) {
-            new LinkedHashMap<>(open).forEach((number, round) -> settle(number, round, from, out));
+            case Replicated replicated -> heard(replicated.round(), from, null, out);
+            case Get get -> out.send(from, new Got(get.round(), data.get(get.key())));
+            case Got got -> heard(got.round(), from, got.cell(), out);
         }
     }
 
@@ -244,7 +258,7 @@ final class LabNode implements Node {
         } else if (open.values().stream()
                 .anyMatch(round -> request.repeats(round.request)
                         && recognises(request, round.request.attempt()))) {
-            return; // it is at work on this one
+            return; // the node is already at work on this request
         } else if (request.command().readsOnly()) {
             read(request, out);
         } else if (leads) {

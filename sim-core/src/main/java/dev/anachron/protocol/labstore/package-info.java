@@ -1,6 +1,6 @@
 /**
  * A replicated store as students build it in a first lab: a leader with WRITE_QUORUM and READ_QUORUM.
- * It does what such code does, mistakes included, and each of them can be repaired by a setting. Read
+ * The store has the usual mistakes of such code, and a setting repairs each of them. Read
  * {@link dev.anachron.protocol.labstore.Repair} first.
  */
 @NullMarked

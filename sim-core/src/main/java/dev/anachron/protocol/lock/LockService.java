@@ -91,7 +91,7 @@ final class LockService implements Node {
             if (saved instanceof LockRecord.Given given) {
                 lastToken = given.token();
                 Hold hold = hold(given.lock(), given.client(), given.serial());
-                hold.given = true; // its client may have been told so before the restart
+                hold.given = true; // the client may have got the lock before the restart
                 holds.put(given.lock(), hold);
             } else if (saved instanceof LockRecord.Free free) {
                 holds.remove(free.lock());
@@ -115,8 +115,11 @@ final class LockService implements Node {
     public void onMessage(NodeId from, Message message, Outbox out) {
         if (message instanceof Request request) {
             onRequest(request, out);
-        } else if (message instanceof Registered registered) {
-            onRegistered(registered, out);
+        } else if (message instanceof LockMessage ofPeer) {
+            switch (ofPeer) {
+                case Registered registered -> onRegistered(registered, out);
+                case LockMessage.Register _ -> {} // for the storage
+            }
         }
     }
 

@@ -68,8 +68,11 @@ final class Storage implements Node {
     public void onMessage(NodeId from, Message message, Outbox out) {
         if (message instanceof Request request) {
             onRequest(request, out);
-        } else if (message instanceof Register register) {
-            register(register, out);
+        } else if (message instanceof LockMessage ofPeer) {
+            switch (ofPeer) {
+                case Register register -> register(register, out);
+                case LockMessage.Registered _ -> {} // for the lock service
+            }
         }
     }
 

@@ -60,9 +60,9 @@ public final class MultiPrimaryProtocol implements Protocol {
     }
 
     @Override
-    public List<Objection> incompatibilities(Settings one, Settings other) {
+    public List<Objection> incompatibilities(Settings settings, Settings other) {
         String merge = Spelling.of(Conflicts.MERGE);
-        return one.choice("conflicts").equals(merge)
+        return settings.choice("conflicts").equals(merge)
                         == other.choice("conflicts").equals(merge)
                 ? List.of()
                 : List.of(
@@ -112,16 +112,20 @@ public final class MultiPrimaryProtocol implements Protocol {
     public List<Objection> objections(Deployment deployment, Demand demand) {
         boolean merges =
                 deployment.settings().choice("conflicts").equals(Spelling.of(Conflicts.MERGE));
-        if (merges && demand instanceof Demand.MixedTypes) {
-            return List.of(new Objection("'conflicts: merge' merges each object by its one type"));
-        } else if (merges && demand instanceof Demand.Conditions) {
-            return List.of(new Objection(
-                    "objects that merge concurrent changes cannot test a condition; expected for"
-                            + " example conflicts: replay"));
-        }
-        return demand instanceof Demand.Run && deployment.settings().duration("exchange") <= 0
-                ? List.of(new Objection("exchange", "'exchange' is 0ms; expected more"))
-                : List.of();
+        return switch (demand) {
+            case Demand.MixedTypes _
+            when merges ->
+                List.of(new Objection("'conflicts: merge' merges each object by its one type"));
+            case Demand.Conditions _
+            when merges ->
+                List.of(new Objection(
+                        "objects that merge concurrent changes cannot test a condition; expected for"
+                                + " example conflicts: replay"));
+            case Demand.Run _
+            when deployment.settings().duration("exchange") <= 0 ->
+                List.of(new Objection("exchange", "'exchange' is 0ms; expected more"));
+            default -> List.of();
+        };
     }
 
     @Override

@@ -190,14 +190,23 @@ final class Primary implements Node {
     public void onMessage(NodeId from, Message message, Outbox out) {
         if (message instanceof Request request) {
             onRequest(request, out);
-        } else if (message instanceof Changes those) {
-            for (Change change : those.changes()) {
-                onChange(from, change, out);
+        } else if (message instanceof MultiPrimaryMessage ofPeer) {
+            onPeerMessage(from, ofPeer, out);
+        }
+    }
+
+    private void onPeerMessage(NodeId from, MultiPrimaryMessage message, Outbox out) {
+        switch (message) {
+            case Changes sent -> {
+                for (Change change : sent.changes()) {
+                    onChange(from, change, out);
+                }
             }
-        } else if (message instanceof Known its) {
-            List<Change> missing = changes.missingIn(its.versions());
-            if (!missing.isEmpty()) {
-                out.send(from, new Changes(missing));
+            case Known theirs -> {
+                List<Change> missing = changes.missingIn(theirs.versions());
+                if (!missing.isEmpty()) {
+                    out.send(from, new Changes(missing));
+                }
             }
         }
     }

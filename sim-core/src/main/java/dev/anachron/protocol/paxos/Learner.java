@@ -22,7 +22,7 @@ final class Learner {
     private final Rules rules;
     private final SortedMap<Long, Proposal> chosen = new TreeMap<>();
     private final SessionStore state = new SessionStore();
-    /** It knows what is chosen in every instance up to this one, and has executed it. */
+    /** The learner knows what is chosen in every instance up to this one, and has executed it. */
     private long upTo;
     /** The requests that this node answers as soon as they are executed, by client. */
     private final Map<NodeId, Request> waiting = new LinkedHashMap<>();
@@ -74,10 +74,10 @@ final class Learner {
     private void execute(Proposal next, Outbox out) {
         upTo = next.instance();
         Version at = applied();
-        if (next.value() instanceof ClientCommand its) {
-            boolean effective = state.apply(at, its.client(), its.serial(), its.command());
-            out.note(new Fact.Apply(at, its, its.command(), effective));
-            answer(its.client(), out);
+        if (next.value() instanceof ClientCommand asked) {
+            boolean effective = state.apply(at, asked.client(), asked.serial(), asked.command());
+            out.note(new Fact.Apply(at, asked, asked.command(), effective));
+            answer(asked.client(), out);
         } else {
             state.skip(at);
             out.note(new Fact.Apply(at, next.value(), null, false));

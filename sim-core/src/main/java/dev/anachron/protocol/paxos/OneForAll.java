@@ -103,8 +103,8 @@ final class OneForAll implements Policy {
         Heartbeat heartbeat = new Heartbeat(leader.ballot, learner.upTo());
         context.peers().forEach(peer -> out.send(peer, heartbeat));
         proposer.open().stream()
-                .filter(each -> each.proposal().instance() < leader.nextAtHeartbeat)
-                .forEach(each -> sendAgain(each, out));
+                .filter(pending -> pending.proposal().instance() < leader.nextAtHeartbeat)
+                .forEach(pending -> sendAgain(pending, out));
         leader.nextAtHeartbeat = leader.next;
         out.setTimer(Tick.ONLY, rules.heartbeatNanos());
     }

@@ -9,7 +9,7 @@ import dev.anachron.spi.Durable;
  * else is saved; a node learns again what was chosen.
  */
 sealed interface PaxosDurable extends Durable permits Proposal, PaxosDurable.Promised {
-    /** It will accept nothing with a lower ballot, in any instance. */
+    /** The acceptor will accept nothing with a lower ballot, in any instance. */
     record Promised(long ballot) implements PaxosDurable {
         @Override
         public void describe(Description to) {

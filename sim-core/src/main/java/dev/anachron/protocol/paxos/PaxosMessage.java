@@ -76,7 +76,7 @@ sealed interface PaxosMessage extends Message {
     /**
      * Phase 2(a): a proposer asks acceptors to accept its proposal.
      *
-     * @param chosen it knows what is chosen in every instance up to this one
+     * @param chosen the proposer knows what is chosen in every instance up to this one
      */
     record Accept(Proposal proposal, long chosen) implements PaxosMessage {
         @Override

@@ -69,22 +69,19 @@ final class PaxosNode implements Node {
     public void onMessage(NodeId from, Message message, Outbox out) {
         if (message instanceof Request request) {
             onRequest(request, out);
-        } else if (message instanceof Prepare prepare) {
-            onPrepare(from, prepare, out);
-        } else if (message instanceof Accept accept) {
-            onAccept(from, accept, out);
-        } else if (message instanceof Promise promise) {
-            proposer.take(from, promise, out);
-        } else if (message instanceof Accepted accepted) {
-            proposer.take(from, accepted, out);
-        } else if (message instanceof Refused refused) {
-            proposer.take(from, refused, out);
-        } else if (message instanceof Heartbeat heartbeat) {
-            onHeartbeat(from, heartbeat, out);
-        } else if (message instanceof Ask ask) {
-            onAsk(from, ask, out);
-        } else if (message instanceof Chosen chosen) {
-            onChosen(chosen, out);
+        } else if (message instanceof PaxosMessage ofPeer) {
+            onPeerMessage(from, ofPeer, out);
+        }
+    }
+
+    private void onPeerMessage(NodeId from, PaxosMessage message, Outbox out) {
+        switch (message) {
+            case Prepare prepare -> onPrepare(from, prepare, out);
+            case Accept accept -> onAccept(from, accept, out);
+            case Promise _, Accepted _, Refused _ -> proposer.take(from, message, out);
+            case Heartbeat heartbeat -> onHeartbeat(from, heartbeat, out);
+            case Ask ask -> onAsk(from, ask, out);
+            case Chosen chosen -> onChosen(chosen, out);
         }
     }
 
@@ -192,12 +189,12 @@ final class PaxosNode implements Node {
 
     @Override
     public void onTimer(Timer timer, Outbox out) {
-        if (timer instanceof Timeout) {
-            proposer.prepare(out);
-        } else if (timer instanceof TryAgain) {
-            proposer.policy().onTryAgain(out);
-        } else if (timer instanceof Tick) {
-            proposer.policy().onTick(out);
+        if (timer instanceof PaxosTimer due) {
+            switch (due) {
+                case Timeout _ -> proposer.prepare(out);
+                case TryAgain _ -> proposer.policy().onTryAgain(out);
+                case Tick _ -> proposer.policy().onTick(out);
+            }
         }
     }
 

@@ -46,7 +46,7 @@ sealed interface Policy permits EachForItsOwn, OneForAll {
     /**
      * A heartbeat has come from a proposer whose ballot is as high as any that is known here.
      *
-     * @param chosen it knows what is chosen in every instance up to this one
+     * @param chosen the sender knows what is chosen in every instance up to this one
      */
     void onHeard(NodeId proposer, long ballot, long chosen, Outbox out);
 

@@ -42,7 +42,7 @@ final class Proposer {
     private final Policy policy;
     private Role role = new Idle(null);
     /**
-     * Its last ballot. A crash makes the proposer forget this, but the acceptor of this node has
+     * The proposer's last ballot. A crash makes it forget this, but the acceptor of this node has
      * promised the ballot and remembers it.
      */
     private long last;
@@ -50,7 +50,7 @@ final class Proposer {
     private long heardOf;
 
     /**
-     * Its proposals that are not known to be chosen, including those of earlier ballots: if a
+     * The proposals that are not known to be chosen, including those of earlier ballots: if a
      * majority accepts one of these, it is chosen, even though its proposer has moved on.
      */
     private final SortedMap<Version, Open> open = new TreeMap<>();
@@ -80,7 +80,7 @@ final class Proposer {
     }
 
     /**
-     * Its role in the paper's words. A distinguished proposer is what other protocols call a
+     * The node's role in the paper's words. A distinguished proposer is what other protocols call a
      * leader.
      */
     String title() {
@@ -121,13 +121,11 @@ final class Proposer {
 
     /** Handles an acceptor's answer. The acceptor of this node answers without a message. */
     void take(NodeId from, PaxosMessage answer, Outbox out) {
-        PaxosMessage understood = rules.understood(answer);
-        if (understood instanceof Promise promise) {
-            onPromise(from, promise, out);
-        } else if (understood instanceof Accepted accepted) {
-            onAccepted(from, accepted, out);
-        } else if (understood instanceof Refused refused) {
-            onRefused(refused, out);
+        switch (rules.understood(answer)) {
+            case Promise promise -> onPromise(from, promise, out);
+            case Accepted accepted -> onAccepted(from, accepted, out);
+            case Refused refused -> onRefused(refused, out);
+            default -> {}
         }
     }
 
@@ -168,8 +166,8 @@ final class Proposer {
     /** Phase 2(a): asks acceptors to accept this value in the next instance. */
     void propose(Proposing proposing, Decree value, Outbox out) {
         Proposal proposal = new Proposal(proposing.next++, proposing.ballot, value);
-        if (value instanceof ClientCommand its) {
-            proposing.proposed.put(its.client(), its.serial());
+        if (value instanceof ClientCommand asked) {
+            proposing.proposed.put(asked.client(), asked.serial());
         }
         open.put(proposal.at(), new Open(proposal));
         Accept accept = new Accept(proposal, learner.upTo());

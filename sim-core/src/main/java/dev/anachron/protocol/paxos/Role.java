@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  */
 sealed interface Role {
-    /** It proposes nothing. {@code leader} is the node that proposes for all, if this is known. */
+    /** The node proposes nothing. {@code leader} is the node that proposes for all, if this is known. */
     record Idle(@Nullable NodeId leader) implements Role {}
 
     /** In phase 1, for every instance from {@code from} on. */

@@ -63,7 +63,7 @@ record Rules(
      * A proposer's next ballot is above this one. It uses none twice, even after a crash (section 2.5), and one that
      * is too low would be refused (section 2.4).
      *
-     * @param last its last ballot; a crash makes it forget this
+     * @param last the proposer's last ballot, which it forgets in a crash
      * @param heardOf the highest ballot that it was refused for
      * @param promised the highest ballot that its own acceptor has promised, which a crash does not change
      */
@@ -127,9 +127,9 @@ record Rules(
         return Collections.max(reported, Comparator.comparingLong(weight)).value();
     }
 
-    private static long frequency(Proposal one, List<Proposal> reported) {
+    private static long frequency(Proposal proposal, List<Proposal> reported) {
         return reported.stream()
-                .filter(each -> each.value().equals(one.value()))
+                .filter(other -> other.value().equals(proposal.value()))
                 .count();
     }
 
@@ -141,8 +141,8 @@ record Rules(
     Open counted(Version accepted, SortedMap<Version, Open> open) {
         return has(Bug.MIX_BALLOTS)
                 ? open.values().stream()
-                        .filter(each -> each.proposal().instance() == accepted.position())
-                        .reduce((one, later) -> later)
+                        .filter(pending -> pending.proposal().instance() == accepted.position())
+                        .reduce((_, later) -> later)
                         .orElse(null)
                 : open.get(accepted);
     }

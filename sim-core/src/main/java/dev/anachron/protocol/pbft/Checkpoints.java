@@ -19,7 +19,7 @@ final class Checkpoints {
     private final SortedMap<Long, Map<NodeId, Long>> digests = new TreeMap<>();
 
     private long stable;
-    /** Its own latest checkpoint. */
+    /** This replica's own latest checkpoint. */
     private @Nullable Checkpoint latest;
 
     Checkpoints(Replica replica, Ordering ordering) {
@@ -73,8 +73,9 @@ final class Checkpoints {
         Map<NodeId, Long> said =
                 digests.computeIfAbsent(checkpoint.number(), _ -> new LinkedHashMap<>());
         said.putIfAbsent(from, checkpoint.digest());
-        long same =
-                said.values().stream().filter(one -> one == checkpoint.digest()).count();
+        long same = said.values().stream()
+                .filter(digest -> digest == checkpoint.digest())
+                .count();
         if (same >= replica.rules.quorum() && replica.executed() >= checkpoint.number()) {
             stable = checkpoint.number();
             out.save(new Stable(stable));

@@ -32,7 +32,7 @@ final class Learning {
         this.viewChanges = viewChanges;
     }
 
-    /** It usually decides that number itself soon. It asks only if it has not done so after a while. */
+    /** Others have decided this number. The replica usually does so soon, too, and asks them only if it has not after a while. */
     void heardOf(long number, Outbox out) {
         if (number > replica.executed()) {
             goal = Math.max(goal, number);

@@ -47,7 +47,9 @@ final class Ordering {
         final Map<NodeId, Long> commits = new LinkedHashMap<>();
 
         static long count(Map<NodeId, Long> said, long digest) {
-            return said.values().stream().filter(one -> one == digest).count();
+            return said.values().stream()
+                    .filter(saidDigest -> saidDigest == digest)
+                    .count();
         }
     }
 
@@ -129,16 +131,16 @@ final class Ordering {
         remember(proposal);
         out.save(proposal);
         out.note(new Fact.Accepted(proposal.at(), proposal.order()));
-        if (proposal.order() instanceof Order.Asked its) {
-            replica.expect(its.request(), out);
+        if (proposal.order() instanceof Order.Asked asked) {
+            replica.expect(asked.request(), out);
         }
     }
 
     private void remember(Proposal proposal) {
         accepted.put(proposal.number(), proposal);
         last = Math.max(last, proposal.number());
-        if (proposal.order() instanceof Order.Asked its) {
-            numbered.merge(its.client(), its.serial(), Math::max);
+        if (proposal.order() instanceof Order.Asked asked) {
+            numbered.merge(asked.client(), asked.serial(), Math::max);
         }
     }
 

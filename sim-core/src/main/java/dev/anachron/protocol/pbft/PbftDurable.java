@@ -14,7 +14,7 @@ sealed interface PbftDurable extends Durable
                 PbftDurable.Prepared,
                 PbftDurable.Decided,
                 PbftDurable.Stable {
-    /** Its current view. It takes part after the view has begun. */
+    /** The replica's current view, in which it takes part once the view has begun. */
     record View(long number, boolean begun) implements PbftDurable {
         @Override
         public void describe(Description to) {

@@ -53,32 +53,34 @@ final class PbftNode implements Node {
 
     @Override
     public void onMessage(NodeId from, Message message, Outbox out) {
-        if (message instanceof Prepare prepare) {
-            ordering.onPrepare(from, prepare, out);
-        } else if (message instanceof Commit commit) {
-            if (ordering.onCommit(from, commit, out)) {
-                learning.heardOf(commit.at().position(), out);
-            }
-        } else if (message instanceof PrePrepare prePrepare) {
-            ordering.onPrePrepare(from, prePrepare, out);
-        } else if (message instanceof Request request) {
+        if (message instanceof Request request) {
             onRequest(request, false, out);
-        } else if (message instanceof Relay relay) {
-            onRequest(relay.request(), true, out);
-        } else if (message instanceof Checkpoint checkpoint) {
-            if (checkpoints.onCheckpoint(from, checkpoint, out)) {
-                learning.heardOf(checkpoint.number(), out);
-            }
-        } else if (message instanceof ViewChange change) {
-            viewChanges.onViewChange(from, change, out);
-        } else if (message instanceof NewView begins) {
-            viewChanges.onNewView(from, begins, out);
-        } else if (message instanceof Ask ask) {
-            learning.onAsk(from, ask, out);
-        } else if (message instanceof Known known) {
-            learning.onKnown(from, known, out);
+        } else if (message instanceof PbftMessage ofPeer) {
+            onPeerMessage(from, ofPeer, out);
         }
         checkpoints.tellReached(out);
+    }
+
+    private void onPeerMessage(NodeId from, PbftMessage message, Outbox out) {
+        switch (message) {
+            case Prepare prepare -> ordering.onPrepare(from, prepare, out);
+            case Commit commit -> {
+                if (ordering.onCommit(from, commit, out)) {
+                    learning.heardOf(commit.at().position(), out);
+                }
+            }
+            case PrePrepare prePrepare -> ordering.onPrePrepare(from, prePrepare, out);
+            case Relay relay -> onRequest(relay.request(), true, out);
+            case Checkpoint checkpoint -> {
+                if (checkpoints.onCheckpoint(from, checkpoint, out)) {
+                    learning.heardOf(checkpoint.number(), out);
+                }
+            }
+            case ViewChange change -> viewChanges.onViewChange(from, change, out);
+            case NewView begins -> viewChanges.onNewView(from, begins, out);
+            case Ask ask -> learning.onAsk(from, ask, out);
+            case Known known -> learning.onKnown(from, known, out);
+        }
     }
 
     /** Section 4.1: a backup relays it to the primary, and expects to see it executed. */
@@ -98,12 +100,12 @@ final class PbftNode implements Node {
 
     @Override
     public void onTimer(Timer timer, Outbox out) {
-        if (timer instanceof Timeout) {
-            viewChanges.onTimeout(out);
-        } else if (timer instanceof Repeat) {
-            viewChanges.onRepeat(out);
-        } else if (timer instanceof Behind) {
-            learning.onBehind(out);
+        if (timer instanceof PbftTimer due) {
+            switch (due) {
+                case Timeout _ -> viewChanges.onTimeout(out);
+                case Repeat _ -> viewChanges.onRepeat(out);
+                case Behind _ -> learning.onBehind(out);
+            }
         }
     }
 

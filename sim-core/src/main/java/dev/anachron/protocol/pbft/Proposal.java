@@ -22,7 +22,7 @@ record Proposal(Version at, Order order) implements PbftDurable {
         return order.digest();
     }
 
-    /** The same proposal in another view. */
+    /** A copy of this proposal for another view. */
     Proposal in(long view) {
         return new Proposal(new Version(view, number()), order);
     }

@@ -190,11 +190,11 @@ final class Replica {
         }
         out.note(new Fact.Chosen(new Version(view, executed), order, order.command()));
         Version at = new Version(0, executed); // the view in which it learned this does not matter
-        if (order instanceof Order.Asked its) {
-            boolean effective = state.apply(at, its.client(), its.serial(), its.command());
-            out.note(new Fact.Apply(at, its, its.command(), effective));
-            Waiting known = waiting.get(its.client());
-            answer(known == null ? its.request() : known.request(), out);
+        if (order instanceof Order.Asked asked) {
+            boolean effective = state.apply(at, asked.client(), asked.serial(), asked.command());
+            out.note(new Fact.Apply(at, asked, asked.command(), effective));
+            Waiting known = waiting.get(asked.client());
+            answer(known == null ? asked.request() : known.request(), out);
         } else {
             state.skip(at);
             out.note(new Fact.Apply(at, order, null, false));

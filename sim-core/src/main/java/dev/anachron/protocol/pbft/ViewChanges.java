@@ -193,7 +193,7 @@ final class ViewChanges {
                 latest.merge(
                         prepared.number(),
                         prepared,
-                        (one, other) -> one.view() >= other.view() ? one : other);
+                        (known, other) -> known.view() >= other.view() ? known : other);
             }
         }
         List<Proposal> proposals = new ArrayList<>();

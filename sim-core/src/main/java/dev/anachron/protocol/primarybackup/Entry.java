@@ -12,9 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * One entry of the log that a primary sends to its backups.
  *
- * @param version its position, from 1, and the epoch in which a primary created it
+ * @param version the entry's position, from 1, and the epoch in which a primary created it
  * @param author the primary that created it
- * @param content its content
  */
 record Entry(Version version, Incarnation author, Content content) implements PrimaryBackupDurable {
     /** The content of an entry. */

@@ -60,7 +60,8 @@ final class OutsideService {
         return primary;
     }
 
-    /** It counts reports and not time, so that neither wrong clocks nor a pause of all nodes make a node seem down. */
+    /** A node reports that it runs. The service counts reports and not time,
+     * so that neither wrong clocks nor a pause of all nodes make a node seem down. */
     void report(NodeId running) {
         if (running.equals(primary)) {
             unaskedRounds++;
@@ -71,7 +72,8 @@ final class OutsideService {
             if (node.equals(running)) {
                 rounds.clear();
             } else {
-                rounds.merge(running, 1L, (one, more) -> Math.min(one + more, patienceRounds));
+                rounds.merge(
+                        running, 1L, (silent, more) -> Math.min(silent + more, patienceRounds));
             }
         });
     }

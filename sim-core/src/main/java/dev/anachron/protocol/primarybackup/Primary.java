@@ -209,11 +209,11 @@ final class Primary implements Role {
      */
     @Nullable
     Request takeWaiting(NodeId client, long position) {
-        Waiting one = waiting.get(client);
-        if (one == null || one.position() != position) {
+        Waiting waiter = waiting.get(client);
+        if (waiter == null || waiter.position() != position) {
             return copies.remove(position);
         }
         waiting.remove(client);
-        return one.request();
+        return waiter.request();
     }
 }

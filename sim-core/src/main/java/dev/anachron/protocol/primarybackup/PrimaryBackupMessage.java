@@ -24,7 +24,7 @@ sealed interface PrimaryBackupMessage extends Message {
      * @param previousAuthor the primary that created that entry; null at the start of the log
      * @param done the position up to which changes count as done, so that clients may be answered
      * @param sentNanos when it was sent, by the primary's clock; the answer repeats it
-     * @param wallNanos the same by its wall clock, if backups need to know how old their copies are
+     * @param wallNanos when it was sent, by the primary's wall clock, if backups need to know how old their copies are
      */
     record Replicate(
             long epoch,

@@ -87,75 +87,82 @@ final class PrimaryBackupNode implements Node {
 
     @Override
     public void onMessage(NodeId from, Message message, Outbox out) {
-        if (message instanceof Request request) {
-            if (supervised != null) {
-                supervised.onRequest(request, out);
+        switch (message) {
+            case PrimaryBackupMessage ofPeer -> onPeerMessage(from, ofPeer, out);
+            case Request request -> {
+                if (supervised != null) {
+                    supervised.onRequest(request, out);
+                }
+                requests.onRequest(request, out);
             }
-            requests.onRequest(request, out);
-        } else if (message instanceof Replicate replicate) {
-            replication.onReplicate(from, replicate, out);
-            if (supervised != null) {
-                supervised.onReplicate();
-            }
-        } else if (message instanceof Acknowledge acknowledge) {
-            replication.onAcknowledge(from, acknowledge, out);
-            if (supervised != null) {
-                supervised.onAcknowledge(from);
-            }
-            switchover.proceed(out);
-        } else if (message instanceof Commit commit) {
-            replication.onCommit(from, commit, out);
-        } else if (message instanceof Applied applied) {
-            replication.onApplied(from, applied, out);
-            switchover.proceed(out);
-        } else if (message instanceof Missing missing) {
-            replication.onMissing(from, missing, out);
-        } else if (message instanceof Superseded superseded) {
-            failover.onSuperseded(from, superseded, out);
-        } else if (message instanceof TransferLeadership to) {
-            switchover.onTransfer(to, out);
-        } else if (message instanceof TakeOver takeOver) {
-            failover.onTakeOver(takeOver, out);
-        } else if (message instanceof Propose propose) {
-            failover.onPropose(from, propose, out);
-        } else if (message instanceof Promise promise) {
-            failover.onPromise(from, promise, out);
-        } else if (message instanceof Ping) {
-            watched.onPing(from, out);
-        } else if (message instanceof Lease lease) {
-            replica.heardBy(from, lease.sentNanos());
-        } else if (message instanceof Appoint appoint) {
-            watched.onAppoint(appoint, out);
-        } else if (message instanceof Promote promote) {
-            failover.onPromote(promote, out);
-        } else if (message instanceof Missed missed && supervised != null) {
-            supervised.onMissed(from, missed, out);
-        } else if (message instanceof Agreed agreed && supervised != null) {
-            supervised.onAgreed(from, agreed, out);
+            case TransferLeadership to -> switchover.onTransfer(to, out);
+            default -> {}
         }
         requests.proceed(out);
     }
 
+    private void onPeerMessage(NodeId from, PrimaryBackupMessage message, Outbox out) {
+        switch (message) {
+            case Replicate replicate -> {
+                replication.onReplicate(from, replicate, out);
+                if (supervised != null) {
+                    supervised.onReplicate();
+                }
+            }
+            case Acknowledge acknowledge -> {
+                replication.onAcknowledge(from, acknowledge, out);
+                if (supervised != null) {
+                    supervised.onAcknowledge(from);
+                }
+                switchover.proceed(out);
+            }
+            case Commit commit -> replication.onCommit(from, commit, out);
+            case Applied applied -> {
+                replication.onApplied(from, applied, out);
+                switchover.proceed(out);
+            }
+            case Missing missing -> replication.onMissing(from, missing, out);
+            case Superseded superseded -> failover.onSuperseded(from, superseded, out);
+            case TakeOver takeOver -> failover.onTakeOver(takeOver, out);
+            case Propose propose -> failover.onPropose(from, propose, out);
+            case Promise promise -> failover.onPromise(from, promise, out);
+            case Ping _ -> watched.onPing(from, out);
+            case Lease lease -> replica.heardBy(from, lease.sentNanos());
+            case Appoint appoint -> watched.onAppoint(appoint, out);
+            case Promote promote -> failover.onPromote(promote, out);
+            case Missed missed -> {
+                if (supervised != null) {
+                    supervised.onMissed(from, missed, out);
+                }
+            }
+            case Agreed agreed -> {
+                if (supervised != null) {
+                    supervised.onAgreed(from, agreed, out);
+                }
+            }
+            case PrimaryBackupMessage.Report _ -> {} // for watchers
+        }
+    }
+
     @Override
     public void onTimer(Timer timer, Outbox out) {
-        if (timer instanceof Heartbeat heartbeat) {
-            replication.onHeartbeat(heartbeat, out);
-        } else if (timer instanceof Degrade degrade) {
-            replication.onDegrade(degrade, out);
-        } else if (timer instanceof GiveUpSwitchover giveUp) {
-            switchover.onGiveUp(giveUp);
-        } else if (timer instanceof Look && supervised != null) {
-            supervised.onLook(out);
-        } else if (timer instanceof Suspect && supervised != null) {
-            supervised.onSuspect(out);
-        } else if (timer instanceof Suspect) {
-            failover.onSuspect(out);
-        } else if (timer instanceof PrimaryBackupTimer.Ship) {
-            replication.onShip(out);
-        } else if (timer instanceof WriteBehind) {
-            replica.onWriteBehind(out);
-        } else if (timer instanceof Replay replay) {
-            replication.onReplay(replay, out);
+        if (timer instanceof PrimaryBackupTimer due) {
+            switch (due) {
+                case Heartbeat heartbeat -> replication.onHeartbeat(heartbeat, out);
+                case Degrade degrade -> replication.onDegrade(degrade, out);
+                case GiveUpSwitchover giveUp -> switchover.onGiveUp(giveUp);
+                case Look _ -> {
+                    if (supervised != null) {
+                        supervised.onLook(out);
+                    }
+                }
+                case Suspect _ when supervised != null -> supervised.onSuspect(out);
+                case Suspect _ -> failover.onSuspect(out);
+                case PrimaryBackupTimer.Ship _ -> replication.onShip(out);
+                case WriteBehind _ -> replica.onWriteBehind(out);
+                case Replay replay -> replication.onReplay(replay, out);
+                case PrimaryBackupTimer.TellOldPrimary _ -> {} // only watchers set this timer
+            }
         }
         requests.proceed(out);
     }
@@ -179,8 +186,8 @@ final class PrimaryBackupNode implements Node {
 
     @Override
     public @Nullable Message combine(Message first, Message second) {
-        return first instanceof Replicate one && second instanceof Replicate next
-                ? one.followedBy(next)
+        return first instanceof Replicate earlier && second instanceof Replicate next
+                ? earlier.followedBy(next)
                 : null;
     }
 

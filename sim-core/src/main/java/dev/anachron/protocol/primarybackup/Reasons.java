@@ -124,20 +124,25 @@ final class Reasons {
                     ? "the primary had to be asked first"
                     : "it was not a read replica";
             out.refuses(request.client(), to -> to.value(why));
-        } else if (replica.rules.failover() == Rules.Failover.NONE) {
-            out.refuses(
-                    request.client(),
-                    to -> to.word(
-                            "it was a backup, and without failover it never took over by itself"));
-        } else if (replica.rules.failover() == Rules.Failover.WATCHERS) {
-            out.refuses(
-                    request.client(),
-                    to -> to.value("it was a backup, which only " + watchers() + " could promote"));
-        } else if (replica.rules.failover() == Rules.Failover.OUTSIDE) {
-            out.refuses(
-                    request.client(),
-                    to -> to.word(
-                            "it was a backup, which only the service outside the cluster could promote"));
+            return;
+        }
+        switch (replica.rules.failover()) {
+            case NONE ->
+                out.refuses(
+                        request.client(),
+                        to -> to.word(
+                                "it was a backup, and without failover it never took over by itself"));
+            case WATCHERS ->
+                out.refuses(
+                        request.client(),
+                        to -> to.value(
+                                "it was a backup, which only " + watchers() + " could promote"));
+            case OUTSIDE ->
+                out.refuses(
+                        request.client(),
+                        to -> to.word(
+                                "it was a backup, which only the service outside the cluster could promote"));
+            case MAJORITY, ALONE -> {}
         }
     }
 

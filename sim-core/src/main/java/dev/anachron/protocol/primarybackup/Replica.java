@@ -73,13 +73,14 @@ final class Replica {
         NodeId first = context.nodes().getFirst();
         boolean primary = first.equals(self());
         for (var durable : context.saved()) {
-            if (durable instanceof Entry entry) {
-                log.restore(entry);
-            } else if (durable instanceof PrimaryBackupDurable.Truncated truncated) {
-                log.truncate(truncated.from());
-            } else if (durable instanceof PrimaryBackupDurable.View view) {
-                epoch = view.epoch();
-                primary = view.primary();
+            switch (durable) {
+                case Entry entry -> log.restore(entry);
+                case PrimaryBackupDurable.Truncated truncated -> log.truncate(truncated.from());
+                case PrimaryBackupDurable.View view -> {
+                    epoch = view.epoch();
+                    primary = view.primary();
+                }
+                default -> {}
             }
         }
         this.restored = log.lastPosition();
@@ -109,7 +110,7 @@ final class Replica {
         }
         noteRole(out);
         if (!(role instanceof Primary)) {
-            trustPrimary(out); // it may have heard a primary just before it went down
+            trustPrimary(out); // the node may have heard a primary just before it went down
             if (rules.showsWholeLog()) {
                 doneUpTo(log.lastPosition(), out); // as PostgreSQL's standby replays its WAL
             }
@@ -236,7 +237,7 @@ final class Replica {
             follow(itsEpoch, primary, out);
         } else if (role instanceof Candidate candidate) {
             if (candidate.planned()) {
-                return; // it was sent before the primary handed over
+                return; // the message was sent before the primary handed over
             }
             become(new Backup(primary), out);
         } else {

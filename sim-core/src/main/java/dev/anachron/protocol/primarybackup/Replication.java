@@ -55,7 +55,8 @@ final class Replication {
             replica.reasons.refusesLostEntries(from, out);
         } else if (stopsFollowing(message)) {
             replica.reasons.keepsLostEntries(from, out);
-            replica.doneUpTo(replica.log.lastPosition(), out); // it still replays what it has
+            replica.doneUpTo(
+                    replica.log.lastPosition(), out); // the backup still replays what it has
         } else {
             copy(from, message, out);
         }
@@ -95,7 +96,7 @@ final class Replication {
             out.setTimer(replay, rules.replayNanos());
             if (shows) {
                 replica.reasons.waitsForReplay(from, out);
-                return; // it is acknowledged when it is replayed
+                return; // the backup acknowledges after the replay
             }
         } else {
             long known = shows ? message.lastPosition() : message.done();

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  */
 sealed interface Role permits Role.Backup, Role.Candidate, Primary {
-    /** Its name in facts, fault targets and reports. */
+    /** The role's name in facts, fault targets and reports. */
     String text();
 
     RoleKind kind();

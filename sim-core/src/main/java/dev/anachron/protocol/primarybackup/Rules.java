@@ -143,9 +143,9 @@ record Rules(
 
     /** What a backup does if it has entries that its primary has lost. */
     enum BackupAhead {
-        /** It drops them and copies the primary. */
+        /** The backup drops these entries and copies the primary. */
         RESYNCS,
-        /** It keeps them, and neither takes nor acknowledges any more. */
+        /** The backup keeps these entries, and neither takes nor acknowledges any more. */
         STOPS
     }
 

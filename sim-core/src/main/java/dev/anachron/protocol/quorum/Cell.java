@@ -46,7 +46,7 @@ record Cell(List<Sibling> siblings, Parts parts) implements Described {
                 : value();
     }
 
-    /** The same as a write, which a label shows as {@code x=3}. */
+    /** This cell as a write to the key, which a label shows as {@code x=3}. */
     Command at(String key) {
         return new Command.Write(key, all());
     }
@@ -103,7 +103,7 @@ record Cell(List<Sibling> siblings, Parts parts) implements Described {
                 .toList();
     }
 
-    /** Its greatest version. */
+    /** The greatest version in this cell. */
     Version version() {
         if (!parts.isEmpty()) {
             return parts.newest();
@@ -143,7 +143,7 @@ record Cell(List<Sibling> siblings, Parts parts) implements Described {
         return !parts.isEmpty() && other.partsLeft(parts).addsTo(other.parts);
     }
 
-    /** Those of these parts that no version of the whole object here replaces. */
+    /** The given parts, without those that this cell's version of the whole object replaces. */
     private Parts partsLeft(Parts all) {
         return siblings.isEmpty() ? all : all.after(siblings.getLast());
     }

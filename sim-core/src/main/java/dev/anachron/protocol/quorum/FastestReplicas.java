@@ -5,7 +5,6 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Outbox;
-import dev.anachron.spi.Timer;
 
 import java.util.Comparator;
 import java.util.List;
@@ -29,7 +28,7 @@ final class FastestReplicas {
     private long nextMeasurementNanos = Long.MIN_VALUE;
 
     /** The replicas that were asked have taken twice as long as before. */
-    record ReadIsSlow(RequestKey requestKey) implements Timer {
+    record ReadIsSlow(RequestKey requestKey) implements QuorumTimer {
         @Override
         public void describe(Description to) {
             to.word("ReadIsSlow").operation(requestKey.client(), requestKey.serial());
@@ -39,7 +38,7 @@ final class FastestReplicas {
     FastestReplicas(NodeContext context, Coordinator coordinator) {
         this.context = context;
         this.coordinator = coordinator;
-        tookNanos.put(context.self(), -1L); // its own copy comes first
+        tookNanos.put(context.self(), -1L); // the coordinator's own copy comes first
     }
 
     /** The replicas to ask first. */

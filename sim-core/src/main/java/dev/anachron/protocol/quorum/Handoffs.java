@@ -20,7 +20,7 @@ final class Handoffs {
     private boolean resting;
 
     /** Time to send the hints. */
-    record HandoffDue() implements Timer {
+    record HandoffDue() implements QuorumTimer {
         @Override
         public void describe(Description to) {
             to.word("HandoffDue");

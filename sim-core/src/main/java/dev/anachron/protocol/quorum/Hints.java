@@ -16,7 +16,7 @@ final class Hints {
     private final List<Hint> all = new ArrayList<>();
     private final SortedMap<NodeId, Integer> countsByHome = new TreeMap<>();
 
-    // These cover the first hints, and catch up when they are needed.
+    // The two maps cover the first 'indexed' hints, and catch up when they are read.
     private final Map<String, Cell> newestByKey = new LinkedHashMap<>();
     private final Map<NodeId, Long> oldestNanosByHome = new LinkedHashMap<>();
     private int indexed;

@@ -45,15 +45,18 @@ record Parts(
         SortedMap<Long, Version> latest = NONE.counted;
         LwwMap item = NONE.items;
         SortedMap<Version, Value> last = NONE.appended;
-        if (command instanceof Command.Add add) {
-            count = counter.of(place).plus(place, add.delta());
-            latest = Maps.with(latest, place, version, Version::max);
-        } else if (command instanceof Command.Insert insert) {
-            item = item.with(insert.item().text(), insert.item(), version);
-        } else if (command instanceof Command.Remove remove) {
-            item = item.with(remove.item().text(), Value.NIL, version);
-        } else {
-            last = Maps.with(last, version, ((Command.Append) command).item(), (one, same) -> one);
+        switch (command) {
+            case Command.Add add -> {
+                count = counter.of(place).plus(place, add.delta());
+                latest = Maps.with(latest, place, version, Version::max);
+            }
+            case Command.Insert insert ->
+                item = item.with(insert.item().text(), insert.item(), version);
+            case Command.Remove remove ->
+                item = item.with(remove.item().text(), Value.NIL, version);
+            case Command.Append append ->
+                last = Maps.with(last, version, append.item(), (kept, _) -> kept);
+            default -> throw new IllegalArgumentException("no part can execute " + command);
         }
         return new Parts(count, latest, item, last);
     }
@@ -67,7 +70,7 @@ record Parts(
                 counter.merge(other.counter),
                 Maps.union(counted, other.counted, Version::max),
                 items.merge(other.items),
-                Maps.union(appended, other.appended, (one, same) -> one));
+                Maps.union(appended, other.appended, (kept, _) -> kept));
     }
 
     /** The parts that a write or delete of the whole object leaves. A deleted counter takes no later addition (CASSANDRA-7346). */

@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * A state of an object on which replicas shall agree. It is the whole object and not a change of it, so that a proposal
  * needs only the one before it (Rystsov, "CASPaxos: replicated state machines without logs", 2018).
  *
- * @param ballot its number; the proposal with the highest one counts
+ * @param ballot the proposal's number; the proposal with the highest one counts
  * @param cell the object
  * @param told the answer to the latest change of each client, so that a request takes effect once, also if it is sent
  *     again or if another coordinator finishes it

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One version of an object.
  *
- * @param value its value; nil for an object that was deleted: a tombstone
+ * @param value the value of this version; nil for an object that was deleted: a tombstone
  * @param version the number that the write's coordinator gave it, a time or a count, and this coordinator
  * @param past the versions that it replaces; null if it replaces every one with a smaller number (the last write wins)
  * @param origin null unless it is a blind write with a dot

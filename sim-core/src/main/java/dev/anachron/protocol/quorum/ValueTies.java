@@ -51,21 +51,23 @@ final class ValueTies {
     }
 
     /** Compares two versions as the store does. Long values that begin alike have one rank, and the rest of them decides. */
-    static int compare(Sibling one, Sibling other) {
-        Version first = one.version();
+    static int compare(Sibling sibling, Sibling other) {
+        Version first = sibling.version();
         Version second = other.version();
         int byValue = 0;
         if (isTie(first, second) && (first.epoch() - 1) / PLACES == (second.epoch() - 1) / PLACES) {
-            byValue = one.value() instanceof Value.Int a && other.value() instanceof Value.Int b
+            byValue = sibling.value() instanceof Value.Int a && other.value() instanceof Value.Int b
                     ? Long.compareUnsigned(a.number(), b.number())
-                    : text(one.value()).compareTo(text(other.value()));
+                    : text(sibling.value()).compareTo(text(other.value()));
         }
         return byValue != 0 ? byValue : first.compareTo(second);
     }
 
     /** Whether their values decide between two versions. */
-    static boolean isTie(Version one, Version other) {
-        return one.position() == other.position() && one.epoch() > PLACES && other.epoch() > PLACES;
+    static boolean isTie(Version version, Version other) {
+        return version.position() == other.position()
+                && version.epoch() > PLACES
+                && other.epoch() > PLACES;
     }
 
     private static String text(Value value) {

@@ -12,43 +12,43 @@ final class Batching {
     private Batching() {}
 
     static @Nullable Message combine(Message first, Message second, int entriesAtMost) {
-        if (first instanceof AppendEntries one
+        if (first instanceof AppendEntries earlier
                 && second instanceof AppendEntries next
-                && one.term() == next.term()) {
-            return entries(one, next, entriesAtMost);
+                && earlier.term() == next.term()) {
+            return entries(earlier, next, entriesAtMost);
         }
-        if (first instanceof AppendReply one
+        if (first instanceof AppendReply earlier
                 && second instanceof AppendReply next
-                && one.term() == next.term()
-                && one.success()
+                && earlier.term() == next.term()
+                && earlier.success()
                 && next.success()) {
             return new AppendReply(
                     next.term(),
                     true,
-                    Math.max(one.index(), next.index()),
-                    Math.max(one.round(), next.round()));
+                    Math.max(earlier.index(), next.index()),
+                    Math.max(earlier.round(), next.round()));
         }
         return null;
     }
 
     /** A leader never changes its entries within a term, so the two agree where they overlap. */
     private static @Nullable Message entries(
-            AppendEntries one, AppendEntries next, int entriesAtMost) {
-        long before = next.previous().position() - one.previous().position();
+            AppendEntries earlier, AppendEntries next, int entriesAtMost) {
+        long before = next.previous().position() - earlier.previous().position();
         if (before < 0
-                || before > one.entries().size()
-                || next.lastNewIndex() < one.lastNewIndex()
+                || before > earlier.entries().size()
+                || next.lastNewIndex() < earlier.lastNewIndex()
                 || before + next.entries().size() > entriesAtMost) {
             return null;
         }
         if (before == 0) {
             return next;
         }
-        List<LogEntry> entries = new ArrayList<>(one.entries().subList(0, (int) before));
+        List<LogEntry> entries = new ArrayList<>(earlier.entries().subList(0, (int) before));
         entries.addAll(next.entries());
         return new AppendEntries(
                 next.term(),
-                one.previous(),
+                earlier.previous(),
                 entries,
                 next.leaderCommit(),
                 next.round(),

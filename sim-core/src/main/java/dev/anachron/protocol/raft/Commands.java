@@ -56,12 +56,12 @@ final class Commands {
         return true;
     }
 
-    /** Whether it recognises the command as executed; its client is told if it still waits. */
+    /** Whether the server recognises the command as executed; its client is told if it still waits. */
     boolean isExecuted(Request request, Outbox out) {
         return server.recognisesRetries() && wasExecuted(request, out);
     }
 
-    /** The same for a server that asks about a command which it has forwarded itself. */
+    /** Like {@link #isExecuted}, but also where retries are not recognised: for a command that this server has forwarded. */
     boolean wasExecuted(Request request, Outbox out) {
         Replica.Session session = server.replica.session(request.client());
         if (session == null || request.serial() > session.serial()) {
@@ -83,7 +83,8 @@ final class Commands {
                 new ClientCommand(request.client(), request.serial(), request.command()), out);
         if (server.settings.commitWait()) {
             Version entry = server.log.last();
-            stamped.removeIf(old -> !old.entry().precedes(entry)); // it is in no log any more
+            stamped.removeIf(
+                    old -> !old.entry().precedes(entry)); // such an entry is in no log any more
             stamped.add(new Stamped(entry, server.context.clock().interval().latestNanos()));
         }
     }
@@ -179,7 +180,7 @@ final class Commands {
                 ? leader.takeWaiting(content.client(), entry.index())
                 : null;
         if (request == null) {
-            request = takeProposed(content); // it may have been elected since it proposed this
+            request = takeProposed(content); // the server may have been elected since
         }
         if (request != null && applied.session().serial() == request.serial()) {
             answer(request, applied.session(), out);

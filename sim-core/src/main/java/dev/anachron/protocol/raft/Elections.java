@@ -44,7 +44,8 @@ final class Elections {
     void onRequestVote(NodeId candidate, RequestVote ask, Outbox out) {
         if (server.ignores(candidate) && !ask.transfer()) {
             reasons.ignoresCandidate(candidate, out);
-            return; // it ignores even the term (section 6, end; dissertation, section 6.4.1)
+            return; // the server ignores even the term (section 6, end; dissertation, section
+            // 6.4.1)
         }
         server.observeTerm(ask.term(), out);
         NodeId votedFor = server.votedFor();

@@ -85,14 +85,17 @@ final class Forwarding {
 
     /** Whether the message only passes through this follower, and so need not wait for its disk. */
     boolean passes(Message message) {
-        if (message instanceof Request request) {
-            return mayForward(request)
-                    && server.leader() != null
-                    && server.leaseholder() == null
-                    && (!request.command().readsOnly() || RaftNode.isForLeader(request.level()));
-        }
-        return message instanceof ReadIndex
-                || (message instanceof Routed && server.leaseholder() == null);
+        return switch (message) {
+            case Request request ->
+                mayForward(request)
+                        && server.leader() != null
+                        && server.leaseholder() == null
+                        && (!request.command().readsOnly()
+                                || RaftNode.isForLeader(request.level()));
+            case ReadIndex _ -> true;
+            case Routed _ -> server.leaseholder() == null;
+            default -> false;
+        };
     }
 
     void onForward(Forward forward, Outbox out) {
@@ -166,9 +169,10 @@ final class Forwarding {
 
     private void answerConfirmed(Outbox out) {
         long applied = server.replica.applied().position();
-        for (Confirmed one : confirmed) {
-            if (one.index <= applied) {
-                reads.answer(one.read, new ReadBasis.LeadersIndex(one.leader, one.index), out);
+        for (Confirmed ready : confirmed) {
+            if (ready.index <= applied) {
+                reads.answer(
+                        ready.read, new ReadBasis.LeadersIndex(ready.leader, ready.index), out);
             }
         }
         confirmed.removeIf(confirmed -> confirmed.index <= applied);

@@ -98,7 +98,7 @@ final class Leader implements Role {
     /** The last entry that it has acknowledged before its commit, with {@code read-uncommitted}. */
     long acknowledgedIndex;
 
-    /** It serves no client before this moment of its clock, since its predecessor may still hold a lease. */
+    /** The leader serves no client before this moment of its clock, since its predecessor may still hold a lease. */
     long servesFromNanos = Long.MIN_VALUE;
 
     /** The latest acknowledged round at the last check of the quorum. */

@@ -36,7 +36,7 @@ final class LeaderReads {
 
     /** Removes and returns the reads whose round a majority has acknowledged. */
     List<Confirming> takeConfirmed(long majorityRound) {
-        int count = 0; // they wait in the order of their rounds
+        int count = 0; // the reads wait in the order of their rounds
         while (count < confirming.size() && confirming.get(count).round() <= majorityRound) {
             count++;
         }

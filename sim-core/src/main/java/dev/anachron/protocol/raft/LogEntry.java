@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One entry of the log.
  *
- * @param version its place, from 1, and the term in which a leader created it
+ * @param version the entry's place, from 1, and the term in which a leader created it
  * @param content the command for the state machine, for example
  */
 record LogEntry(Version version, Content content) implements RaftDurable {

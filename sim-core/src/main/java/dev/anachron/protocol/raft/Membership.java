@@ -81,7 +81,8 @@ final class Membership {
             return; // one at a time: old and new majorities overlap (section 4.1)
         }
         if (!server.isMemberItself()) {
-            server.becomeFollower(null, out); // its own removal is committed (section 4.2.2)
+            server.becomeFollower(
+                    null, out); // the leader's own removal is committed (section 4.2.2)
             return;
         }
         if (server.configuration().isJoint()) { // section 6: the old members are no longer needed

@@ -87,61 +87,73 @@ final class RaftNode implements Node {
 
     @Override
     public void onMessage(NodeId from, Message message, Outbox out) {
-        if (message.isUrgent()) {
-            onUrgent(from, message, out);
-            return; // nothing else may happen beside a write that is under way
+        switch (message) {
+            case RaftMessage ofRaft -> onRaftMessage(from, ofRaft, out);
+            case Request _, ForwardMessage _, Routed _ -> onClientMessage(from, message, out);
+            case CopyMessage ofRead -> onCopyMessage(from, ofRead, out);
+            case TransferLeadership to -> transfer.onTransfer(to, out);
+            case Administer change -> membership.onChange(change, out);
+            default -> {}
         }
-        if (message instanceof Request
-                || message instanceof ForwardMessage
-                || message instanceof Routed) {
-            onClientMessage(from, message, out);
-        } else if (message instanceof RequestVote ask) {
-            elections.onRequestVote(from, ask, out);
-        } else if (message instanceof VoteReply reply) {
-            elections.onVoteReply(from, reply, out);
-        } else if (message instanceof PreVote ask) {
-            elections.onPreVote(from, ask, out);
-        } else if (message instanceof PreVoteReply reply) {
-            elections.onPreVoteReply(from, reply, out);
-        } else if (message instanceof AppendEntries append) {
-            if (replication.onAppendEntries(from, append, out)) {
-                server.freshness.heard(append, server.commitIndex());
-                server.past.closed(server.freshness.closedNanos(), server.replica.applied());
+        // An urgent message overtakes a write to the disk, so nothing else may happen beside it.
+        if (!message.isUrgent()) {
+            finish(out);
+        }
+    }
+
+    private void onRaftMessage(NodeId from, RaftMessage message, Outbox out) {
+        switch (message) {
+            case AppendEntries append -> {
+                if (replication.onAppendEntries(from, append, out)) {
+                    server.freshness.heard(append, server.commitIndex());
+                    server.past.closed(server.freshness.closedNanos(), server.replica.applied());
+                }
             }
-        } else if (message instanceof AppendReply reply) {
-            replication.onAppendReply(from, reply, out);
-            broadcasts.onAppendReply(from, reply);
-            reads.answerConfirmed(out);
-        } else if (message instanceof InstallSnapshot install) {
-            snapshots.onInstallSnapshot(from, install, out);
-        } else if (message instanceof TimeoutNow now) {
-            elections.onTimeoutNow(now, out);
-        } else if (message instanceof TransferLeadership to) {
-            transfer.onTransfer(to, out);
-        } else if (message instanceof Administer change) {
-            membership.onChange(change, out);
-        } else if (message instanceof AskCopy ask) {
-            quorumReads.onAskCopy(from, ask, out);
-        } else if (message instanceof TellCopy copy) {
-            quorumReads.onTellCopy(from, copy, out);
+            case AppendReply reply -> {
+                replication.onAppendReply(from, reply, out);
+                broadcasts.onAppendReply(from, reply);
+                reads.answerConfirmed(out);
+            }
+            case RaftMessage.Heartbeat heartbeat -> heartbeats.onHeartbeat(from, heartbeat, out);
+            case RaftMessage.HeartbeatReply reply -> heartbeats.onHeartbeatReply(from, reply);
+            case RequestVote ask -> elections.onRequestVote(from, ask, out);
+            case VoteReply reply -> elections.onVoteReply(from, reply, out);
+            case PreVote ask -> elections.onPreVote(from, ask, out);
+            case PreVoteReply reply -> elections.onPreVoteReply(from, reply, out);
+            case InstallSnapshot install -> snapshots.onInstallSnapshot(from, install, out);
+            case TimeoutNow now -> elections.onTimeoutNow(now, out);
         }
-        finish(out);
+    }
+
+    private void onCopyMessage(NodeId from, CopyMessage message, Outbox out) {
+        switch (message) {
+            case AskCopy ask -> quorumReads.onAskCopy(from, ask, out);
+            case TellCopy copy -> quorumReads.onTellCopy(from, copy, out);
+        }
     }
 
     /** A request, or a message about one that a follower has forwarded. */
     void onClientMessage(NodeId from, Message message, Outbox out) {
-        if (message instanceof Request request) {
-            if (isNew(from, request)) {
-                onRequest(request, out);
+        switch (message) {
+            case Request request -> {
+                if (isNew(from, request)) {
+                    onRequest(request, out);
+                }
             }
-        } else if (message instanceof ForwardMessage.Forward forward) {
-            if (isNew(from, forward.request())) {
-                forwarding.onForward(forward, out);
+            case ForwardMessage forwarded -> onForwardMessage(from, forwarded, out);
+            case Routed answer -> forwarding.onAnswer(from, answer, out);
+            default -> {}
+        }
+    }
+
+    private void onForwardMessage(NodeId from, ForwardMessage message, Outbox out) {
+        switch (message) {
+            case ForwardMessage.Forward forward -> {
+                if (isNew(from, forward.request())) {
+                    forwarding.onForward(forward, out);
+                }
             }
-        } else if (message instanceof ForwardMessage.ReadIndex index) {
-            forwarding.onReadIndex(from, index, out);
-        } else if (message instanceof Routed answer) {
-            forwarding.onAnswer(from, answer, out);
+            case ForwardMessage.ReadIndex index -> forwarding.onReadIndex(from, index, out);
         }
     }
 
@@ -149,14 +161,6 @@ final class RaftNode implements Node {
         return server.settings.deduplicate()
                 || request.command().readsOnly()
                 || connections.isNew(from, request);
-    }
-
-    private void onUrgent(NodeId from, Message message, Outbox out) {
-        if (message instanceof RaftMessage.Heartbeat heartbeat) {
-            heartbeats.onHeartbeat(from, heartbeat, out);
-        } else if (message instanceof RaftMessage.HeartbeatReply reply) {
-            heartbeats.onHeartbeatReply(from, reply);
-        }
     }
 
     @Override
@@ -242,27 +246,24 @@ final class RaftNode implements Node {
 
     @Override
     public void onTimer(Timer timer, Outbox out) {
-        if (timer instanceof SendHeartbeat send) {
-            heartbeats.onSendHeartbeat(send, out);
-            return; // nothing else may happen beside a write that is under way
-        }
-        if (timer instanceof ElectionTimeout) {
-            elections.onElectionTimeout(out);
-        } else if (timer instanceof Heartbeat heartbeat) {
-            broadcasts.onHeartbeat(heartbeat, out);
-            transfer.prefer(out);
-        } else if (timer instanceof CheckQuorum check) {
-            elections.onCheckQuorum(check, out);
-        } else if (timer instanceof GiveUpTransfer giveUp) {
-            transfer.onGiveUp(giveUp);
-        } else if (timer instanceof WriteBehind) {
-            server.onWriteBehind(out);
-        } else if (timer instanceof AnswerReads answer) {
-            reads.onAnswerReads(answer, out);
-        } else if (timer instanceof StopWaiting stop) {
-            copyReads.onStopWaiting(stop, out);
-        } else if (timer instanceof TimeIsPast) {
-            commands.applyCommitted(out);
+        if (timer instanceof RaftTimer due) {
+            switch (due) {
+                case SendHeartbeat send -> {
+                    heartbeats.onSendHeartbeat(send, out);
+                    return; // nothing else may happen beside a write that is under way
+                }
+                case ElectionTimeout _ -> elections.onElectionTimeout(out);
+                case Heartbeat heartbeat -> {
+                    broadcasts.onHeartbeat(heartbeat, out);
+                    transfer.prefer(out);
+                }
+                case CheckQuorum check -> elections.onCheckQuorum(check, out);
+                case GiveUpTransfer giveUp -> transfer.onGiveUp(giveUp);
+                case WriteBehind _ -> server.onWriteBehind(out);
+                case AnswerReads answer -> reads.onAnswerReads(answer, out);
+                case StopWaiting stop -> copyReads.onStopWaiting(stop, out);
+                case TimeIsPast _ -> commands.applyCommitted(out);
+            }
         }
         finish(out);
     }

@@ -177,7 +177,7 @@ record RaftSettings(
         return lastMembers(Math.max(witnesses, arbiters), nodes);
     }
 
-    /** Those of the witnesses that have no log. */
+    /** The witnesses that have no log. */
     List<NodeId> arbiters(List<NodeId> nodes) {
         return lastMembers(arbiters, nodes);
     }

@@ -21,12 +21,10 @@ final class Reads {
     }
 
     void onStrongRead(Leader leader, Request request, Outbox out) {
-        if (server.settings.reads() == ReadMode.LOCAL) {
-            onUncheckedRead(request, out);
-        } else if (server.settings.reads() == ReadMode.LEASE) {
-            onLeaseRead(leader, request, out);
-        } else {
-            confirmLeadership(leader, request, out);
+        switch (server.settings.reads()) {
+            case LOCAL -> onUncheckedRead(request, out);
+            case LEASE -> onLeaseRead(leader, request, out);
+            case READ_INDEX, LOG -> confirmLeadership(leader, request, out);
         }
     }
 

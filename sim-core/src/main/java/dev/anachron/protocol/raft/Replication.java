@@ -68,7 +68,7 @@ final class Replication {
         }
         Leader.Progress follower = leader.find(from);
         if (follower == null) {
-            return; // it is no longer a member
+            return; // the sender is no longer a member
         }
         if (reply.success()) {
             boolean isNew = reply.index() > follower.matchIndex();

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  */
 sealed interface Role permits Role.Follower, Role.PreCandidate, Role.Candidate, Leader {
-    /** Its name in facts, fault targets and reports. */
+    /** The role's name in facts, fault targets and reports. */
     String text();
 
     RoleKind kind();

@@ -80,12 +80,12 @@ final class StateReport implements ConsensusState {
     }
 
     private static void role(Role role, Fields fields) {
-        if (role instanceof Follower follower && follower.leader() != null) {
-            fields.put("leader", follower.leader());
-        } else if (role instanceof Candidate candidate) {
-            fields.put("votes", candidate.grants());
-        } else if (role instanceof PreCandidate candidate) {
-            fields.put("would vote for it", candidate.grants());
+        switch (role) {
+            case Follower follower
+            when follower.leader() != null -> fields.put("leader", follower.leader());
+            case Candidate candidate -> fields.put("votes", candidate.grants());
+            case PreCandidate candidate -> fields.put("would vote for it", candidate.grants());
+            default -> {}
         }
     }
 

@@ -21,7 +21,7 @@ final class Branch {
     final TransactionKey ticket;
     final NodeId coordinator;
     long snapshot = NO_SNAPSHOT;
-    /** Its writes in order; they get their version numbers at the commit. */
+    /** The transaction's writes in order; they get their version numbers at the commit. */
     final List<Action> writes = new ArrayList<>();
     /** The values of its objects as the transaction itself sees them. */
     final Map<String, Value> values = new LinkedHashMap<>();
@@ -32,9 +32,9 @@ final class Branch {
     /** The statement that it executes, or waits to execute. */
     @Nullable
     Statement statement;
-    /** It has voted for the commit, and can no longer abort by itself. */
+    /** Whether the participant has voted for the commit, and so can no longer abort by itself. */
     boolean prepared;
-    /** Why its next statement or its commit will abort it; null if nothing is known against it. */
+    /** Why the transaction's next statement or its commit will abort it; null if nothing is known against it. */
     @Nullable
     Reason doomed;
 

@@ -48,45 +48,44 @@ final class Conflicts {
 
     /** Why a transaction may not commit now; null if it may. */
     @Nullable
-    Reason against(Branch one, Collection<Branch> running) {
-        if (one.doomed != null) {
-            return one.doomed;
+    Reason against(Branch branch, Collection<Branch> running) {
+        if (branch.doomed != null) {
+            return branch.doomed;
         }
-        Optional<Past> out = missedBy(one).min(Comparator.comparingLong(Past::time));
+        Optional<Past> out = missedBy(branch).min(Comparator.comparingLong(Past::time));
         if (out.isEmpty()) {
             return null;
         }
         boolean pivot = running.stream()
-                        .anyMatch(other -> other != one
+                        .anyMatch(other -> other != branch
                                 && other.doomed == null
-                                && other.footprint.readWhatWrote(one.footprint))
+                                && other.footprint.readWhatWrote(branch.footprint))
                 || committed.stream()
-                        .filter(past -> past.time > one.snapshot)
-                        .filter(past -> past.footprint.readWhatWrote(one.footprint))
+                        .filter(past -> past.time > branch.snapshot)
+                        .filter(past -> past.footprint.readWhatWrote(branch.footprint))
                         .filter(past -> rules.remembersCommittedReaders())
                         .anyMatch(in -> out.get().time <= (in.readsOnly() ? in.snapshot : in.time));
         // The pivot has committed already, and so has the one whose write it missed.
         // Before its commit, a transaction that has only read may still write.
-        boolean readsOnly = !rules.abortsEarly() && one.footprint.written.isEmpty();
-        boolean in = missedBy(one)
+        boolean readsOnly = !rules.abortsEarly() && branch.footprint.written.isEmpty();
+        boolean in = missedBy(branch)
                 .anyMatch(middle ->
-                        middle.missed != NONE && (!readsOnly || middle.missed <= one.snapshot));
+                        middle.missed != NONE && (!readsOnly || middle.missed <= branch.snapshot));
         return pivot || in ? new Reason.Dangerous(ShownText.of(out.get().ticket)) : null;
     }
 
-    /** The transactions that committed after its snapshot and wrote something that it has read. */
-    private Stream<Past> missedBy(Branch one) {
+    /** The transactions that committed after this branch's snapshot and wrote something that it has read. */
+    private Stream<Past> missedBy(Branch branch) {
         return committed.stream()
-                .filter(past -> past.time > one.snapshot)
-                .filter(past -> one.footprint.readWhatWrote(past.footprint));
+                .filter(past -> past.time > branch.snapshot)
+                .filter(past -> branch.footprint.readWhatWrote(past.footprint));
     }
 
     /** Remembers a commit, until all that overlap with it have ended. */
-    void committed(Branch one, long time, Collection<Branch> running) {
-        long missed = missedBy(one).mapToLong(Past::time).min().orElse(NONE);
-        committed.add(new Past(one.ticket, one.footprint, one.snapshot, time, missed));
-        long oldest =
-                running.stream().mapToLong(branch -> branch.snapshot).min().orElse(time);
+    void committed(Branch branch, long time, Collection<Branch> running) {
+        long missed = missedBy(branch).mapToLong(Past::time).min().orElse(NONE);
+        committed.add(new Past(branch.ticket, branch.footprint, branch.snapshot, time, missed));
+        long oldest = running.stream().mapToLong(other -> other.snapshot).min().orElse(time);
         committed.removeIf(past -> past.time <= oldest);
         doom(running);
     }

@@ -26,7 +26,6 @@ import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
-import dev.anachron.spi.Timer;
 import dev.anachron.spi.internal.TransactionStep;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,7 +73,7 @@ final class Coordinator {
     record Decision(long time, List<NodeId> uninformed) {}
 
     /** The client has got its result and sends the next statement. */
-    record NextStatement(TransactionKey ticket) implements Timer, Advance {
+    record NextStatement(TransactionKey ticket) implements TransactionTimer.OfCoordinator, Advance {
         @Override
         public void describe(Description to) {
             to.word("NextStatement").value(ticket);
@@ -82,7 +81,8 @@ final class Coordinator {
     }
 
     /** The time of a commit is past on all clocks (Spanner, section 4.2.1). */
-    record TimeIsPast(TransactionKey ticket, long time) implements Timer, Advance {
+    record TimeIsPast(TransactionKey ticket, long time)
+            implements TransactionTimer.OfCoordinator, Advance {
         @Override
         public void describe(Description to) {
             to.word("TimeIsPast").value(ticket);
@@ -90,7 +90,7 @@ final class Coordinator {
     }
 
     /** As {@link TimeIsPast}, for a commit that was decided before the wait. */
-    record CommitWait(TransactionKey ticket) implements Timer, Advance {
+    record CommitWait(TransactionKey ticket) implements TransactionTimer.OfCoordinator, Advance {
         @Override
         public void describe(Description to) {
             to.word("CommitWait").value(ticket);
@@ -98,7 +98,7 @@ final class Coordinator {
     }
 
     /** An answer or a lock did not come in time. */
-    record TooLate(TransactionKey ticket) implements Timer {
+    record TooLate(TransactionKey ticket) implements TransactionTimer.OfCoordinator {
         @Override
         public void describe(Description to) {
             to.word("TooLate").value(ticket);
@@ -142,8 +142,7 @@ final class Coordinator {
         } else if (current != null
                 && knows(request, current.ticket.serial(), current.ticket.attempt())) {
             if (current.ticket.serial() == request.serial()) {
-                current.request =
-                        request; // it is under way, and the answer will go to this attempt
+                current.request = request; // the answer will go to this attempt
                 reasons.waitsForOthers(current, out);
             }
         } else if (isOpen(request) || (current != null && current.proposes)) {
@@ -152,7 +151,7 @@ final class Coordinator {
         } else if (!wasRefused(request)) {
             if (current != null) {
                 Steps.aborted(current, TransactionStep.Ground.GIVEN_UP, out);
-                abort(current, null, out); // its client has given up
+                abort(current, null, out); // the client has given up
             }
             begin(new Running(request, transaction, clock.nowNanos()), out);
         }
@@ -194,22 +193,22 @@ final class Coordinator {
         return proposed.keySet().stream().anyMatch(ticket -> ticket.isFor(request));
     }
 
-    private void begin(Running one, Outbox out) {
-        running.put(one.ticket.client(), one);
-        one.snapshot = rules.snapshots() ? Branch.NO_SNAPSHOT : 0;
-        next(one, out);
+    private void begin(Running transaction, Outbox out) {
+        running.put(transaction.ticket.client(), transaction);
+        transaction.snapshot = rules.snapshots() ? Branch.NO_SNAPSHOT : 0;
+        next(transaction, out);
     }
 
     /** Takes the snapshot; false if its time has to come from another node first. */
-    private boolean takeSnapshot(Running one, Outbox out) {
+    private boolean takeSnapshot(Running transaction, Outbox out) {
         if (oracle.isHere()) {
-            one.snapshot = oracle.now();
-            Steps.snapshot(one, rules, out);
+            transaction.snapshot = oracle.now();
+            Steps.snapshot(transaction, rules, out);
             return true;
         }
-        out.setTimer(new TooLate(one.ticket), patienceNanos);
-        reasons.waitsForTimestamp(one, out);
-        wire.send(oracle.node(), new GetTime(one.ticket, false), out);
+        out.setTimer(new TooLate(transaction.ticket), patienceNanos);
+        reasons.waitsForTimestamp(transaction, out);
+        wire.send(oracle.node(), new GetTime(transaction.ticket, false), out);
         return false;
     }
 
@@ -217,182 +216,189 @@ final class Coordinator {
      * The node that orders commits has sent the time at which the transaction begins or commits.
      */
     void onTime(TransactionMessage.Time time, Outbox out) {
-        Running one = find(time.ticket());
-        if (one == null
-                || one.prepares != time.commits()
-                || !one.awaited.isEmpty()
-                || one.proposes) {
+        Running transaction = find(time.ticket());
+        if (transaction == null
+                || transaction.prepares != time.commits()
+                || !transaction.awaited.isEmpty()
+                || transaction.proposes) {
             return;
         }
-        out.cancelTimer(new TooLate(one.ticket));
+        out.cancelTimer(new TooLate(transaction.ticket));
         if (time.commits()) {
-            commit(one, time.time(), out);
-        } else if (one.snapshot == Branch.NO_SNAPSHOT) {
-            one.snapshot = time.time();
-            Steps.snapshot(one, rules, out);
-            next(one, out);
+            commit(transaction, time.time(), out);
+        } else if (transaction.snapshot == Branch.NO_SNAPSHOT) {
+            transaction.snapshot = time.time();
+            Steps.snapshot(transaction, rules, out);
+            next(transaction, out);
         }
     }
 
-    private void next(Running one, Outbox out) {
-        while (one.next < one.program.size()) {
-            Statement statement = one.program.get(one.next);
-            if (one.snapshot == Branch.NO_SNAPSHOT
+    private void next(Running transaction, Outbox out) {
+        while (transaction.next < transaction.program.size()) {
+            Statement statement = transaction.program.get(transaction.next);
+            if (transaction.snapshot == Branch.NO_SNAPSHOT
                     && rules.needsSnapshot(statement)
-                    && !takeSnapshot(one, out)) {
+                    && !takeSnapshot(transaction, out)) {
                 return;
             }
-            one.next++;
+            transaction.next++;
             if (statement instanceof Statement.Wait wait) {
-                Steps.add(one.ticket, new TransactionStep.Slept(wait.nanos()), out);
-                out.setTimer(new NextStatement(one.ticket), Math.max(1, wait.nanos()));
+                Steps.add(transaction.ticket, new TransactionStep.Slept(wait.nanos()), out);
+                out.setTimer(new NextStatement(transaction.ticket), Math.max(1, wait.nanos()));
                 return;
             } else if (!(statement instanceof Statement.OnlyIf only)) {
-                ask(one, one.resolved(statement), out);
+                ask(transaction, transaction.resolved(statement), out);
                 return;
             } else {
-                Steps.add(one.ticket, new TransactionStep.Compared(only, one.sum()), out);
-                if (!only.allows(one.sum())) {
+                Steps.add(
+                        transaction.ticket,
+                        new TransactionStep.Compared(only, transaction.sum()),
+                        out);
+                if (!only.allows(transaction.sum())) {
                     break;
                 }
             }
         }
-        end(one, out);
+        end(transaction, out);
     }
 
-    private void ask(Running one, Statement statement, Outbox out) {
+    private void ask(Running transaction, Statement statement, Outbox out) {
         List<NodeId> keepers =
                 statement.about().map(key -> List.of(shares.keeper(key))).orElse(shares.nodes());
         if (rules.statementsTimeOut()) {
-            out.setTimer(new TooLate(one.ticket), patienceNanos);
+            out.setTimer(new TooLate(transaction.ticket), patienceNanos);
         }
-        one.awaited.addAll(keepers);
+        transaction.awaited.addAll(keepers);
         for (NodeId keeper : keepers) {
-            one.participants.add(keeper);
+            transaction.participants.add(keeper);
             wire.send(
                     keeper,
                     new Execute(
-                            one.ticket,
-                            one.next,
-                            one.branches.get(keeper),
-                            one.snapshot,
+                            transaction.ticket,
+                            transaction.next,
+                            transaction.branches.get(keeper),
+                            transaction.snapshot,
                             statement),
                     out);
         }
-        waitsForOthers(one, out);
+        waitsForOthers(transaction, out);
     }
 
-    /** Its own participant answers at once, which may have ended the transaction. */
-    private void waitsForOthers(Running one, Outbox out) {
-        if (find(one.ticket) != null) {
-            reasons.waitsForOthers(one, out);
+    /** Notes the wait, unless this node's own participant, which answers at once, has ended the transaction. */
+    private void waitsForOthers(Running transaction, Outbox out) {
+        if (find(transaction.ticket) != null) {
+            reasons.waitsForOthers(transaction, out);
         }
     }
 
     void onExecuted(NodeId from, Executed executed, Outbox out) {
-        Running one = find(executed.ticket());
-        if (one != null
-                && !one.prepares
-                && executed.step() == one.next
-                && one.awaited.remove(from)) {
-            one.branches.put(from, executed.branch());
-            one.did(executed.actions());
-            if (one.awaited.isEmpty()) {
-                out.cancelTimer(new TooLate(one.ticket));
-                out.setTimer(new NextStatement(one.ticket), statementNanos);
+        Running transaction = find(executed.ticket());
+        if (transaction != null
+                && !transaction.prepares
+                && executed.step() == transaction.next
+                && transaction.awaited.remove(from)) {
+            transaction.branches.put(from, executed.branch());
+            transaction.did(executed.actions());
+            if (transaction.awaited.isEmpty()) {
+                out.cancelTimer(new TooLate(transaction.ticket));
+                out.setTimer(new NextStatement(transaction.ticket), statementNanos);
             }
         }
     }
 
     // The end
 
-    private void end(Running one, Outbox out) {
-        boolean alone = one.participants.stream().allMatch(self::equals);
+    private void end(Running transaction, Outbox out) {
+        boolean alone = transaction.participants.stream().allMatch(self::equals);
         if (!alone
                 || (rules.snapshots() && !oracle.isAlone())
-                || (rules.usesClocks() && one.writes())) {
-            prepare(one, out);
+                || (rules.usesClocks() && transaction.writes())) {
+            prepare(transaction, out);
             return;
         }
-        Reason against = one.participants.isEmpty() ? null : here.against(one.ticket);
+        Reason against =
+                transaction.participants.isEmpty() ? null : here.against(transaction.ticket);
         if (against != null) {
-            reasons.aborts(one, against, out);
-            abort(one, against, out);
+            reasons.aborts(transaction, against, out);
+            abort(transaction, against, out);
             return;
         }
-        boolean writes = here.writes(one.ticket);
+        boolean writes = here.writes(transaction.ticket);
         long time = writes && rules.snapshots() ? oracle.next(0, out) : oracle.now();
-        Steps.committed(one.ticket, time, false, rules, out);
-        one.number(here.commitHere(one.ticket, time, out));
-        answer(one, out);
+        Steps.committed(transaction.ticket, time, false, rules, out);
+        transaction.number(here.commitHere(transaction.ticket, time, out));
+        answer(transaction, out);
     }
 
     /** Two-phase commit: first all participants vote. */
-    private void prepare(Running one, Outbox out) {
-        one.prepares = true;
-        Steps.add(one.ticket, new TransactionStep.Prepared(List.copyOf(one.participants)), out);
-        one.awaited.addAll(one.participants);
-        out.setTimer(new TooLate(one.ticket), patienceNanos);
-        for (NodeId participant : List.copyOf(one.participants)) {
-            boolean current = rules.checksReads() && one.writes();
-            Branch.Id branch = Objects.requireNonNull(one.branches.get(participant));
-            wire.send(participant, new Prepare(one.ticket, branch, current), out);
+    private void prepare(Running transaction, Outbox out) {
+        transaction.prepares = true;
+        Steps.add(
+                transaction.ticket,
+                new TransactionStep.Prepared(List.copyOf(transaction.participants)),
+                out);
+        transaction.awaited.addAll(transaction.participants);
+        out.setTimer(new TooLate(transaction.ticket), patienceNanos);
+        for (NodeId participant : List.copyOf(transaction.participants)) {
+            boolean current = rules.checksReads() && transaction.writes();
+            Branch.Id branch = Objects.requireNonNull(transaction.branches.get(participant));
+            wire.send(participant, new Prepare(transaction.ticket, branch, current), out);
         }
-        waitsForOthers(one, out);
+        waitsForOthers(transaction, out);
     }
 
     void onPrepared(NodeId from, Prepared vote, Outbox out) {
-        Running one = find(vote.ticket());
-        if (one == null || !one.prepares || !one.awaited.remove(from)) {
+        Running transaction = find(vote.ticket());
+        if (transaction == null || !transaction.prepares || !transaction.awaited.remove(from)) {
             return;
         }
-        one.number(vote.writes());
-        one.after = Math.max(one.after, vote.after());
-        if (!vote.writes().isEmpty() || (rules.checksReads() && one.writes())) {
-            one.writers.add(from);
+        transaction.number(vote.writes());
+        transaction.after = Math.max(transaction.after, vote.after());
+        if (!vote.writes().isEmpty() || (rules.checksReads() && transaction.writes())) {
+            transaction.writers.add(from);
         }
-        if (!one.awaited.isEmpty()) {
+        if (!transaction.awaited.isEmpty()) {
             return;
         }
-        if (one.writers.isEmpty() || !rules.snapshots()) {
-            commit(one, 0, out);
+        if (transaction.writers.isEmpty() || !rules.snapshots()) {
+            commit(transaction, 0, out);
         } else if (rules.waitsForClocks() && !rules.overlapsCommitWait()) {
-            reasons.waitsForClocks(one.ticket.client(), out);
-            long time = oracle.next(one.after, out);
-            out.cancelTimer(new TooLate(one.ticket));
+            reasons.waitsForClocks(transaction.ticket.client(), out);
+            long time = oracle.next(transaction.after, out);
+            out.cancelTimer(new TooLate(transaction.ticket));
             long waitNanos = Math.max(1, oracle.untilPast(time));
-            Steps.add(one.ticket, new TransactionStep.CommitWait(waitNanos), out);
-            out.setTimer(new TimeIsPast(one.ticket, time), waitNanos);
+            Steps.add(transaction.ticket, new TransactionStep.CommitWait(waitNanos), out);
+            out.setTimer(new TimeIsPast(transaction.ticket, time), waitNanos);
         } else if (oracle.isHere()) {
-            commit(one, oracle.next(one.after, out), out);
+            commit(transaction, oracle.next(transaction.after, out), out);
         } else {
-            reasons.waitsForTimestamp(one, out);
-            wire.send(oracle.node(), new GetTime(one.ticket, true), out);
+            reasons.waitsForTimestamp(transaction, out);
+            wire.send(oracle.node(), new GetTime(transaction.ticket, true), out);
         }
     }
 
     /** The second phase. The transaction is committed as soon as the decision is on the disk. */
-    private void commit(Running one, long time, Outbox out) {
-        out.cancelTimer(new TooLate(one.ticket));
-        List<NodeId> writers = List.copyOf(one.writers);
+    private void commit(Running transaction, long time, Outbox out) {
+        out.cancelTimer(new TooLate(transaction.ticket));
+        List<NodeId> writers = List.copyOf(transaction.writers);
         if (rules.replicates() && !writers.isEmpty()) {
-            one.proposes = true;
-            out.save(new Proposed(one.ticket, done(one)));
-            out.setTimer(new TooLate(one.ticket), patienceNanos);
-            register.propose(one.ticket, new Outcome(true, time), out);
-            waitsForOthers(one, out);
+            transaction.proposes = true;
+            out.save(new Proposed(transaction.ticket, done(transaction)));
+            out.setTimer(new TooLate(transaction.ticket), patienceNanos);
+            register.propose(transaction.ticket, new Outcome(true, time), out);
+            waitsForOthers(transaction, out);
             return;
         }
-        Steps.committed(one.ticket, time, !writers.isEmpty(), rules, out);
+        Steps.committed(transaction.ticket, time, !writers.isEmpty(), rules, out);
         if (!writers.isEmpty()) {
-            decided.put(one.ticket, new Decision(time, new ArrayList<>(writers)));
+            decided.put(transaction.ticket, new Decision(time, new ArrayList<>(writers)));
             if (rules.logsDecisions()) {
-                out.save(new Decided(one.ticket, time, writers));
+                out.save(new Decided(transaction.ticket, time, writers));
             }
-            beginCommitWait(one.ticket, time, out);
+            beginCommitWait(transaction.ticket, time, out);
         }
-        answer(one, out);
-        announce(one.ticket, out);
+        answer(transaction, out);
+        announce(transaction.ticket, out);
     }
 
     private void beginCommitWait(TransactionKey ticket, long time, Outbox out) {
@@ -425,40 +431,41 @@ final class Coordinator {
         }
     }
 
-    private static Response.Done done(Running one) {
-        return one.request.done(one.result(), Version.NONE, Version.NONE);
+    private static Response.Done done(Running transaction) {
+        return transaction.request.done(transaction.result(), Version.NONE, Version.NONE);
     }
 
     /** A majority has accepted an outcome. Others than the coordinator may have proposed it. */
     void settled(TransactionKey ticket, Outcome outcome, Outbox out) {
-        Running one = find(ticket);
+        Running transaction = find(ticket);
         Response.Done answer = proposed.remove(ticket);
         out.cancelTimer(new TooLate(ticket));
-        if (one != null && outcome.commits()) {
-            answer(one, out);
-        } else if (one != null) {
-            reasons.abortsByMajority(one, out);
-            abort(one, new Reason.Late(), out);
+        if (transaction != null && outcome.commits()) {
+            answer(transaction, out);
+        } else if (transaction != null) {
+            reasons.abortsByMajority(transaction, out);
+            abort(transaction, new Reason.Late(), out);
         } else if (answer != null && outcome.commits()) {
             answers.put(ticket.client(), answer);
             out.save(new Answered(ticket.client(), answer));
         }
     }
 
-    private void answer(Running one, Outbox out) {
-        running.remove(one.ticket.client());
-        Response.Done done = done(one);
-        Decision hidden = inCommitWait.contains(one.ticket) ? decided.get(one.ticket) : null;
+    private void answer(Running transaction, Outbox out) {
+        running.remove(transaction.ticket.client());
+        Response.Done done = done(transaction);
+        Decision hidden =
+                inCommitWait.contains(transaction.ticket) ? decided.get(transaction.ticket) : null;
         committed(
-                one.ticket.client(),
+                transaction.ticket.client(),
                 done,
                 hidden == null ? 0 : oracle.untilPast(hidden.time()),
                 out);
-        answers.put(one.ticket.client(), done);
+        answers.put(transaction.ticket.client(), done);
         if (rules.logsDecisions()) {
-            out.save(new Answered(one.ticket.client(), done));
+            out.save(new Answered(transaction.ticket.client(), done));
         }
-        reply(one.request, done, out);
+        reply(transaction.request, done, out);
     }
 
     static void committed(NodeId client, Response.Done answer, long waitNanos, Outbox out) {
@@ -486,10 +493,10 @@ final class Coordinator {
      * abort.
      */
     void onStopped(TransactionKey ticket, Reason why, Outbox out) {
-        Running one = find(ticket);
-        if (one != null && !one.proposes) {
-            reasons.aborts(one, why, out);
-            abort(one, why, out);
+        Running transaction = find(ticket);
+        if (transaction != null && !transaction.proposes) {
+            reasons.aborts(transaction, why, out);
+            abort(transaction, why, out);
         }
     }
 
@@ -498,19 +505,20 @@ final class Coordinator {
      *
      * @param why null if the client does not wait for it any more
      */
-    private void abort(Running one, @Nullable Reason why, Outbox out) {
-        running.remove(one.ticket.client());
-        out.cancelTimer(new TooLate(one.ticket));
-        out.cancelTimer(new NextStatement(one.ticket));
+    private void abort(Running transaction, @Nullable Reason why, Outbox out) {
+        running.remove(transaction.ticket.client());
+        out.cancelTimer(new TooLate(transaction.ticket));
+        out.cancelTimer(new NextStatement(transaction.ticket));
         if (why != null) {
             out.note(new Fact.Progress(
-                    one.ticket.client(),
-                    one.ticket.serial(),
+                    transaction.ticket.client(),
+                    transaction.ticket.serial(),
                     new Progress.Aborted(why),
                     Stage.ABORTED));
-            refuse(one.request, why, out);
+            refuse(transaction.request, why, out);
         }
-        one.participants.forEach(participant -> wire.send(participant, new Abort(one.ticket), out));
+        transaction.participants.forEach(
+                participant -> wire.send(participant, new Abort(transaction.ticket), out));
     }
 
     /**
@@ -532,26 +540,30 @@ final class Coordinator {
 
     // Timers and restarts
 
-    void onTimer(Timer timer, Outbox out) {
-        if (timer instanceof NextStatement due) {
-            Running one = find(due.ticket());
-            if (one != null) {
-                next(one, out);
+    void onTimer(TransactionTimer.OfCoordinator timer, Outbox out) {
+        switch (timer) {
+            case NextStatement due -> {
+                Running transaction = find(due.ticket());
+                if (transaction != null) {
+                    next(transaction, out);
+                }
             }
-        } else if (timer instanceof TimeIsPast past) {
-            Running one = find(past.ticket());
-            if (one != null) {
-                commit(one, past.time(), out);
+            case TimeIsPast past -> {
+                Running transaction = find(past.ticket());
+                if (transaction != null) {
+                    commit(transaction, past.time(), out);
+                }
             }
-        } else if (timer instanceof CommitWait wait) {
-            endCommitWait(wait.ticket(), out);
-        } else if (timer instanceof TooLate late) {
-            Running one = find(late.ticket());
-            if (proposed.containsKey(late.ticket()) || (one != null && one.proposes)) {
-                findOut(late.ticket(), out);
-            } else if (one != null) {
-                reasons.abortsLate(one, out);
-                abort(one, new Reason.Late(), out);
+            case CommitWait wait -> endCommitWait(wait.ticket(), out);
+            case TooLate late -> {
+                Running transaction = find(late.ticket());
+                if (proposed.containsKey(late.ticket())
+                        || (transaction != null && transaction.proposes)) {
+                    findOut(late.ticket(), out);
+                } else if (transaction != null) {
+                    reasons.abortsLate(transaction, out);
+                    abort(transaction, new Reason.Late(), out);
+                }
             }
         }
     }
@@ -563,22 +575,24 @@ final class Coordinator {
     }
 
     private @Nullable Running find(TransactionKey ticket) {
-        Running one = running.get(ticket.client());
-        return one != null && one.ticket.equals(ticket) ? one : null;
+        Running transaction = running.get(ticket.client());
+        return transaction != null && transaction.ticket.equals(ticket) ? transaction : null;
     }
 
     /** Restores data from the disk. */
     void restore(TransactionRecord saved) {
-        if (saved instanceof Answered answered) {
-            answers.put(answered.client(), answered.answer());
-            proposed.keySet().removeIf(ticket -> ticket.client().equals(answered.client()));
-        } else if (saved instanceof Proposed made) {
-            proposed.put(made.ticket(), made.answer());
-        } else if (saved instanceof Decided made) {
-            decided.put(
-                    made.ticket(), new Decision(made.time(), new ArrayList<>(made.participants())));
-        } else if (saved instanceof Ended ended) {
-            decided.remove(ended.ticket());
+        switch (saved) {
+            case Answered answered -> {
+                answers.put(answered.client(), answered.answer());
+                proposed.keySet().removeIf(ticket -> ticket.client().equals(answered.client()));
+            }
+            case Proposed made -> proposed.put(made.ticket(), made.answer());
+            case Decided made ->
+                decided.put(
+                        made.ticket(),
+                        new Decision(made.time(), new ArrayList<>(made.participants())));
+            case Ended ended -> decided.remove(ended.ticket());
+            default -> {}
         }
     }
 

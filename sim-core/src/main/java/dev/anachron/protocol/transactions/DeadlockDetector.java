@@ -4,7 +4,6 @@ import dev.anachron.base.Description;
 import dev.anachron.protocol.transactions.Locks.Lock;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Settings;
-import dev.anachron.spi.Timer;
 
 import java.util.Map;
 import java.util.Objects;
@@ -21,7 +20,7 @@ final class DeadlockDetector {
     private WaitsFor timed = new WaitsFor(new Locks());
 
     /** A transaction has waited for a lock for {@code deadlock-timeout}. */
-    record DeadlockTimeout(TransactionKey ticket) implements Timer {
+    record DeadlockTimeout(TransactionKey ticket) implements TransactionTimer.OfParticipant {
         @Override
         public void describe(Description to) {
             to.word("DeadlockTimeout").value(ticket);

@@ -73,7 +73,7 @@ final class Held implements Outbox, Journal {
     @Override
     public void setTimer(Timer timer, long delayNanos) {
         if (timer instanceof Coordinator.CommitWait) {
-            now.setTimer(timer, delayNanos); // it runs during the replication
+            now.setTimer(timer, delayNanos); // the commit wait runs during the replication
         } else {
             effects.add(out -> out.setTimer(timer, delayNanos));
         }

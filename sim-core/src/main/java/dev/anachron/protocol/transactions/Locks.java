@@ -132,8 +132,10 @@ final class Locks {
             for (TransactionKey next : search.furtherBlockers(last)) {
                 if (next.equals(waiter)) {
                     List<TransactionKey> cycle = new ArrayList<>();
-                    for (TransactionKey one = last; one != null; one = reachedFrom.get(one)) {
-                        cycle.add(0, one);
+                    for (TransactionKey member = last;
+                            member != null;
+                            member = reachedFrom.get(member)) {
+                        cycle.addFirst(member);
                     }
                     return Collections.unmodifiableList(cycle);
                 }
@@ -191,7 +193,7 @@ final class Locks {
             }
         }
 
-        /** Its blockers, without some that this search has returned before. */
+        /** The transactions that block this waiter, without some that this search has returned before. */
         SortedSet<TransactionKey> furtherBlockers(TransactionKey waiter) {
             SortedSet<TransactionKey> blockers = new TreeSet<>();
             Integer place = places.get(waiter);
@@ -200,7 +202,8 @@ final class Locks {
             }
             Lock wanted = waiting.get(place);
             if (waiter.equals(start)) {
-                return blockers(wanted); // it skips its own locks, which the others must find
+                return blockers(
+                        wanted); // the start skips its own locks, which the others must find
             }
             Kind kind = Kind.of(wanted);
             if (read.putIfAbsent(kind, 0) == null) {

@@ -25,7 +25,6 @@ import dev.anachron.spi.Fact.Progress.Stage;
 import dev.anachron.spi.LocalClock;
 import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Outbox;
-import dev.anachron.spi.Timer;
 import dev.anachron.spi.internal.TransactionStep;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -67,7 +66,7 @@ final class Participant {
     }
 
     /** A transaction that has voted still needs the decision. */
-    record Undecided(TransactionKey ticket) implements Timer {
+    record Undecided(TransactionKey ticket) implements TransactionTimer.OfParticipant {
         @Override
         public void describe(Description to) {
             to.word("Undecided").value(ticket);
@@ -75,7 +74,7 @@ final class Participant {
     }
 
     /** No message has come about a transaction for too long. Its coordinator is another node. */
-    record Abandoned(TransactionKey ticket) implements Timer {
+    record Abandoned(TransactionKey ticket) implements TransactionTimer.OfParticipant {
         @Override
         public void describe(Description to) {
             to.word("Abandoned").value(ticket);
@@ -155,7 +154,7 @@ final class Participant {
             String with = ShownText.of(locks.blockersOf(victim.ticket).first());
             Steps.victim(victim.ticket, locks, out);
             stop(victim, new Reason.Deadlock(with), out);
-            endDeadlocks(waiter, out); // it may be part of another cycle
+            endDeadlocks(waiter, out); // the waiter may be part of another cycle
         });
     }
 
@@ -250,29 +249,36 @@ final class Participant {
                     .distinct()
                     .sorted()
                     .map(key -> read(branch, key, statement))
-                    .filter(action -> !action.writer().isEmpty()) // it exists once it is written
+                    // An object exists once it is written.
+                    .filter(action -> !action.writer().isEmpty())
                     .forEach(found::add);
             Value count = Value.of(found.size());
-            found.add(0, new Action(Action.Kind.LOOKED, all.target(), count, 0, ""));
+            found.addFirst(new Action(Action.Kind.LOOKED, all.target(), count, 0, ""));
             return found;
         }
         String key = statement.about().orElse("");
         List<Action> actions = new ArrayList<>();
-        if (statement instanceof Statement.Read || statement instanceof Statement.Add) {
-            actions.add(read(branch, key, statement));
-        }
-        if (statement instanceof Statement.Write write) {
-            Value value = Value.of(write.value());
-            branch.write(Action.Kind.WRITE, key, value, value);
-        } else if (statement instanceof Statement.Add add) {
-            long held =
-                    actions.getFirst().value() instanceof Value.Int number ? number.number() : 0;
-            Value value = Value.of(held + add.by());
-            branch.write(Action.Kind.WRITE, key, value, value);
-        } else if (statement instanceof Statement.Append append) {
-            Value item = Value.of(append.item());
-            Value.Listing before = Value.Listing.of(seen(branch, key, statement).value());
-            branch.write(Action.Kind.APPEND, key, item, before.with(item));
+        switch (statement) {
+            case Statement.Read _ -> actions.add(read(branch, key, statement));
+            case Statement.Write write -> {
+                Value value = Value.of(write.value());
+                branch.write(Action.Kind.WRITE, key, value, value);
+            }
+            case Statement.Add add -> {
+                actions.add(read(branch, key, statement));
+                long held = actions.getFirst().value() instanceof Value.Int number
+                        ? number.number()
+                        : 0;
+                Value value = Value.of(held + add.by());
+                branch.write(Action.Kind.WRITE, key, value, value);
+            }
+            case Statement.Append append -> {
+                Value item = Value.of(append.item());
+                Value.Listing before =
+                        Value.Listing.of(seen(branch, key, statement).value());
+                branch.write(Action.Kind.APPEND, key, item, before.with(item));
+            }
+            default -> {}
         }
         if (statement.writes()) {
             actions.add(branch.writes.getLast());
@@ -474,7 +480,7 @@ final class Participant {
         if (!changes.isEmpty()) {
             out.save(new Applied(branch.ticket, time, changes));
         } else if (branch.prepared) {
-            out.save(new Dropped(branch.ticket)); // it had voted for what it read
+            out.save(new Dropped(branch.ticket)); // the branch only read, but had voted
         }
         changes.forEach(change -> add(change, time, branch.ticket));
         branches.remove(branch.ticket);
@@ -513,45 +519,51 @@ final class Participant {
 
     // Timers and restarts
 
-    void onTimer(Timer timer, Outbox out) {
-        if (timer instanceof Undecided undecided) {
-            Branch branch = branches.get(undecided.ticket());
-            if (branch != null) {
-                reasons.waitsForDecision(branch, rules.replicates(), out);
-                inquirer.ask(branch, out);
-                out.setTimer(timer, patienceNanos);
+    void onTimer(TransactionTimer.OfParticipant timer, Outbox out) {
+        switch (timer) {
+            case Undecided undecided -> {
+                Branch branch = branches.get(undecided.ticket());
+                if (branch != null) {
+                    reasons.waitsForDecision(branch, rules.replicates(), out);
+                    inquirer.ask(branch, out);
+                    out.setTimer(timer, patienceNanos);
+                }
             }
-        } else if (timer instanceof DeadlockDetector.DeadlockTimeout due) {
-            endDeadlocks(due.ticket(), out);
-        } else if (timer instanceof Abandoned abandoned) {
-            // A replicated shard cancels this timer only when a majority has the vote.
-            Branch branch = branches.get(abandoned.ticket());
-            if (branch != null && !branch.prepared) {
-                reasons.abandons(branch, out);
-                drop(abandoned.ticket(), out);
+            case DeadlockDetector.DeadlockTimeout due -> endDeadlocks(due.ticket(), out);
+            case Abandoned abandoned -> {
+                // A replicated shard cancels this timer only when a majority has the vote.
+                Branch branch = branches.get(abandoned.ticket());
+                if (branch != null && !branch.prepared) {
+                    reasons.abandons(branch, out);
+                    drop(abandoned.ticket(), out);
+                }
             }
         }
     }
 
     /** Restores data from the disk. */
     void restore(TransactionRecord saved) {
-        if (saved instanceof Applied applied) {
-            branches.remove(applied.ticket());
-            applied.changes().forEach(change -> add(change, applied.time(), applied.ticket()));
-        } else if (saved instanceof Dropped dropped) {
-            branches.remove(dropped.ticket());
-        } else if (saved instanceof Watched watched) {
-            Branch branch = branches.get(watched.ticket());
-            if (branch != null) {
-                branch.footprint.read.addAll(watched.read());
-                branch.footprint.conditions.addAll(watched.conditions());
+        switch (saved) {
+            case Applied applied -> {
+                branches.remove(applied.ticket());
+                applied.changes().forEach(change -> add(change, applied.time(), applied.ticket()));
             }
-        } else if (saved instanceof Voted voted) {
-            Branch branch = new Branch(Branch.Id.RESTORED, voted.ticket(), voted.coordinator());
-            branch.prepared = true;
-            branch.writes.addAll(voted.writes());
-            voted.changes().forEach(change -> branch.values.put(change.key(), change.value()));
-            branches.put(voted.ticket(), branch);
+            case Dropped dropped -> branches.remove(dropped.ticket());
+            case Watched watched -> {
+                Branch branch = branches.get(watched.ticket());
+                if (branch != null) {
+                    branch.footprint.read.addAll(watched.read());
+                    branch.footprint.conditions.addAll(watched.conditions());
+                }
+            }
+            case Voted voted -> {
+                Branch branch = new Branch(Branch.Id.RESTORED, voted.ticket(), voted.coordinator());
+                branch.prepared = true;
+                branch.writes.addAll(voted.writes());
+                voted.changes().forEach(change -> branch.values.put(change.key(), change.value()));
+                branches.put(voted.ticket(), branch);
+            }
+            default -> {}
         }
     }
 

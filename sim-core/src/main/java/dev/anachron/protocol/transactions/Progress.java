@@ -31,7 +31,7 @@ sealed interface Progress extends Described {
         }
     }
 
-    /** Its writes are visible to other transactions. */
+    /** The transaction's writes are visible to other transactions. */
     record Committed() implements Progress {
         @Override
         public void describe(Description to) {
@@ -39,7 +39,7 @@ sealed interface Progress extends Described {
         }
     }
 
-    /** It had no effect. */
+    /** The transaction had no effect. */
     record Aborted(Reason why) implements Progress {
         @Override
         public void describe(Description to) {

@@ -5,7 +5,7 @@ import dev.anachron.base.Description;
 
 /** Why a transaction was aborted or refused. */
 sealed interface Reason extends Described {
-    /** It and others wait for each other. */
+    /** The transaction and others wait for each other. */
     record Deadlock(String with) implements Reason {
         @Override
         public void describe(Description to) {
@@ -21,7 +21,7 @@ sealed interface Reason extends Described {
         }
     }
 
-    /** It missed a write of one transaction, and another one missed its own. */
+    /** The transaction missed a write of another one, and one of its own writes was missed, too. */
     record Dangerous(String missed) implements Reason {
         @Override
         public void describe(Description to) {
@@ -53,7 +53,7 @@ sealed interface Reason extends Described {
         }
     }
 
-    /** It is no transaction. */
+    /** The client's command is no transaction. */
     record NotATransaction() implements Reason {
         @Override
         public void describe(Description to) {

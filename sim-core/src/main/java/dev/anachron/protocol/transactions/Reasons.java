@@ -30,14 +30,15 @@ final class Reasons {
     // Coordinators
 
     /** If only this node is missing, its participant says for which lock it waits. */
-    void waitsForOthers(Running one, Outbox out) {
-        if (one.proposes || one.awaited.size() > (one.awaited.contains(self) ? 1 : 0)) {
-            out.waits(one.ticket.client(), one);
+    void waitsForOthers(Running transaction, Outbox out) {
+        if (transaction.proposes
+                || transaction.awaited.size() > (transaction.awaited.contains(self) ? 1 : 0)) {
+            out.waits(transaction.ticket.client(), transaction);
         }
     }
 
-    void waitsForTimestamp(Running one, Outbox out) {
-        out.waits(one.ticket.client(), timestamp);
+    void waitsForTimestamp(Running transaction, Outbox out) {
+        out.waits(transaction.ticket.client(), timestamp);
     }
 
     private String timestamp() {
@@ -57,33 +58,34 @@ final class Reasons {
                         "it did not know yet whether the client's previous attempt had committed"));
     }
 
-    void aborts(Running one, Reason why, Outbox out) {
-        Steps.aborted(one, why, out);
+    void aborts(Running transaction, Reason why, Outbox out) {
+        Steps.aborted(transaction, why, out);
         out.refuses(
-                one.ticket.client(), to -> to.value("it aborted the transaction, " + because(why)));
+                transaction.ticket.client(),
+                to -> to.value("it aborted the transaction, " + because(why)));
     }
 
-    void abortsByMajority(Running one, Outbox out) {
-        Steps.aborted(one, TransactionStep.Ground.MAJORITY, out);
+    void abortsByMajority(Running transaction, Outbox out) {
+        Steps.aborted(transaction, TransactionStep.Ground.MAJORITY, out);
         out.refuses(
-                one.ticket.client(),
+                transaction.ticket.client(),
                 to -> to.word(
                         "it had learned that a majority had decided to abort the transaction"));
     }
 
-    void abortsLate(Running one, Outbox out) {
-        Steps.timedOut(one, self, asksOracle ? List.of(oracle) : List.of(), out);
+    void abortsLate(Running transaction, Outbox out) {
+        Steps.timedOut(transaction, self, asksOracle ? List.of(oracle) : List.of(), out);
         out.refuses(
-                one.ticket.client(),
+                transaction.ticket.client(),
                 to -> to.value("it aborted the transaction after waiting "
-                        + SimTime.length(patienceNanos) + " for " + awaited(one)));
+                        + SimTime.length(patienceNanos) + " for " + awaited(transaction)));
     }
 
-    private String awaited(Running one) {
-        if (one.awaited.isEmpty()) {
+    private String awaited(Running transaction) {
+        if (transaction.awaited.isEmpty()) {
             return timestamp();
         }
-        return List.of(self).containsAll(one.awaited) ? "a lock" : one.prose();
+        return List.of(self).containsAll(transaction.awaited) ? "a lock" : transaction.prose();
     }
 
     // Participants
@@ -97,16 +99,16 @@ final class Reasons {
 
     /** Of a reason that a participant gives: it never waits before it votes, so it is late only for a lock. */
     private static String because(Reason why) {
-        if (why instanceof Reason.Deadlock) {
-            return "which was in a deadlock with another one";
-        } else if (why instanceof Reason.Overtaken overtaken) {
-            return "since another one had changed " + overtaken.key() + " after its snapshot";
-        } else if (why instanceof Reason.Dangerous) {
-            return "which had missed a concurrent write and might not have been serializable";
-        } else if (why instanceof Reason.Late) {
-            return "since another one had locked an object that its commit needed";
-        }
-        return "since a participant no longer had its earlier statements";
+        return switch (why) {
+            case Reason.Deadlock _ -> "which was in a deadlock with another one";
+            case Reason.Overtaken overtaken ->
+                "since another one had changed " + overtaken.key() + " after its snapshot";
+            case Reason.Dangerous _ ->
+                "which had missed a concurrent write and might not have been serializable";
+            case Reason.Late _ -> "since another one had locked an object that its commit needed";
+            case Reason.Forgotten _, Reason.Undecided _, Reason.NotATransaction _ ->
+                "since a participant no longer had its earlier statements";
+        };
     }
 
     void waitsForLock(Lock wanted, Participant at, Outbox out) {

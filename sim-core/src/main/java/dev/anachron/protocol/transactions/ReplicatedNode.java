@@ -70,30 +70,33 @@ final class ReplicatedNode implements Node {
 
     @Override
     public void onMessage(NodeId from, Message message, Outbox out) {
-        if (message instanceof Request request) {
-            if (database == null) {
-                passOn(request, out);
-            } else {
-                step(node -> node.onMessage(from, request, held.getLast()), out);
+        switch (message) {
+            case Request request -> {
+                if (database == null) {
+                    passOn(request, out);
+                } else {
+                    step(node -> node.onMessage(from, request, held.getLast()), out);
+                }
             }
-        } else if (message instanceof Routed answer) {
-            out.send(answer.beyond(), new Routed(from, answer.response()));
-        } else if (message instanceof Returned returned) {
-            if (returned.leader() != null) {
-                leaders.leads(returned.leader());
-                out.send(returned.leader(), returned.message());
+            case Routed answer -> out.send(answer.beyond(), new Routed(from, answer.response()));
+            case Returned returned -> {
+                if (returned.leader() != null) {
+                    leaders.leads(returned.leader());
+                    out.send(returned.leader(), returned.message());
+                }
             }
-        } else if (message instanceof TransactionMessage known) {
-            if (database == null) {
-                out.refuses(from, to -> to.word("it was not serving as the leader of its shard"));
-                out.send(from, new Returned(known, log.leader()));
-            } else {
-                leaders.leads(from);
-                NodeId sender = name(shards.of(from));
-                step(node -> node.onMessage(sender, known, held.getLast()), out);
+            case TransactionMessage known -> {
+                if (database == null) {
+                    out.refuses(
+                            from, to -> to.word("it was not serving as the leader of its shard"));
+                    out.send(from, new Returned(known, log.leader()));
+                } else {
+                    leaders.leads(from);
+                    NodeId sender = name(shards.of(from));
+                    step(node -> node.onMessage(sender, known, held.getLast()), out);
+                }
             }
-        } else {
-            log.onMessage(from, message, out);
+            default -> log.onMessage(from, message, out);
         }
         lead(out);
     }

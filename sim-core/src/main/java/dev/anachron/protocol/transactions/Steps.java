@@ -40,12 +40,12 @@ final class Steps {
         return new AttemptId(ticket.client(), ticket.serial(), ticket.attempt());
     }
 
-    static void snapshot(Running one, Rules rules, Outbox out) {
+    static void snapshot(Running transaction, Rules rules, Outbox out) {
         if (areKept(out) && rules.commonSnapshots()) {
             add(
-                    one.ticket,
+                    transaction.ticket,
                     new Snapshot(
-                            one.snapshot,
+                            transaction.snapshot,
                             rules.usesClocks() ? Snapshot.Source.CLOCK : Snapshot.Source.ORACLE),
                     out);
         }
@@ -143,32 +143,33 @@ final class Steps {
         return rules.checksWrites() ? Validation.WRITES : Validation.NONE;
     }
 
-    static void aborted(Running one, Ground ground, Outbox out) {
-        add(one.ticket, new Aborted(ground, "", "", List.copyOf(one.awaited)), out);
+    static void aborted(Running transaction, Ground ground, Outbox out) {
+        add(transaction.ticket, new Aborted(ground, "", "", List.copyOf(transaction.awaited)), out);
     }
 
     /** For the reason of a participant. */
-    static void aborted(Running one, Reason why, Outbox out) {
-        if (why instanceof Reason.Overtaken first) {
-            add(one.ticket, new Aborted(Ground.CHANGED, first.key(), first.by(), List.of()), out);
-        } else if (why instanceof Reason.Dangerous dangerous) {
-            add(one.ticket, new Aborted(Ground.DANGEROUS, "", dangerous.missed(), List.of()), out);
-        } else if (why instanceof Reason.Deadlock) {
-            aborted(one, Ground.DEADLOCK, out);
-        } else {
-            aborted(one, why instanceof Reason.Late ? Ground.LOCKED : Ground.FORGOTTEN, out);
+    static void aborted(Running transaction, Reason why, Outbox out) {
+        switch (why) {
+            case Reason.Overtaken(String key, String by) ->
+                add(transaction.ticket, new Aborted(Ground.CHANGED, key, by, List.of()), out);
+            case Reason.Dangerous(String missed) ->
+                add(transaction.ticket, new Aborted(Ground.DANGEROUS, "", missed, List.of()), out);
+            case Reason.Deadlock _ -> aborted(transaction, Ground.DEADLOCK, out);
+            case Reason.Late _ -> aborted(transaction, Ground.LOCKED, out);
+            case Reason.Forgotten _, Reason.Undecided _, Reason.NotATransaction _ ->
+                aborted(transaction, Ground.FORGOTTEN, out);
         }
     }
 
     /** The timer of a shard may also end between two statements, when no answer is due. */
-    static void timedOut(Running one, NodeId self, List<NodeId> remoteOracle, Outbox out) {
-        List<NodeId> awaited =
-                one.awaited.isEmpty() && (one.prepares || one.snapshot == Branch.NO_SNAPSHOT)
-                        ? remoteOracle
-                        : List.copyOf(one.awaited);
-        String lock = !one.prepares && awaited.equals(List.of(self))
-                ? one.program.get(one.next - 1).target()
+    static void timedOut(Running transaction, NodeId self, List<NodeId> remoteOracle, Outbox out) {
+        List<NodeId> awaited = transaction.awaited.isEmpty()
+                        && (transaction.prepares || transaction.snapshot == Branch.NO_SNAPSHOT)
+                ? remoteOracle
+                : List.copyOf(transaction.awaited);
+        String lock = !transaction.prepares && awaited.equals(List.of(self))
+                ? transaction.program.get(transaction.next - 1).target()
                 : "";
-        add(one.ticket, new Aborted(Ground.TIME_OUT, lock, "", awaited), out);
+        add(transaction.ticket, new Aborted(Ground.TIME_OUT, lock, "", awaited), out);
     }
 }

@@ -17,7 +17,7 @@ final class Table {
     /**
      * A version.
      *
-     * @param number its place among the object's versions, from 1
+     * @param number this version's place among the object's versions, from 1
      * @param time when it was committed, by the clock that orders commits
      * @param by the transaction; null for the first version
      */

@@ -125,50 +125,47 @@ final class TransactionsNode implements Node {
     }
 
     private void take(NodeId from, TransactionMessage message, Outbox out) {
-        if (message instanceof Execute execute) {
-            participant.execute(from, execute, !from.equals(self), out);
-        } else if (message instanceof Executed executed) {
-            coordinator.onExecuted(from, executed, out);
-        } else if (message instanceof Stopped stopped) {
-            coordinator.onStopped(stopped.ticket(), stopped.why(), out);
-        } else if (message instanceof Prepare prepare) {
-            participant.prepare(from, prepare, out);
-        } else if (message instanceof Prepared prepared) {
-            coordinator.onPrepared(from, prepared, out);
-        } else if (message instanceof Commit commit) {
-            participant.commit(from, commit.ticket(), commit.time(), out);
-            if (replicated) {
-                coordinator.settled(commit.ticket(), new Outcome(true, commit.time()), out);
+        switch (message) {
+            case Execute execute -> participant.execute(from, execute, !from.equals(self), out);
+            case Executed executed -> coordinator.onExecuted(from, executed, out);
+            case Stopped stopped -> coordinator.onStopped(stopped.ticket(), stopped.why(), out);
+            case Prepare prepare -> participant.prepare(from, prepare, out);
+            case Prepared prepared -> coordinator.onPrepared(from, prepared, out);
+            case Commit commit -> {
+                participant.commit(from, commit.ticket(), commit.time(), out);
+                if (replicated) {
+                    coordinator.settled(commit.ticket(), new Outcome(true, commit.time()), out);
+                }
             }
-        } else if (message instanceof Abort abort) {
-            participant.abort(abort.ticket(), out);
-            if (replicated) {
-                coordinator.settled(abort.ticket(), Outcome.ABORT, out);
+            case Abort abort -> {
+                participant.abort(abort.ticket(), out);
+                if (replicated) {
+                    coordinator.settled(abort.ticket(), Outcome.ABORT, out);
+                }
             }
-        } else if (message instanceof Committed committed) {
-            coordinator.onCommitted(from, committed.ticket(), out);
-        } else if (message instanceof Inquire inquire) {
-            coordinator.onInquire(from, inquire.ticket(), out);
-        } else if (message instanceof GetTime get) {
-            long time = get.commits() ? oracle.next(0, out) : oracle.now();
-            send(from, new Time(get.ticket(), get.commits(), time), out);
-        } else if (message instanceof Time time) {
-            coordinator.onTime(time, out);
-        } else if (message instanceof Ask ask) {
-            register.onAsk(from, ask, out);
-        } else if (message instanceof Promise promise) {
-            register.onPromise(from, promise, out);
-        } else if (message instanceof Accept accept) {
-            register.onAccept(from, accept, out);
-        } else if (message instanceof Accepted accepted) {
-            register.onAccepted(from, accepted, out);
+            case Committed committed -> coordinator.onCommitted(from, committed.ticket(), out);
+            case Inquire inquire -> coordinator.onInquire(from, inquire.ticket(), out);
+            case GetTime get -> {
+                long time = get.commits() ? oracle.next(0, out) : oracle.now();
+                send(from, new Time(get.ticket(), get.commits(), time), out);
+            }
+            case Time time -> coordinator.onTime(time, out);
+            case Ask ask -> register.onAsk(from, ask, out);
+            case Promise promise -> register.onPromise(from, promise, out);
+            case Accept accept -> register.onAccept(from, accept, out);
+            case Accepted accepted -> register.onAccepted(from, accepted, out);
+            case TransactionMessage.Returned _ -> {} // ReplicatedNode sends it on to the leader
         }
     }
 
     @Override
     public void onTimer(Timer timer, Outbox out) {
-        participant.onTimer(timer, out);
-        coordinator.onTimer(timer, out);
+        if (timer instanceof TransactionTimer due) {
+            switch (due) {
+                case TransactionTimer.OfParticipant own -> participant.onTimer(own, out);
+                case TransactionTimer.OfCoordinator own -> coordinator.onTimer(own, out);
+            }
+        }
     }
 
     @Override

@@ -71,7 +71,7 @@ final class WaitsFor {
                 .toList();
     }
 
-    /** Those with other locks, or further back in the queue. The edges among the rest are as before. */
+    /** The transactions that now have other locks, or are further back in the queue. The edges among the rest are as before. */
     private Set<TransactionKey> movedSince(WaitsFor before, Set<TransactionKey> all) {
         Set<TransactionKey> moved = new LinkedHashSet<>();
         for (TransactionKey key : all) {
@@ -95,13 +95,13 @@ final class WaitsFor {
 
     private boolean waitsFor(TransactionKey waiter, TransactionKey other) {
         Owner own = owner(waiter);
-        Owner its = owner(other);
+        Owner blocker = owner(other);
         Lock wanted = own.wanted;
         return wanted != null
-                && (its.held.stream().anyMatch(wanted::conflicts)
-                        || (its.wanted != null
-                                && its.place < own.place
-                                && wanted.conflicts(its.wanted)
+                && (blocker.held.stream().anyMatch(wanted::conflicts)
+                        || (blocker.wanted != null
+                                && blocker.place < own.place
+                                && wanted.conflicts(blocker.wanted)
                                 && !Locks.upgrades(wanted, own.held)));
     }
 }

@@ -58,13 +58,14 @@ final class Peer {
         this.settings = ZabSettings.of(context.settings());
         this.rules = new Rules(settings.bugs());
         for (Durable durable : context.saved()) {
-            if (durable instanceof Transaction transaction) {
-                history.append(transaction);
-            } else if (durable instanceof ZabDurable.Truncated truncated) {
-                history.truncate(truncated.length());
-            } else if (durable instanceof ZabDurable.Epochs epochs) {
-                acceptedEpoch = epochs.accepted();
-                currentEpoch = epochs.current();
+            switch (durable) {
+                case Transaction transaction -> history.append(transaction);
+                case ZabDurable.Truncated truncated -> history.truncate(truncated.length());
+                case ZabDurable.Epochs epochs -> {
+                    acceptedEpoch = epochs.accepted();
+                    currentEpoch = epochs.current();
+                }
+                default -> {}
             }
         }
         this.recovered = history.length();

@@ -46,7 +46,7 @@ final class Requests {
     /** By client, the read that waits until this position is delivered. */
     private final Map<NodeId, Read> synced = new LinkedHashMap<>();
 
-    /** The same reads with the earliest first, and those that their clients have replaced. */
+    /** The reads of {@link #synced} with the earliest first, and also those that their clients have replaced. */
     private final transient Queue<Read> due = new PriorityQueue<>(Comparator.comparing(Read::upTo));
 
     /** The position up to which the submitted requests were answered. */
@@ -97,7 +97,7 @@ final class Requests {
     private void submit(Request request, Outbox out) {
         SessionStore.Session session = peer.state().session(request.client());
         if (session != null && request.serial() < session.serial()) {
-            return; // its client no longer waits
+            return; // the client no longer waits
         }
         submitted.put(request.client(), request);
         if (!isDone(request)) {

@@ -13,7 +13,7 @@ import dev.anachron.spi.RoleKind;
  * </ul>
  */
 sealed interface Role permits Role.Looking, Role.Following, Leading {
-    /** Its name in facts, fault targets and reports. */
+    /** The role's name in facts, fault targets and reports. */
     String text();
 
     RoleKind kind();
@@ -21,7 +21,7 @@ sealed interface Role permits Role.Looking, Role.Following, Leading {
     /**
      * Looks for a leader. Only such a node has votes.
      *
-     * @param vote its own, which it changes for a better one
+     * @param vote the node's own vote, which it changes for a better one
      * @param votes the votes of other nodes that look, in the same round
      * @param followed the leaders of the nodes that do not look
      */

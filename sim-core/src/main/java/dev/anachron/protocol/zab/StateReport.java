@@ -37,13 +37,14 @@ final class StateReport implements ConsensusState {
     }
 
     private void role(Role role, Fields fields) {
-        if (role instanceof Looking looking) {
-            fields.put("round", peer.round()).put("votes for", looking.vote().leader());
-        } else if (role instanceof Following following) {
-            fields.put("leader", following.leader())
-                    .put("phase", following.phase().text());
-        } else if (role instanceof Leading leading) {
-            fields.put("phase", leading.phase.text());
+        switch (role) {
+            case Looking looking ->
+                fields.put("round", peer.round())
+                        .put("votes for", looking.vote().leader());
+            case Following following ->
+                fields.put("leader", following.leader())
+                        .put("phase", following.phase().text());
+            case Leading leading -> fields.put("phase", leading.phase.text());
         }
     }
 

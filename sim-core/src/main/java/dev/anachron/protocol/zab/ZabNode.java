@@ -61,57 +61,51 @@ final class ZabNode implements Node {
 
     @Override
     public void onMessage(NodeId from, Message message, Outbox out) {
-        if (message instanceof Request request) {
-            requests.onRequest(request, out);
-        } else if (message instanceof Forward forward) {
-            requests.onForward(from, forward, out);
-        } else if (message instanceof Sync sync) {
-            requests.onSync(from, sync, out);
-        } else if (message instanceof Synced synced) {
-            requests.onSynced(synced);
-        } else if (message instanceof SessionMessage ofClient) {
-            sessions.onMessage(from, ofClient, out);
-        } else if (message instanceof HeardOf heard) {
-            sessions.onHeardOf(heard);
-        } else if (message instanceof Propose propose) {
-            broadcast.onPropose(from, propose, out);
-        } else if (message instanceof Ack ack) {
-            broadcast.onAck(from, ack, out);
-        } else if (message instanceof Commit commit) {
-            broadcast.onCommit(from, commit, out);
-        } else if (message instanceof Ping ping) {
-            broadcast.onPing(from, ping, out);
-            sessions.report(out);
-        } else if (message instanceof NewLeader leader) {
-            synchronization.onNewLeader(from, leader, out);
-        } else if (message instanceof CurrentEpoch current) {
-            discovery.onCurrentEpoch(from, current, out);
-        } else if (message instanceof NewEpoch epoch) {
-            discovery.onNewEpoch(from, epoch, out);
-        } else if (message instanceof AckEpoch ack) {
-            discovery.onAckEpoch(from, ack, out);
-        } else if (message instanceof Notification notification) {
-            election.onNotification(from, notification, out);
-        } else if (message instanceof ConnectionClosed) {
-            election.onConnectionClosed(from, out);
+        switch (message) {
+            case ZabMessage ofPeer -> onPeerMessage(from, ofPeer, out);
+            case Request request -> requests.onRequest(request, out);
+            case SessionMessage ofClient -> sessions.onMessage(from, ofClient, out);
+            case ConnectionClosed _ -> election.onConnectionClosed(from, out);
+            default -> {}
         }
         requests.answerDelivered(out);
         requests.closeUnserved(out);
     }
 
+    private void onPeerMessage(NodeId from, ZabMessage message, Outbox out) {
+        switch (message) {
+            case Forward forward -> requests.onForward(from, forward, out);
+            case Sync sync -> requests.onSync(from, sync, out);
+            case Synced synced -> requests.onSynced(synced);
+            case HeardOf heard -> sessions.onHeardOf(heard);
+            case Propose propose -> broadcast.onPropose(from, propose, out);
+            case Ack ack -> broadcast.onAck(from, ack, out);
+            case Commit commit -> broadcast.onCommit(from, commit, out);
+            case Ping ping -> {
+                broadcast.onPing(from, ping, out);
+                sessions.report(out);
+            }
+            case NewLeader leader -> synchronization.onNewLeader(from, leader, out);
+            case CurrentEpoch current -> discovery.onCurrentEpoch(from, current, out);
+            case NewEpoch epoch -> discovery.onNewEpoch(from, epoch, out);
+            case AckEpoch ack -> discovery.onAckEpoch(from, ack, out);
+            case Notification notification -> election.onNotification(from, notification, out);
+        }
+    }
+
     @Override
     public void onTimer(Timer timer, Outbox out) {
-        if (timer instanceof Heartbeat heartbeat) {
-            broadcast.onHeartbeat(heartbeat, out);
-            sessions.endSilent(out);
-        } else if (timer instanceof CountVotes) {
-            election.onCountVotes(out);
-        } else if (timer instanceof Reconnect) {
-            discovery.onReconnect(out);
-        } else if (timer instanceof WriteBehind) {
-            peer.onWriteBehind(out);
-        } else if (timer instanceof GiveUp) {
-            peer.look(out);
+        if (timer instanceof ZabTimer due) {
+            switch (due) {
+                case Heartbeat heartbeat -> {
+                    broadcast.onHeartbeat(heartbeat, out);
+                    sessions.endSilent(out);
+                }
+                case CountVotes _ -> election.onCountVotes(out);
+                case Reconnect _ -> discovery.onReconnect(out);
+                case WriteBehind _ -> peer.onWriteBehind(out);
+                case GiveUp _ -> peer.look(out);
+            }
         }
         requests.answerDelivered(out);
         requests.closeUnserved(out);

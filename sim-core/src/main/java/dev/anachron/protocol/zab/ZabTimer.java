@@ -5,7 +5,7 @@ import dev.anachron.spi.Timer;
 
 /** The timers of a node. */
 sealed interface ZabTimer extends Timer {
-    /** It is time to count the votes, or to ask for them again. */
+    /** The node counts the votes, or asks for them again. */
     record CountVotes() implements ZabTimer {
         static final CountVotes ONLY = new CountVotes();
 
