@@ -97,7 +97,7 @@ public final class ClientJudgement {
         if (IsolationChecker.judges(history)) {
             Dossier dossier = Dossier.ofClients(history);
             return Judgement.findings(
-                    Checkers.TRANSACTIONS.stream()
+                    Checkers.OF_TRANSACTIONS.stream()
                             .filter(checker -> checker.concerns(history))
                             .toList(),
                     checker -> checker.judge(dossier));

@@ -54,7 +54,7 @@ public final class HistoryJudgement {
 
     /** Those with these names; all for none. */
     private static List<Checker> checkers(List<String> levels) {
-        return Checkers.ALL.stream()
+        return Checkers.GENERAL.stream()
                 .filter(checker -> !checker.needsTrace())
                 .filter(checker -> levels.isEmpty() || levels.contains(checker.name()))
                 .toList();

@@ -66,7 +66,7 @@ public final class Judgement {
     public static final String NOTHING = "nothing to measure";
 
     private static final List<Checker> WITH_SESSIONS = Stream.concat(
-                    Checkers.ALL.stream(), Checkers.COORDINATION.stream())
+                    Checkers.GENERAL.stream(), Checkers.OF_COORDINATION.stream())
             .sorted(Comparator.comparing(Checker::name))
             .toList();
 
@@ -134,7 +134,7 @@ public final class Judgement {
                 || isAsked(variant, NoExceptions.NAME)) {
             checkers.add(Checkers.NO_EXCEPTIONS);
         }
-        Checkers.OF_STEPS.stream()
+        Checkers.STEP_RULES.stream()
                 .filter(rule -> isAsked(variant, rule.name()))
                 .forEach(checkers::add);
         if (hasStorm(simulated) || isAsked(variant, Storm.PROMISE)) {
@@ -166,12 +166,12 @@ public final class Judgement {
         Predicate<Checker> applies =
                 isAsked.or(checker -> checker.concerns(simulated.run().history()));
         if (cluster.transactions()) {
-            return Stream.concat(Checkers.TRANSACTIONS.stream(), Stream.of(Checkers.DURABILITY))
+            return Stream.concat(Checkers.OF_TRANSACTIONS.stream(), Stream.of(Checkers.DURABILITY))
                     .filter(applies)
                     .toList();
         }
         List<Checker> models =
-                cluster.protocol().keepsSessions(cluster.settings()) ? WITH_SESSIONS : Checkers.ALL;
+                cluster.protocol().keepsSessions(cluster.settings()) ? WITH_SESSIONS : Checkers.GENERAL;
         List<Checker> own = Checkers.OF_WORKLOADS.stream().filter(applies).toList();
         // The question alone adds its promise, and takes none away.
         boolean instead = own.stream()

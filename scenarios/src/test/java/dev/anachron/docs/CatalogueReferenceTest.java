@@ -80,11 +80,11 @@ class CatalogueReferenceTest {
         table("## Where a client's reads go (`routing`)", "routing", "meaning");
         ReadPolicies.ALL.forEach(policy -> row(policy.name(), policy.summary()));
         table("## Promises (`holds` or `violated`)", "name", "promise");
-        Checkers.ALL.forEach(checker -> row(checker.name(), checker.promise()));
+        Checkers.GENERAL.forEach(checker -> row(checker.name(), checker.promise()));
         table("## Promises about transactions", "name", "promise");
-        Checkers.TRANSACTIONS.forEach(checker -> row(checker.name(), checker.promise()));
+        Checkers.OF_TRANSACTIONS.forEach(checker -> row(checker.name(), checker.promise()));
         table("## Promises about coordination services", "name", "promise");
-        Checkers.COORDINATION.forEach(checker -> row(checker.name(), checker.promise()));
+        Checkers.OF_COORDINATION.forEach(checker -> row(checker.name(), checker.promise()));
         table("## Promises of workloads", "name", "promise");
         Checkers.OF_WORKLOADS.forEach(checker -> row(checker.name(), checker.promise()));
         table("## Numbers (compared, for example `\"> 0\"`)", "name", "meaning");

@@ -11,6 +11,10 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.Set;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -196,6 +200,44 @@ class WallsTest {
     @Test
     void noPackagesOfStoriesFormACycle() {
         slices().matching("dev.anachron.explain.(*)").should().beFreeOfCycles().check(HOUSE);
+    }
+
+    /**
+     * The package {@code check} holds both what all checkers use and their catalogues, so the rule
+     * is about files. Files of one package may know each other, as a sealed type and its cases do.
+     */
+    @Test
+    void noCircleOfFilesInCheckLeavesItsPackage() {
+        Map<JavaClass, Set<JavaClass>> uses = new HashMap<>();
+        for (JavaClass type : HOUSE.that(resideInAnyPackage(packages("check")))) {
+            Set<JavaClass> used = uses.computeIfAbsent(fileOf(type), _ -> new HashSet<>());
+            type.getDirectDependenciesFromSelf()
+                    .forEach(dependency -> used.add(fileOf(dependency.getTargetClass())));
+        }
+        List<String> inCircles = new ArrayList<>();
+        uses.forEach((file, used) -> used.stream()
+                .filter(target -> !target.getPackageName().equals(file.getPackageName()))
+                .filter(target -> reachable(target, uses).contains(file))
+                .forEach(target -> inCircles.add(file.getName() + " -> " + target.getName())));
+        assertThat(uses).isNotEmpty();
+        assertThat(inCircles).isEmpty();
+    }
+
+    /** The top-level class in whose file a type is declared. */
+    private static JavaClass fileOf(JavaClass type) {
+        JavaClass element = type.getBaseComponentType();
+        return element.getEnclosingClass().map(WallsTest::fileOf).orElse(element);
+    }
+
+    private static Set<JavaClass> reachable(JavaClass start, Map<JavaClass, Set<JavaClass>> uses) {
+        Set<JavaClass> reached = new HashSet<>();
+        Deque<JavaClass> open = new ArrayDeque<>(List.of(start));
+        while (!open.isEmpty()) {
+            uses.getOrDefault(open.remove(), Set.of()).stream()
+                    .filter(reached::add)
+                    .forEach(open::add);
+        }
+        return reached;
     }
 
     @Test

@@ -201,7 +201,7 @@ class EveryRemedyHelpsTest {
         void expect(Dossier run, String bound, String when) {
             String name = row.get(3);
             if (bound.equals("holds") || bound.equals("violated")) {
-                Verdict verdict = Checkers.ALL.stream()
+                Verdict verdict = Checkers.GENERAL.stream()
                         .filter(checker -> checker.name().equals(name))
                         .findFirst()
                         .orElseThrow()

@@ -53,7 +53,7 @@ class AnyOrderTest {
         History history = Simulation.run(variant.setup(), seed).history();
         History bare = new History(
                 history.operations().stream().map(AnyOrderTest::bare).toList());
-        for (Checker checker : Checkers.ALL) {
+        for (Checker checker : Checkers.GENERAL) {
             Status alone = MODELS.contains(checker.name())
                     ? checker.judge(Dossier.of(bare)).status()
                     : Status.UNKNOWN;

@@ -142,7 +142,7 @@ class LiarsTest {
                 .findFirst()
                 .orElseThrow();
         Run run = Simulation.run(variant.setup(), seed);
-        return CheckerRunner.judge(Checkers.ALL, new Dossier(run.history(), run.trace()));
+        return CheckerRunner.judge(Checkers.GENERAL, new Dossier(run.history(), run.trace()));
     }
 
     private static SortedSet<String> those(

@@ -121,7 +121,7 @@ class ManySeedsTest {
         List<String> subjects =
                 variant.expectations().stream().map(Expectation::subject).toList();
         Judgement judgement = new Judgement(
-                _ -> Checkers.ALL.stream()
+                _ -> Checkers.GENERAL.stream()
                         .filter(c -> subjects.contains(c.name()))
                         .toList(),
                 Measures.ALL.stream().filter(m -> subjects.contains(m.name())).toList());

@@ -40,7 +40,7 @@ class PaxosRulesTest {
         for (Variant variant : variants) {
             Run run = Simulation.run(withAllRules(variant.setup()), 1);
             Dossier dossier = new Dossier(run.history(), run.trace());
-            for (Checker checker : Checkers.ALL) {
+            for (Checker checker : Checkers.GENERAL) {
                 if (SAFETY.contains(checker.name())
                         && checker.judge(dossier).status() != Status.VALID) {
                     broken.add(variant.name() + ": " + checker.name());

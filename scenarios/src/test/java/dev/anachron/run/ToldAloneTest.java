@@ -50,7 +50,7 @@ class ToldAloneTest {
                 .scenario()
                 .variants()) {
             Run run = Simulation.run(variant.setup(), 1);
-            List<Checker> models = Checkers.ALL.stream()
+            List<Checker> models = Checkers.GENERAL.stream()
                     .filter(checker -> Lattice.has(checker.name()) && !checker.needsTrace())
                     .filter(checker -> !ABOUT_VERSIONS.contains(checker.name()))
                     .toList();

@@ -47,11 +47,11 @@ public final class Checkers {
     /** The one promise about both single operations and transactions. */
     public static final Checker DURABILITY = new Durability();
 
-    /** For clusters whose nodes crash by their exceptions. In others, an exception ends the simulation. */
+    /** The checker for clusters whose nodes crash by their exceptions. In other clusters, an exception ends the simulation. */
     public static final Checker NO_EXCEPTIONS = new NoExceptions();
 
-    /** In order of name. */
-    public static final List<Checker> ALL = List.of(
+    /** The consistency models and invariants for clients that send single operations, in order of name. */
+    public static final List<Checker> GENERAL = List.of(
             new Agreement(),
             new Causal(),
             new CausalConvergence(),
@@ -80,30 +80,30 @@ public final class Checkers {
             new Validity(),
             new WritesFollowReads());
 
-    /** About transactions: the isolation levels from the strongest to the weakest, then the others. */
-    public static final List<Checker> TRANSACTIONS = Stream.concat(
+    /** The checkers of transactions: the isolation levels from the strongest to the weakest, then the others. */
+    public static final List<Checker> OF_TRANSACTIONS = Stream.concat(
                     IsolationChecker.ALL.stream(), BankChecker.ALL.stream())
             .toList();
 
-    /** About coordination services, in order of name. */
-    public static final List<Checker> COORDINATION =
+    /** The checkers of coordination services, in order of name. */
+    public static final List<Checker> OF_COORDINATION =
             List.of(new SessionLifetime(), new SingleSystemImage());
 
-    /** Of workloads that promise no order of operations. A run that has one of them is not judged by the models. */
+    /** The checkers of workloads that promise no order of operations. A run that one of them fits is not judged by the models. */
     public static final List<Checker> OF_WORKLOADS =
             List.of(NothingLost.BY_FINAL_READS, new OrderedLogs(), new UniqueIds());
 
-    /** The rules of single steps, and that of the facts behind them. A run is judged by those that it expects. */
-    public static final List<Checker> OF_STEPS = Stream.<Checker>concat(
+    /** The rules for single steps of a node, and the check that the facts behind them agree. A run is judged only by the rules that it expects. */
+    public static final List<Checker> STEP_RULES = Stream.<Checker>concat(
                     Stream.of(StepRule.values()).map(StepRuleChecker::new),
                     Stream.of(new ConsistentFacts()))
             .toList();
 
     private Checkers() {}
 
-    /** Whether this is the name of one of {@link #OF_STEPS}. */
-    public static boolean isOfSteps(String name) {
-        return OF_STEPS.stream().anyMatch(checker -> checker.name().equals(name));
+    /** Whether this is the name of one of {@link #STEP_RULES}. */
+    public static boolean isStepRule(String name) {
+        return STEP_RULES.stream().anyMatch(checker -> checker.name().equals(name));
     }
 
     /** Whether a promise can be judged if clients use logs. Other promises about answers know no send or poll. */
@@ -114,14 +114,14 @@ public final class Checkers {
                         || (checker.needsTrace() && checker != DURABILITY));
     }
 
-    /** All of them. */
+    /** Every checker of the catalogue. */
     public static List<Checker> all() {
         return Stream.of(
-                        ALL,
-                        COORDINATION,
-                        TRANSACTIONS,
+                        GENERAL,
+                        OF_COORDINATION,
+                        OF_TRANSACTIONS,
                         OF_WORKLOADS,
-                        OF_STEPS,
+                        STEP_RULES,
                         List.of(NO_EXCEPTIONS))
                 .flatMap(List::stream)
                 .toList();

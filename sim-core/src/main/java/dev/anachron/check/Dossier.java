@@ -182,7 +182,7 @@ public final class Dossier {
     /** Whether it only waited for the first leader. A script's step never does, since it may be the only one. */
     public boolean isWarmUp(Operation request) {
         return load().warmUp().isEarly(request.command(), request.invokedNanos())
-                && request.returnedNanos() - ClientDeadline.nanos(request, this)
+                && request.returnedNanos() - ClientDeadline.nanos(request, load())
                         <= load().warmUp().untilNanos()
                 && load().client(request.client()).workload().nanos() > 0;
     }

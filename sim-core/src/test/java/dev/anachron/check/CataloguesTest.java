@@ -39,7 +39,7 @@ class CataloguesTest {
 
     @Test
     void cataloguesAreOrderedByNameWithoutDoubles() {
-        List<String> checkers = Checkers.ALL.stream().map(Checker::name).toList();
+        List<String> checkers = Checkers.GENERAL.stream().map(Checker::name).toList();
         List<String> measures = Measures.ALL.stream().map(Measure::name).toList();
         assertThat(checkers).isSorted().doesNotHaveDuplicates();
         assertThat(measures).isSorted().doesNotHaveDuplicates();
@@ -59,7 +59,7 @@ class CataloguesTest {
     /** All others judge the history of any store. */
     @Test
     void whoLooksAtMoreThanTheHistorySaysSo() {
-        assertThat(Checkers.ALL.stream().filter(Checker::needsTrace).map(Checker::name))
+        assertThat(Checkers.GENERAL.stream().filter(Checker::needsTrace).map(Checker::name))
                 .containsExactly(
                         "agreement",
                         "clock-condition",

@@ -45,7 +45,7 @@ class ObjectKindTest {
     void allCheckersTakeNilForZeroOnlyWhileNoAdditionIsDue(String lines, boolean wrong) {
         Dossier run = Dossier.ofClients(history(lines));
         List<String> promises = List.of("linearizable", "sequential", "pram", "read-your-writes");
-        assertThat(Checkers.ALL.stream().filter(one -> promises.contains(one.name())))
+        assertThat(Checkers.GENERAL.stream().filter(one -> promises.contains(one.name())))
                 .hasSameSizeAs(promises)
                 .allSatisfy(one -> assertThat(one.check(run).status() == Status.INVALID)
                         .as(one.name())
@@ -64,7 +64,7 @@ class ObjectKindTest {
         """)
     void aSumOfZeroDoesNotShowADeletion(String lines, Status status) {
         Dossier run = Dossier.ofClients(history(lines));
-        assertThat(Checkers.ALL.stream().filter(one -> one.name().equals("linearizable")))
+        assertThat(Checkers.GENERAL.stream().filter(one -> one.name().equals("linearizable")))
                 .singleElement()
                 .satisfies(one -> assertThat(one.check(run).status()).isEqualTo(status));
     }

@@ -48,7 +48,7 @@ class ShardsTest {
     }
 
     private static Checker checker(String name) {
-        return Checkers.ALL.stream()
+        return Checkers.GENERAL.stream()
                 .filter(c -> c.name().equals(name))
                 .findFirst()
                 .orElseThrow();

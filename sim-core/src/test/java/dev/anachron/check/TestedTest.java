@@ -39,7 +39,7 @@ class TestedTest {
                 "read-your-writes"
             })
     void anotherAnswerWouldHaveBrokenIt(String name) {
-        Checker checker = Checkers.ALL.stream()
+        Checker checker = Checkers.GENERAL.stream()
                 .filter(one -> one.name().equals(name))
                 .findFirst()
                 .orElseThrow();

@@ -104,7 +104,7 @@ class TranscriptsTest {
     private static void judge(Story story, StringBuilder page) {
         History history = story.history();
         Trace trace = story.trace();
-        List<Checker> checkers = Checkers.ALL.stream()
+        List<Checker> checkers = Checkers.GENERAL.stream()
                 .filter(checker -> !checker.needsTrace()
                         || (story.traced()
                                 && checker.judge(new Dossier(history, trace)).tested()))

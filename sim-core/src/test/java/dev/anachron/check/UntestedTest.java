@@ -37,7 +37,7 @@ class UntestedTest {
     }
 
     private static Verdict check(String name, String history) {
-        Checker checker = Checkers.ALL.stream()
+        Checker checker = Checkers.GENERAL.stream()
                 .filter(c -> c.name().equals(name))
                 .findFirst()
                 .orElseThrow();

@@ -62,7 +62,7 @@ class CoordinatorsTest {
             String role, boolean factLeads, boolean stateLeads, String status, boolean tested) {
         Run run = Simulation.run(
                 Setups.of(new Usurpers(role, factLeads, stateLeads), 2).build(), 1);
-        Verdict verdict = Checkers.ALL.stream()
+        Verdict verdict = Checkers.GENERAL.stream()
                 .filter(checker -> checker.name().equals("election-safety"))
                 .findFirst()
                 .orElseThrow()

@@ -85,7 +85,7 @@ class ShardedRunTest {
         int tested = 0;
         for (long seed = 1; seed <= 60; seed++) {
             Run run = run(RandomFaults.onto(groups(6, 2), seed), seed);
-            for (Checker checker : Checkers.ALL) {
+            for (Checker checker : Checkers.GENERAL) {
                 Verdict verdict = checker.judge(new Dossier(run.history(), run.trace()));
                 assertThat(verdict.status())
                         .as("seed " + seed + ": " + checker.name() + ": " + verdict.reason())

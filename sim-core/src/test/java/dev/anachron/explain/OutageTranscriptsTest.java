@@ -103,7 +103,7 @@ class OutageTranscriptsTest {
                 add(subject, Stories.of(subject, dossier), subjects);
             }
         }
-        for (Checker checker : Checkers.ALL) {
+        for (Checker checker : Checkers.GENERAL) {
             Verdict verdict = checker.judge(dossier);
             if (verdict.status() == Status.INVALID) {
                 add(checker.name(), Stories.of(verdict, dossier), subjects);

@@ -98,8 +98,8 @@ public final class SetupReader {
                     .filter(checker -> checker == Checkers.DURABILITY
                             || checker == Checkers.NO_EXCEPTIONS
                             || checker == NoStorms.CHECKER
-                            || Checkers.OF_STEPS.contains(checker)
-                            || Checkers.TRANSACTIONS.contains(checker) == transactions)
+                            || Checkers.STEP_RULES.contains(checker)
+                            || Checkers.OF_TRANSACTIONS.contains(checker) == transactions)
                     .toList();
         }
         MessageTypes types = cluster == null

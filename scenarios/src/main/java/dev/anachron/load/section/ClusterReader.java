@@ -137,7 +137,7 @@ public final class ClusterReader {
         Tree tree = top.need("cluster", "{ protocol: raft, nodes: 3 }");
         Fields fields = tree == null ? null : Fields.of(tree, "'cluster'", KEYS, top.problems());
         boolean checksSteps = top.find("expect") instanceof Tree.Mapping expected
-                && expected.entries().stream().anyMatch(entry -> Checkers.isOfSteps(entry.key()));
+                && expected.entries().stream().anyMatch(entry -> Checkers.isStepRule(entry.key()));
         return fields == null ? null : new ClusterReader(fields, checksSteps);
     }
 

@@ -82,7 +82,7 @@ public final class ExpectReader {
             } else if (logs && !Checkers.appliesToLogs(entry.key())) {
                 problems.add(entry.place(), notOfLogs(entry.key()));
             } else if (!fits(entry.key())) {
-                boolean transactions = fitting.containsAll(Checkers.TRANSACTIONS);
+                boolean transactions = fitting.containsAll(Checkers.OF_TRANSACTIONS);
                 problems.add(
                         entry.place(),
                         "'" + entry.key() + "' is a promise about "

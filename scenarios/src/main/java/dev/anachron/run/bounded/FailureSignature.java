@@ -82,7 +82,7 @@ public record FailureSignature(Kind kind, String subject, String line, Proof pro
                 new FailureSignature(Kind.CONTRADICTION, promise, verdict.reason());
             default ->
                 new FailureSignature(
-                        Checkers.isOfSteps(promise) ? Kind.RULE : Kind.VIOLATION,
+                        Checkers.isStepRule(promise) ? Kind.RULE : Kind.VIOLATION,
                         promise,
                         "",
                         CHECKERS.contains(promise) ? proof(verdict, run) : Proof.NUMBER,

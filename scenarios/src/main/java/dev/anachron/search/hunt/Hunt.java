@@ -100,7 +100,7 @@ public final class Hunt {
         return subject.calm.cluster().protocol().promises().stream()
                 .flatMap(kept -> kept.promises().stream())
                 .filter(promise -> subject.scope.judges(promise) && subject.varied.isEmpty())
-                .filter(promise -> Checkers.TRANSACTIONS.stream()
+                .filter(promise -> Checkers.OF_TRANSACTIONS.stream()
                         .noneMatch(level -> level.name().equals(promise)))
                 .filter(promise -> !follows(promise, judged))
                 .distinct()

@@ -192,7 +192,7 @@ final class Subject {
                 && !calibration.vocabulary.cues().isEmpty();
         List<String> named = Stream.concat(
                         scope.promises().stream(), expected.stream().map(Expectation::subject))
-                .filter(name -> known.contains(name) && !Checkers.isOfSteps(name))
+                .filter(name -> known.contains(name) && !Checkers.isStepRule(name))
                 .distinct()
                 .toList();
         return notes && !named.isEmpty()

@@ -146,7 +146,7 @@ final class Scripting {
                 .noneMatch(operation -> operation.client().isConnection())) {
             return List.of();
         }
-        List<String> promises = Checkers.ALL.stream()
+        List<String> promises = Checkers.GENERAL.stream()
                 .map(Checker::name)
                 .filter(whole.frame().keys("expect")::contains)
                 .toList();

@@ -141,7 +141,7 @@ class HiddenMistakesTest {
     void aRuleThatIsNotDeclaredNeverHolds() throws Exception {
         EditableScenario paxos = scenario("paxos", "");
 
-        assertThat(judged(paxos).findings()).noneMatch(one -> Checkers.isOfSteps(one.checker()));
+        assertThat(judged(paxos).findings()).noneMatch(one -> Checkers.isStepRule(one.checker()));
         assertThat(judged(paxos.withText("expect.terms-never-fall", "holds"))
                         .verdict("terms-never-fall")
                         .status())

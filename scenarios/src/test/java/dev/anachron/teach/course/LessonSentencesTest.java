@@ -146,7 +146,7 @@ class LessonSentencesTest {
             return Judgement.inShort(run);
         }
         return new Judgement(
-                        _ -> Checkers.ALL.stream()
+                        _ -> Checkers.GENERAL.stream()
                                 .filter(one -> names.contains(one.name()))
                                 .toList(),
                         Measures.ALL.stream()

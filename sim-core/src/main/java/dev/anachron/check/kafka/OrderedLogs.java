@@ -5,7 +5,7 @@ import dev.anachron.check.AbstractChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Violation;
-import dev.anachron.check.Violations;
+import dev.anachron.check.ProofRoles;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 
@@ -33,7 +33,7 @@ public final class OrderedLogs extends AbstractChecker {
 
     @Override
     public Verdict check(Dossier part) {
-        return Violations.marked(
+        return ProofRoles.marked(
                 new LogAnomalies(part.history()).verdict(), Violation.Conflict.Kind.WORKLOAD, part);
     }
 }

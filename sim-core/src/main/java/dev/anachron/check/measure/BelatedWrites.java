@@ -8,7 +8,7 @@ import dev.anachron.check.CountedErrors;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Violation;
-import dev.anachron.check.Violations;
+import dev.anachron.check.ProofRoles;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
@@ -140,7 +140,7 @@ public final class BelatedWrites extends AbstractMeasure implements CountedError
 
     @Override
     public Violation violation(Dossier run, String clients) {
-        List<Operation> proof = Violations.operations(example(run), run);
+        List<Operation> proof = ProofRoles.operations(example(run), run);
         return proof.isEmpty()
                 ? Violation.Plain.NONE
                 : new Violation.LateWrite(proof.get(0), proof.get(1), proof.get(2));

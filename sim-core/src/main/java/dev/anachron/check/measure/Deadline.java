@@ -24,7 +24,7 @@ public final class Deadline extends AbstractMeasure {
     @Override
     public double measure(Dossier run) {
         return run.history().operations().stream()
-                .mapToDouble(operation -> SimTime.toMillis(ClientDeadline.nanos(operation, run)))
+                .mapToDouble(operation -> SimTime.toMillis(ClientDeadline.nanos(operation, run.load())))
                 .max()
                 .orElse(Double.NaN);
     }
@@ -42,6 +42,6 @@ public final class Deadline extends AbstractMeasure {
                 nanos -= statement instanceof Statement.Wait wait ? wait.nanos() : 0;
             }
         }
-        return nanos >= ClientDeadline.nanos(operation, run);
+        return nanos >= ClientDeadline.nanos(operation, run.load());
     }
 }

@@ -4,7 +4,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Violation;
-import dev.anachron.check.Violations;
+import dev.anachron.check.ProofRoles;
 import dev.anachron.check.linearizability.Linearizable;
 import dev.anachron.check.staleness.Atomicity;
 
@@ -37,6 +37,6 @@ public final class Delta extends AbstractMeasure {
 
     @Override
     public Violation violation(Dossier run, String clients) {
-        return Violations.of(new Linearizable(), run);
+        return ProofRoles.of(new Linearizable(), run);
     }
 }

@@ -7,7 +7,7 @@ import dev.anachron.check.CountedErrors;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Violation;
-import dev.anachron.check.Violations;
+import dev.anachron.check.ProofRoles;
 import dev.anachron.history.Operation;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -131,7 +131,7 @@ public final class DoubleClaims implements CountedErrors {
 
     @Override
     public Violation violation(Dossier run, String clients) {
-        return Violations.conflict(
-                Violation.Conflict.Kind.DOUBLE_CLAIM, Violations.operations(example(run), run));
+        return ProofRoles.conflict(
+                Violation.Conflict.Kind.DOUBLE_CLAIM, ProofRoles.operations(example(run), run));
     }
 }

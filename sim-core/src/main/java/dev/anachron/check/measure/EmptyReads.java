@@ -6,7 +6,7 @@ import dev.anachron.check.CountedErrors;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Violation;
-import dev.anachron.check.Violations;
+import dev.anachron.check.ProofRoles;
 import dev.anachron.history.Operation;
 
 import java.util.ArrayList;
@@ -82,6 +82,6 @@ public final class EmptyReads implements CountedErrors {
 
     @Override
     public Violation violation(Dossier run, String clients) {
-        return Violations.conflict(Violation.Conflict.Kind.EMPTY_READS, errors(run));
+        return ProofRoles.conflict(Violation.Conflict.Kind.EMPTY_READS, errors(run));
     }
 }

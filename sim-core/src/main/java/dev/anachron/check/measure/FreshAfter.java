@@ -4,7 +4,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
 import dev.anachron.check.Violation;
-import dev.anachron.check.Violations;
+import dev.anachron.check.ProofRoles;
 import dev.anachron.trace.Visibility;
 
 import java.util.List;
@@ -62,6 +62,6 @@ public record FreshAfter(Percentile percentile, boolean swept) implements Measur
 
     @Override
     public Violation violation(Dossier run, String clients) {
-        return Violations.ofStalest(run, clients);
+        return ProofRoles.ofStalest(run, clients);
     }
 }

@@ -4,7 +4,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
 import dev.anachron.check.Violation;
-import dev.anachron.check.Violations;
+import dev.anachron.check.ProofRoles;
 import dev.anachron.trace.Visibility;
 
 import java.util.List;
@@ -84,6 +84,6 @@ public record FreshReads(long afterNanos) implements Measure {
 
     @Override
     public Violation violation(Dossier run, String clients) {
-        return Violations.ofStalest(run, clients);
+        return ProofRoles.ofStalest(run, clients);
     }
 }

@@ -3,7 +3,7 @@ package dev.anachron.check.measure;
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Violation;
-import dev.anachron.check.Violations;
+import dev.anachron.check.ProofRoles;
 import dev.anachron.check.lock.FencedWrites;
 import dev.anachron.check.lock.FencedWrites.LostUpdate;
 import dev.anachron.check.lock.MutualExclusion;
@@ -36,7 +36,7 @@ public final class LostUpdates extends AbstractMeasure {
     public Violation violation(Dossier run, String clients) {
         return OverwrittenUpdates.of(run).stream()
                 .findFirst()
-                .map(first -> Violations.among(List.of(first.lost(), first.by()), run))
-                .orElseGet(() -> Violations.of(new MutualExclusion(), run));
+                .map(first -> ProofRoles.among(List.of(first.lost(), first.by()), run))
+                .orElseGet(() -> ProofRoles.of(new MutualExclusion(), run));
     }
 }

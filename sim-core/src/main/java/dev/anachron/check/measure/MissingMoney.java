@@ -4,7 +4,7 @@ import dev.anachron.base.Value;
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Violation;
-import dev.anachron.check.Violations;
+import dev.anachron.check.ProofRoles;
 import dev.anachron.check.txn.BankChecker;
 import dev.anachron.spi.FinalState;
 
@@ -41,7 +41,7 @@ public final class MissingMoney extends AbstractMeasure {
     @Override
     public Violation violation(Dossier run, String clients) {
         return run.trace().journal().isEmpty()
-                ? Violations.of(BankChecker.ALL.getFirst(), run)
+                ? ProofRoles.of(BankChecker.ALL.getFirst(), run)
                 : Violation.Plain.MISSING_MONEY;
     }
 }

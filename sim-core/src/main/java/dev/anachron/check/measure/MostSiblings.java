@@ -4,7 +4,7 @@ import dev.anachron.base.Value;
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Violation;
-import dev.anachron.check.Violations;
+import dev.anachron.check.ProofRoles;
 import dev.anachron.history.Operation;
 
 import java.util.Comparator;
@@ -33,7 +33,7 @@ public final class MostSiblings extends AbstractMeasure {
 
     @Override
     public Violation violation(Dossier run, String clients) {
-        return Violations.ofRead(
+        return ProofRoles.ofRead(
                 run.history()
                         .reads()
                         .filter(read -> read.value() instanceof Value.Siblings)

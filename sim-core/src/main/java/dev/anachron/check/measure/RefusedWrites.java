@@ -3,7 +3,7 @@ package dev.anachron.check.measure;
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Violation;
-import dev.anachron.check.Violations;
+import dev.anachron.check.ProofRoles;
 import dev.anachron.check.lock.UnacknowledgedWrites;
 
 /** The number of writes that fencing refused. */
@@ -22,7 +22,7 @@ public final class RefusedWrites extends AbstractMeasure {
 
     @Override
     public Violation violation(Dossier run, String clients) {
-        return Violations.conflict(
+        return ProofRoles.conflict(
                 Violation.Conflict.Kind.REFUSED_WRITE,
                 UnacknowledgedWrites.of(run).refused().stream().limit(1).toList());
     }

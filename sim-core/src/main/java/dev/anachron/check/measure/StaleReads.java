@@ -6,7 +6,7 @@ import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.ClientMeasure;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Violation;
-import dev.anachron.check.Violations;
+import dev.anachron.check.ProofRoles;
 import dev.anachron.check.lost.Losses;
 import dev.anachron.check.staleness.CommitTimes;
 import dev.anachron.check.staleness.ReadStaleness;
@@ -81,6 +81,6 @@ public final class StaleReads extends AbstractMeasure implements ClientMeasure {
 
     @Override
     public Violation violation(Dossier run, String clients) {
-        return Violations.ofStalest(run, clients);
+        return ProofRoles.ofStalest(run, clients);
     }
 }

@@ -4,7 +4,7 @@ import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.ClientMeasure;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Violation;
-import dev.anachron.check.Violations;
+import dev.anachron.check.ProofRoles;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
 
@@ -27,6 +27,6 @@ public final class StaleVersions extends AbstractMeasure implements ClientMeasur
 
     @Override
     public Violation violation(Dossier run, String clients) {
-        return Violations.ofStalest(run, clients);
+        return ProofRoles.ofStalest(run, clients);
     }
 }

@@ -6,7 +6,7 @@ import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Violation;
-import dev.anachron.check.Violations;
+import dev.anachron.check.ProofRoles;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
 
@@ -72,7 +72,7 @@ public record StalenessTime(Percentile percentile) implements ClientMeasure {
 
     @Override
     public Violation violation(Dossier run, String clients) {
-        return Violations.ofRead(
-                Violations.operations(example(run, clients), run).stream().findFirst(), run);
+        return ProofRoles.ofRead(
+                ProofRoles.operations(example(run, clients), run).stream().findFirst(), run);
     }
 }

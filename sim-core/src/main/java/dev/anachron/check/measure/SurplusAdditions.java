@@ -3,7 +3,7 @@ package dev.anachron.check.measure;
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Violation;
-import dev.anachron.check.Violations;
+import dev.anachron.check.ProofRoles;
 import dev.anachron.check.lost.LastRead;
 
 /** The amount by which counters exceed the sum of all additions at the end. */
@@ -22,7 +22,7 @@ public final class SurplusAdditions extends AbstractMeasure {
 
     @Override
     public Violation violation(Dossier run, String clients) {
-        return Violations.ofRead(
+        return ProofRoles.ofRead(
                 LastRead.of(run).stream()
                         .filter(last -> last.surplus() > 0)
                         .map(LastRead::read)

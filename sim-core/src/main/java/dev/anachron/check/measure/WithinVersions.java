@@ -4,7 +4,7 @@ import dev.anachron.check.ClientMeasure;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
 import dev.anachron.check.Violation;
-import dev.anachron.check.Violations;
+import dev.anachron.check.ProofRoles;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
 
@@ -61,6 +61,6 @@ public record WithinVersions(int versions) implements ClientMeasure {
 
     @Override
     public Violation violation(Dossier run, String clients) {
-        return Violations.ofStalest(run, clients);
+        return ProofRoles.ofStalest(run, clients);
     }
 }

@@ -166,7 +166,7 @@ final class WorkloadOutages implements ClientOutages {
     private boolean goesOn(Misses misses, Interval time) {
         Dossier part = misses.series().part;
         return time.toNanos() >= workload.toNanos()
-                && time.nanos() >= ClientDeadline.nanos(misses.last(), run)
+                && time.nanos() >= ClientDeadline.nanos(misses.last(), run.load())
                 && !(misses.last().ok() && misses.last().equals(misses.first()))
                 && part.answer(TIMELY_ANSWER_NANOS).getMax() <= time.toNanos()
                 && !Outages.isDown(part, time.toNanos());
@@ -213,7 +213,7 @@ final class WorkloadOutages implements ClientOutages {
         Interval asking = new Interval(0, requests.getLast().invokedNanos()).within(workload);
         double busyNanos = IntStream.range(0, requests.size())
                 .mapToDouble(i -> (double) timeOf(i).within(asking).nanos()
-                        + ClientDeadline.nanos(requests.get(i), run))
+                        + ClientDeadline.nanos(requests.get(i), run.load()))
                 .sum();
         return asking.nanos() >= busyNanos;
     }

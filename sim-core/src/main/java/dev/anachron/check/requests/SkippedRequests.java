@@ -70,7 +70,7 @@ final class SkippedRequests {
     /** A wait within the deadline says nothing about other kinds: local reads stay quick beside distant writes. */
     private static long restOfMissedWaitNanos(Operation busy, long dueNanos, Dossier run) {
         long waitNanos = RequestAccount.waitNanos(busy, run.endNanos());
-        return waitNanos < ClientDeadline.nanos(busy, run)
+        return waitNanos < ClientDeadline.nanos(busy, run.load())
                 ? 0
                 : busy.invokedNanos() + waitNanos - dueNanos;
     }

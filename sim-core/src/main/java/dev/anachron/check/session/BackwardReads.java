@@ -5,7 +5,7 @@ import dev.anachron.check.ObjectKind;
 import dev.anachron.check.TimedEvidence;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
-import dev.anachron.check.Violations;
+import dev.anachron.check.ProofRoles;
 import dev.anachron.check.order.Dependencies;
 import dev.anachron.check.order.VersionOrder;
 import dev.anachron.history.History;
@@ -68,7 +68,7 @@ record BackwardReads(Verdict verdict, List<Integer> reads) {
     /** Keeps the words of the proof if it names the only read that went back. */
     private static BackwardReads counted(
             Verdict proof, SortedMap<Integer, BackwardRead> all, Dossier part) {
-        List<Operation> named = Violations.operations(proof.evidence(), part);
+        List<Operation> named = ProofRoles.operations(proof.evidence(), part);
         BackwardRead pair = pair(named);
         // After the answers 1, 2, 1 the proof names the third, although the second may be the old
         // one.

@@ -11,7 +11,7 @@ import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.Violation;
-import dev.anachron.check.Violations;
+import dev.anachron.check.ProofRoles;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
@@ -104,7 +104,7 @@ public final class BankChecker extends AbstractChecker {
         Verdict verdict = IsolationChecker.placed(judgement.apply(balances), all::get);
         List<Evidence> reads = verdict.evidence();
         boolean wrong = name().equals(Balances.TOTAL) && verdict.status() == Status.INVALID;
-        return Violations.marked(
+        return ProofRoles.marked(
                 wrong
                         ? explained(run, verdict.reason(), reads.getLast())
                                 .or(() -> explained(run, verdict.reason(), reads.getFirst()))

@@ -279,7 +279,7 @@ public record OutageStory(
                         && request.returnedNanos() > time.fromNanos()
                         && request.returnedNanos() <= time.toNanos()
                         && time.toNanos() - request.returnedNanos()
-                                < ClientDeadline.nanos(request, story.part))
+                                < ClientDeadline.nanos(request, story.part.load()))
                 .reduce((earlier, later) -> later)
                 .ifPresent(operation -> story.add(
                         new ReplicationClaim.GaveUp(operation.returnedNanos(), operation)));

@@ -1,5 +1,6 @@
 package dev.anachron.explain.story;
 
+import dev.anachron.check.ProofRoles;
 import dev.anachron.base.Command;
 import dev.anachron.check.Change;
 import dev.anachron.check.Dossier;
@@ -128,7 +129,7 @@ public final class Explanation {
             case DOUBLE_CLAIM ->
                 or(
                         ChangesStory.ofDoubleClaim(all, story),
-                        () -> of(Violations.among(all, run), run, story));
+                        () -> of(ProofRoles.among(all, run), run, story));
             case EMPTY_READS -> EmptyReadStory.of(all, story);
             case UNLOCKED_WRITE -> LockStory.of(last, story);
             case REFUSED_WRITE -> LockStory.ofRefused(last, story);

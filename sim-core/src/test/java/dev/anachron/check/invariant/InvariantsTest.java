@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Each invariant with a trace that keeps it and a twin that breaks it. */
 class InvariantsTest {
     private static Verdict check(String name, String trace) {
-        Checker checker = Checkers.ALL.stream()
+        Checker checker = Checkers.GENERAL.stream()
                 .filter(c -> c.name().equals(name))
                 .findFirst()
                 .orElseThrow();

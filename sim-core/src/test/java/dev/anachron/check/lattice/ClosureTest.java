@@ -34,7 +34,7 @@ import net.jqwik.api.lifecycle.AfterContainer;
 class ClosureTest {
     private static final Trace NO_TRACE = new Trace(List.of(), "");
     private static final List<Checker> ALONE =
-            Checkers.ALL.stream().filter(checker -> !checker.needsTrace()).toList();
+            Checkers.GENERAL.stream().filter(checker -> !checker.needsTrace()).toList();
 
     private static int certain;
     private static int open;
@@ -108,8 +108,8 @@ class ClosureTest {
         RandomStream random = RandomStream.root(seed);
         List<Operation> operations = draw(random, 3 + random.nextInt(8), 2, random.chance(0.5));
         Dossier run = Dossier.of(new History(operations));
-        Map<String, Verdict> brief = CheckerRunner.judge(Checkers.ALL, run, List.of());
-        CheckerRunner.judge(Checkers.ALL, run)
+        Map<String, Verdict> brief = CheckerRunner.judge(Checkers.GENERAL, run, List.of());
+        CheckerRunner.judge(Checkers.GENERAL, run)
                 .forEach((checker, verdict) -> assertThat(brief.get(checker))
                         .as(() -> checker + text(operations))
                         .extracting(Verdict::status)

@@ -66,7 +66,7 @@ class DefinitionsTest {
             List.of("causal", "causal-convergence", "writes-follow-reads");
 
     static final List<Checker> CHECKERS = MODELS.stream()
-            .map(name -> Checkers.ALL.stream()
+            .map(name -> Checkers.GENERAL.stream()
                     .filter(checker -> checker.name().equals(name))
                     .findFirst()
                     .orElseThrow())

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** For each model a history that breaks it and as little else as possible: no two models are the same. */
 class LatticeTest {
-    private static final List<Checker> MODELS = Checkers.ALL.stream()
+    private static final List<Checker> MODELS = Checkers.GENERAL.stream()
             .filter(checker -> Lattice.has(checker.name()))
             .filter(checker ->
                     !checker.name().equals("regular") && !checker.name().equals("safe"))

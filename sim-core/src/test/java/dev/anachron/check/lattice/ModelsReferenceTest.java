@@ -300,7 +300,7 @@ class ModelsReferenceTest {
     }
 
     private static Optional<Checker> checker(String name) {
-        return Checkers.ALL.stream()
+        return Checkers.GENERAL.stream()
                 .filter(checker -> checker.name().equals(name))
                 .findFirst();
     }

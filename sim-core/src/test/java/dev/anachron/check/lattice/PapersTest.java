@@ -149,7 +149,7 @@ class PapersTest {
     }
 
     private static Status status(String model, History history) {
-        return Checkers.ALL.stream()
+        return Checkers.GENERAL.stream()
                 .filter(checker -> checker.name().equals(model))
                 .findFirst()
                 .orElseThrow()

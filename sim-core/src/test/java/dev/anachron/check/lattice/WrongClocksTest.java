@@ -58,7 +58,7 @@ class WrongClocksTest {
         """)
     void breaksThatAndNoMore(String claim, String history, String violated) {
         History read = leaderless(HistoryText.parse(history.replace(";", "\n")).operations());
-        List<Checker> models = Checkers.ALL.stream()
+        List<Checker> models = Checkers.GENERAL.stream()
                 .filter(checker -> Lattice.has(checker.name()))
                 .filter(checker -> !List.of("regular", "safe").contains(checker.name()))
                 .toList();

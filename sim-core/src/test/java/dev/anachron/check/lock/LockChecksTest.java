@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What a lock promises and what fencing promises, each with a trace that keeps it and one that does not. */
 class LockChecksTest {
     private static Verdict check(String name, String trace) {
-        Checker checker = Checkers.ALL.stream()
+        Checker checker = Checkers.GENERAL.stream()
                 .filter(c -> c.name().equals(name))
                 .findFirst()
                 .orElseThrow();

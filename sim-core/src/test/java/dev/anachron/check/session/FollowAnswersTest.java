@@ -20,7 +20,7 @@ class FollowAnswersTest {
     }
 
     private static Verdict check(String name, History history) {
-        return Checkers.ALL.stream()
+        return Checkers.GENERAL.stream()
                 .filter(checker -> checker.name().equals(name))
                 .findFirst()
                 .orElseThrow()

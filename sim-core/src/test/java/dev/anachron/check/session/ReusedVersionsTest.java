@@ -35,7 +35,7 @@ class ReusedVersionsTest {
         Dossier run = Dossier.of(new History(
                 HistoryText.parse((BEFORE + after).replace(";", "\n")).operations(),
                 new History.Circumstances(false, FAULT_NANOS)));
-        assertThat(Checkers.ALL.stream()
+        assertThat(Checkers.GENERAL.stream()
                         .filter(checker -> checker.name().equals(promise))
                         .map(checker -> checker.check(run).status()))
                 .containsExactly(expected);

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What a session guarantee allows, and its twin, one character apart, that it does not. */
 class SessionTest {
     private static Verdict check(String name, String history) {
-        Checker checker = Checkers.ALL.stream()
+        Checker checker = Checkers.GENERAL.stream()
                 .filter(c -> c.name().equals(name))
                 .findFirst()
                 .orElseThrow();

@@ -282,7 +282,7 @@ class ExplanationTest {
         state-machine-safety | 1 n1 apply 1@1 a; 2 n2 apply 1@2 b                   | n1 applied entry 1@1 (log index 1, term 1): a.; n2 applied entry 1@2: b.; So n1 and n2 executed different entries at index 1: "a" of term 1, and "b" of term 2.
         """)
     void aBrokenInvariantIsToldByItsFacts(String invariant, String trace, String story) {
-        Checker checker = Checkers.ALL.stream()
+        Checker checker = Checkers.GENERAL.stream()
                 .filter(c -> c.name().equals(invariant))
                 .findFirst()
                 .orElseThrow();

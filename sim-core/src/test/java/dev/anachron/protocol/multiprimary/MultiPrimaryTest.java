@@ -66,7 +66,7 @@ class MultiPrimaryTest {
     }
 
     private static Status judge(Run run, String promise) {
-        Checker checker = Checkers.ALL.stream()
+        Checker checker = Checkers.GENERAL.stream()
                 .filter(one -> one.name().equals(promise))
                 .findFirst()
                 .orElseThrow();

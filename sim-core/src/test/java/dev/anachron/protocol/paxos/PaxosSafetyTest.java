@@ -66,7 +66,7 @@ class PaxosSafetyTest {
         for (long seed = 1; seed <= SEEDS; seed++) {
             Run run = Simulation.run(tried(synod(deviations), seed).build(), seed);
             Dossier dossier = new Dossier(run.history(), run.trace());
-            for (Checker checker : Checkers.ALL) {
+            for (Checker checker : Checkers.GENERAL) {
                 Verdict verdict = PROMISES.contains(checker.name())
                         ? checker.judge(dossier)
                         : Verdict.valid("");

@@ -78,7 +78,7 @@ class PbftSafetyTest {
         Map<String, String> broken = new TreeMap<>();
         Run run = Simulation.run(setups.build(), seed);
         Dossier dossier = new Dossier(run.history(), run.trace());
-        for (Checker checker : Checkers.ALL) {
+        for (Checker checker : Checkers.GENERAL) {
             if (PROMISES.contains(checker.name())) {
                 Verdict verdict = checker.judge(dossier);
                 if (verdict.status() != Status.VALID || !verdict.tested()) {

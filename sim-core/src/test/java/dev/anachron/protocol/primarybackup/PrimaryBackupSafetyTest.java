@@ -66,7 +66,7 @@ class PrimaryBackupSafetyTest {
         SortedMap<String, Integer> broken = new TreeMap<>();
         for (long seed = 1; seed <= 100; seed++) {
             Run run = Simulation.run(bySeed.apply(seed).build(), seed);
-            for (Checker checker : Checkers.ALL) {
+            for (Checker checker : Checkers.GENERAL) {
                 if (promises.contains(checker.name())
                         && checker.check(new Dossier(run.history(), run.trace()))
                                         .status()

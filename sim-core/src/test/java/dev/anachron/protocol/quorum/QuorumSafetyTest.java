@@ -38,7 +38,7 @@ class QuorumSafetyTest {
         SortedMap<String, Integer> broken = new TreeMap<>();
         for (long seed = 1; seed <= 100; seed++) {
             Run run = run(seed, settings);
-            for (Checker checker : Checkers.ALL) {
+            for (Checker checker : Checkers.GENERAL) {
                 if (PROMISES.contains(checker.name())
                         && checker.check(new Dossier(run.history(), run.trace()))
                                         .status()

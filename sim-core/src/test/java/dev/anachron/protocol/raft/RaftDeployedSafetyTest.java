@@ -88,7 +88,7 @@ class RaftDeployedSafetyTest {
                     .registerClient("c2", 40, 0.5);
             Run run = Simulation.run(RandomFaults.crashes(setups, seed).build(), seed);
             Dossier dossier = new Dossier(run.history(), run.trace());
-            for (Checker checker : Checkers.ALL) {
+            for (Checker checker : Checkers.GENERAL) {
                 if (PROMISES.contains(checker.name())) {
                     Verdict verdict = checker.check(dossier);
                     assertThat(verdict.status())

@@ -99,7 +99,7 @@ class RaftExtensionsSafetyTest {
 
     private static List<String> broken(Run run) {
         List<String> broken = new ArrayList<>();
-        for (Checker checker : Checkers.ALL) {
+        for (Checker checker : Checkers.GENERAL) {
             if (PROMISES.contains(checker.name())) {
                 Verdict verdict = checker.check(new Dossier(run.history(), run.trace()));
                 if (verdict.status() != Status.VALID) {

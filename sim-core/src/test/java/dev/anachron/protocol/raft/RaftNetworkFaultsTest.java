@@ -47,7 +47,7 @@ class RaftNetworkFaultsTest {
     }
 
     private static List<String> broken(Run run) {
-        return Checkers.ALL.stream()
+        return Checkers.GENERAL.stream()
                 .filter(checker -> PROMISES.contains(checker.name()))
                 .filter(checker ->
                         checker.check(new Dossier(run.history(), run.trace())).status()

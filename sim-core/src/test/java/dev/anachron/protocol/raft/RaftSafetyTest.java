@@ -56,7 +56,7 @@ class RaftSafetyTest {
 
     private static List<String> broken(Run run, List<String> promises) {
         List<String> broken = new ArrayList<>();
-        for (Checker checker : Checkers.ALL) {
+        for (Checker checker : Checkers.GENERAL) {
             if (promises.contains(checker.name())) {
                 Verdict verdict = checker.check(new Dossier(run.history(), run.trace()));
                 if (verdict.status() != Status.VALID) {

@@ -129,7 +129,7 @@ class SessionsTest {
     }
 
     private static List<Checker> checkers() {
-        return Stream.concat(Checkers.ALL.stream(), Checkers.COORDINATION.stream())
+        return Stream.concat(Checkers.GENERAL.stream(), Checkers.OF_COORDINATION.stream())
                 .filter(checker -> PROMISES.contains(checker.name()))
                 .toList();
     }

@@ -59,7 +59,7 @@ class ZabSafetyTest {
         for (long seed = 1; seed <= 100; seed++) {
             Run run = Simulation.run(bySeed.apply(seed).build(), seed);
             Dossier dossier = new Dossier(run.history(), run.trace());
-            for (Checker checker : Checkers.ALL) {
+            for (Checker checker : Checkers.GENERAL) {
                 if (SAFETY.contains(checker.name())
                         && checker.check(dossier).status() != Status.VALID) {
                     broken.merge(checker.name(), 1, Integer::sum);
