@@ -170,8 +170,9 @@ public final class Judgement {
                     .filter(applies)
                     .toList();
         }
-        List<Checker> models =
-                cluster.protocol().keepsSessions(cluster.settings()) ? WITH_SESSIONS : Checkers.GENERAL;
+        List<Checker> models = cluster.protocol().keepsSessions(cluster.settings())
+                ? WITH_SESSIONS
+                : Checkers.GENERAL;
         List<Checker> own = Checkers.OF_WORKLOADS.stream().filter(applies).toList();
         // The question alone adds its promise, and takes none away.
         boolean instead = own.stream()

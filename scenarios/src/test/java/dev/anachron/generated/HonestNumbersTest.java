@@ -156,7 +156,8 @@ class HonestNumbersTest {
                                                 ? SLACK_MILLIS
                                                 : SimTime.toMillis(ClientDeadline.nanos(
                                                         one,
-                                                        new Dossier(cut.history(), cut.trace())))));
+                                                        new Dossier(cut.history(), cut.trace())
+                                                                .load()))));
     }
 
     @ParameterizedTest

@@ -250,7 +250,8 @@ class AllowanceTest {
                 .toList();
         assertThat(ended).isNotEmpty();
         return ended.stream()
-                .filter(one -> !one.ok() || one.latencyNanos() >= ClientDeadline.nanos(one, run.load()))
+                .filter(one ->
+                        !one.ok() || one.latencyNanos() >= ClientDeadline.nanos(one, run.load()))
                 .toList();
     }
 }

@@ -10,7 +10,7 @@ import java.util.Map;
  * verdict is always the same.
  */
 public interface Checker {
-    /** Its name under {@code expect} in scenarios, for example {@code linearizable}. */
+    /** The checker's name under {@code expect} in scenarios, for example {@code linearizable}. */
     String name();
 
     /** The promise, as a sentence. */

@@ -18,18 +18,18 @@ public final class ClientView {
                 new History.Circumstances(false, known.lastFaultNanos(), known.finalReadsNanos()));
     }
 
-    private static Operation stripped(Operation one) {
+    private static Operation stripped(Operation operation) {
         return new Operation(
-                one.id(),
-                one.client(),
-                one.process(),
-                one.command(),
-                one.invokedNanos(),
-                one.returnedNanos(),
-                one.outcome(),
-                one.value(),
+                operation.id(),
+                operation.client(),
+                operation.process(),
+                operation.command(),
+                operation.invokedNanos(),
+                operation.returnedNanos(),
+                operation.outcome(),
+                operation.value(),
                 Version.NONE,
                 Version.NONE,
-                one.servedBy());
+                operation.servedBy());
     }
 }

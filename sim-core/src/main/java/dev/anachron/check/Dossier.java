@@ -152,12 +152,12 @@ public final class Dossier {
 
     private long lastNanos() {
         long last = trace.endNanos();
-        for (Operation one : history.operations()) {
+        for (Operation operation : history.operations()) {
             last = Math.max(
                     last,
-                    one.returnedNanos() == SimTime.NEVER
-                            ? one.invokedNanos()
-                            : one.returnedNanos());
+                    operation.returnedNanos() == SimTime.NEVER
+                            ? operation.invokedNanos()
+                            : operation.returnedNanos());
         }
         return Math.max(0, last);
     }

@@ -4,7 +4,7 @@ package dev.anachron.check;
 public interface Measure {
     String name();
 
-    /** Its meaning and unit, as a sentence. */
+    /** The measure's meaning and unit, as a sentence. */
     String summary();
 
     /** The unit as scenarios write it, for example {@code ms}; empty for a plain number. */

@@ -128,12 +128,12 @@ public final class Measures {
                 .findFirst();
     }
 
-    /** These, and what the names ask for beyond them, for example {@code fresh-at.25ms}. */
+    /** The known measures, and those that the names ask for beyond them, for example {@code fresh-at.25ms}. */
     public static List<Measure> with(List<Measure> known, Stream<String> names) {
         return Stream.concat(known.stream(), beyond(known, names)).toList();
     }
 
-    /** What the names ask for beyond those that are known. */
+    /** The measures that the names ask for beyond the known ones. */
     public static Stream<Measure> beyond(List<Measure> known, Stream<String> names) {
         return names.distinct()
                 .<Measure>flatMap(name -> name.equals(BehindFor.NAME)
@@ -144,7 +144,7 @@ public final class Measures {
                                 : Stream.concat(FreshReads.named(name).stream(), ofClients(name)))
                 .distinct()
                 .filter(measure ->
-                        known.stream().noneMatch(one -> one.name().equals(measure.name())));
+                        known.stream().noneMatch(listed -> listed.name().equals(measure.name())));
     }
 
     /** A further percentile, or a measure for some clients. */

@@ -17,7 +17,7 @@ public sealed interface ObjectKind {
         WRITES
     }
 
-    /** It is only written as a whole, or never changed. */
+    /** An object that is only written as a whole, or never changed. */
     record Register() implements ObjectKind {}
 
     record Counter(Resets resets, boolean grows, boolean deleted) implements ObjectKind {
@@ -40,7 +40,7 @@ public sealed interface ObjectKind {
 
     record Queue(Resets resets) implements ObjectKind {}
 
-    /** It got the commands of several types, and has no meaning as any of them. */
+    /** An object that got the commands of several types, and has no meaning as any of them. */
     record Mixed() implements ObjectKind {}
 
     /** A lock, a log, a source of ids, a znode, or the objects of a transaction. */
@@ -110,17 +110,14 @@ public sealed interface ObjectKind {
 
     private static ObjectKind ofPart(
             Command change, Resets resets, boolean grows, boolean deleted) {
-        if (change instanceof Command.Add) {
-            return new Counter(resets, grows, deleted);
-        } else if (change instanceof Command.Insert || change instanceof Command.Remove) {
-            return new ItemSet(resets, grows);
-        } else if (change instanceof Command.Append append) {
-            return append.item() instanceof Value.Text
-                    ? new Text(resets, grows)
-                    : new ItemList(resets, grows);
-        }
-        return change instanceof Command.Enqueue || change instanceof Command.Dequeue
-                ? new Queue(resets)
-                : new Other();
+        return switch (change) {
+            case Command.Add _ -> new Counter(resets, grows, deleted);
+            case Command.Insert _, Command.Remove _ -> new ItemSet(resets, grows);
+            case Command.Append append
+            when append.item() instanceof Value.Text -> new Text(resets, grows);
+            case Command.Append _ -> new ItemList(resets, grows);
+            case Command.Enqueue _, Command.Dequeue _ -> new Queue(resets);
+            default -> new Other();
+        };
     }
 }

@@ -67,27 +67,27 @@ public record SerialOrder(boolean realTime, List<Operation> operations) {
         Dossier run = Dossier.of(new History(all));
         Map<String, Value> copy = new TreeMap<>();
         for (int i = 0; i < order.size(); i++) {
-            Operation one = order.get(i);
-            Value after = step(run, copy, one);
+            Operation operation = order.get(i);
+            Value after = step(run, copy, operation);
             if (after == null
-                    || one.outcome() == Outcome.FAIL
+                    || operation.outcome() == Outcome.FAIL
                     || order.subList(0, i).stream()
-                            .anyMatch(earlier ->
-                                    earlier.equals(one) || mustPrecede(one, earlier, realTime))) {
+                            .anyMatch(earlier -> earlier.equals(operation)
+                                    || mustPrecede(operation, earlier, realTime))) {
                 return false;
             }
-            copy.put(one.command().key(), after);
+            copy.put(operation.command().key(), after);
         }
         return all.stream().filter(Operation::ok).allMatch(order::contains);
     }
 
     /** The object's value after the operation; null if a single copy would have given another answer. */
-    static @Nullable Value step(Dossier run, Map<String, Value> copy, Operation one) {
+    static @Nullable Value step(Dossier run, Map<String, Value> copy, Operation operation) {
         return SingleCopy.step(
-                run.kind(one),
-                copy.getOrDefault(one.command().key(), Value.NIL),
-                one.command(),
-                one.ok() ? one.value() : null);
+                run.kind(operation),
+                copy.getOrDefault(operation.command().key(), Value.NIL),
+                operation.command(),
+                operation.ok() ? operation.value() : null);
     }
 
     static boolean mustPrecede(Operation first, Operation second, boolean realTime) {

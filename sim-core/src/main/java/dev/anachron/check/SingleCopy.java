@@ -21,20 +21,19 @@ public final class SingleCopy {
      */
     public static @Nullable Value step(
             ObjectKind kind, Value state, Command command, @Nullable Value result) {
-        if (command instanceof Command.Read) {
-            return result == null || kind.shows(state, result) ? state : null;
-        }
-        if (command instanceof Command.Acquire) {
-            return result instanceof Value.Grant grant ? granted(state, grant) : state;
-        }
-        if (command instanceof Command.Release) {
-            return state;
-        }
-        Value after = command.appliedTo(state);
-        boolean fits = result == null
-                || !command.answers()
-                || kind.shows(command.answer(state, after), result);
-        return fits ? after : null;
+        return switch (command) {
+            case Command.Read _ -> result == null || kind.shows(state, result) ? state : null;
+            case Command.Acquire _ ->
+                result instanceof Value.Grant grant ? granted(state, grant) : state;
+            case Command.Release _ -> state;
+            default -> {
+                Value after = command.appliedTo(state);
+                boolean fits = result == null
+                        || !command.answers()
+                        || kind.shows(command.answer(state, after), result);
+                yield fits ? after : null;
+            }
+        };
     }
 
     private static @Nullable Value granted(Value lastToken, Value.Grant grant) {

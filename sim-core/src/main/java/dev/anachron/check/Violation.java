@@ -101,7 +101,7 @@ public sealed interface Violation {
     record LostEntry(Version entry) implements Violation {}
 
     /** Two reads differ long after the last change. */
-    record Divergence(Operation one, Operation other) implements Violation {
+    record Divergence(Operation first, Operation other) implements Violation {
         @Override
         public Optional<Operation> wrong() {
             return Optional.of(other);

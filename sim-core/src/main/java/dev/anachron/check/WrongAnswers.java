@@ -53,7 +53,7 @@ public final class WrongAnswers {
                 .toList();
         Operation before = earlier.stream()
                 .filter(Operation::isRead)
-                .reduce((one, later) -> later)
+                .reduce((_, later) -> later)
                 .orElse(null);
         Value dropped = before == null ? null : dropped(before, answer, history);
         boolean wentBack =
@@ -148,21 +148,29 @@ public final class WrongAnswers {
             List<CommitTimes.Commit> missed,
             List<Operation> earlier,
             Dossier part) {
-        Command command = change.command();
-        if (command instanceof Command.Insert insert) {
-            return !Value.items(answer.value()).contains(insert.item())
-                    && !wasRemoved(insert.item(), answer, part.history());
-        } else if (command instanceof Command.Remove remove) {
-            return Value.items(answer.value()).contains(remove.item());
-        } else if (command instanceof Command.Append append) {
-            return !Value.hasAppended(answer.value(), append.item());
-        } else if (answer.value().equals(Effect.of(change))
-                || answer.value() instanceof Value.Siblings) {
-            return false;
-        }
+        return switch (change.command()) {
+            case Command.Insert insert ->
+                !Value.items(answer.value()).contains(insert.item())
+                        && !wasRemoved(insert.item(), answer, part.history());
+            case Command.Remove remove -> Value.items(answer.value()).contains(remove.item());
+            case Command.Append append -> !Value.hasAppended(answer.value(), append.item());
+            default ->
+                !answer.value().equals(Effect.of(change))
+                        && !(answer.value() instanceof Value.Siblings)
+                        && isOlder(answer, change, missed, earlier, part);
+        };
+    }
+
+    /** Whether an answer shows a state from before a change. */
+    private static boolean isOlder(
+            Operation answer,
+            Operation change,
+            List<CommitTimes.Commit> missed,
+            List<Operation> earlier,
+            Dossier part) {
         // Clients know that a write is newer than a value which one of them had got before it
         // began.
-        boolean overwrote = command instanceof Command.Write
+        boolean overwrote = change.command() instanceof Command.Write
                 && earlier.stream()
                         .anyMatch(operation -> operation.version().equals(answer.version())
                                 && operation.precedes(change));

@@ -35,7 +35,7 @@ public final class ClockCondition extends AbstractChecker {
                         "has a greater time than whatever happened before it.");
     }
 
-    /** It is enough to compare each event with those directly before it. */
+    /** The first breach, or null. Comparing each event with its direct causes is enough, since the order of times is transitive. */
     static @Nullable Verdict breach(List<Happening> all) {
         for (Happening happening : all) {
             for (Happening cause : happening.causes()) {

@@ -46,12 +46,12 @@ final class Happenings {
             return happenings;
         }
         for (TraceEvent event : trace.events()) {
-            if (event instanceof Noted noted && noted.fact() instanceof Event happened) {
-                happenings.happened(noted, happened);
-            } else if (event instanceof Sent sent) {
-                happenings.sent(sent);
-            } else if (event instanceof Delivered delivered) {
-                happenings.delivered(delivered);
+            switch (event) {
+                case Noted noted
+                when noted.fact() instanceof Event happened -> happenings.happened(noted, happened);
+                case Sent sent -> happenings.sent(sent);
+                case Delivered delivered -> happenings.delivered(delivered);
+                default -> {}
             }
         }
         return happenings;

@@ -105,8 +105,8 @@ public final class Convergence extends AbstractChecker {
         return !operation.isRead() && operation.outcome() == Outcome.INFO;
     }
 
-    private static String differ(Operation one, Operation other) {
-        return one.text() + from(one) + " and " + other.text() + from(other);
+    private static String differ(Operation left, Operation right) {
+        return left.text() + from(left) + " and " + right.text() + from(right);
     }
 
     private static String from(Operation read) {

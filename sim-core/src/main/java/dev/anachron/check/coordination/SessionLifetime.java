@@ -100,25 +100,29 @@ public final class SessionLifetime extends AbstractChecker {
         Hearing hearing = new Hearing();
         long ended = 0;
         for (TraceEvent event : run.trace().events()) {
-            if (event instanceof Delivered delivered) {
-                hearing.take(delivered);
-            } else if (event instanceof Noted noted && Roles.leads(noted.fact())) {
-                hearing.leadsSince.put(noted.node(), noted.atNanos());
-            } else if (event instanceof Noted noted
-                    && noted.fact() instanceof Fact.SessionEnds ends) {
-                ended++;
-                NodeId client = Znodes.client(ends.session());
-                long silentNanos = noted.atNanos() - hearing.since(noted.node(), ends.session());
-                if (silentNanos < ends.timeoutNanos()) {
-                    return Verdict.invalid(
-                            noted.node() + " ended the session of " + client + " at "
-                                    + SimTime.moment(noted.atNanos()) + ", only "
-                                    + SimTime.length(silentNanos, ends.timeoutNanos())
-                                    + " after it had begun to lead or had heard of the client; the"
-                                    + " timeout is "
-                                    + SimTime.length(ends.timeoutNanos(), silentNanos) + ".",
-                            List.of(Evidence.of(noted)));
+            switch (event) {
+                case Delivered delivered -> hearing.take(delivered);
+                case Noted noted
+                when Roles.leads(noted.fact()) ->
+                    hearing.leadsSince.put(noted.node(), noted.atNanos());
+                case Noted noted
+                when noted.fact() instanceof Fact.SessionEnds ends -> {
+                    ended++;
+                    NodeId client = Znodes.client(ends.session());
+                    long silentNanos =
+                            noted.atNanos() - hearing.since(noted.node(), ends.session());
+                    if (silentNanos < ends.timeoutNanos()) {
+                        return Verdict.invalid(
+                                noted.node() + " ended the session of " + client + " at "
+                                        + SimTime.moment(noted.atNanos()) + ", only "
+                                        + SimTime.length(silentNanos, ends.timeoutNanos())
+                                        + " after it had begun to lead or had heard of the client; the"
+                                        + " timeout is "
+                                        + SimTime.length(ends.timeoutNanos(), silentNanos) + ".",
+                                List.of(Evidence.of(noted)));
+                    }
                 }
+                default -> {}
             }
         }
         return Verdict.validFor(

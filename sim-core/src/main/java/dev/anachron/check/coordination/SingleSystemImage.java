@@ -61,13 +61,13 @@ public final class SingleSystemImage extends AbstractChecker {
                 store.znodes().gone().forEach(node -> remember(node.parent(), entry));
             } else if (apply.effective() && apply.command() != null) {
                 Value value = store.apply(apply.command(), entry).cell().value();
-                values.computeIfAbsent(apply.command().key(), first -> new TreeMap<>())
+                values.computeIfAbsent(apply.command().key(), _ -> new TreeMap<>())
                         .put(entry.position(), value);
             }
         }
 
         private void remember(String parent, Version entry) {
-            names.computeIfAbsent(parent, first -> new TreeMap<>())
+            names.computeIfAbsent(parent, _ -> new TreeMap<>())
                     .put(entry.position(), names(parent));
         }
 

@@ -73,12 +73,12 @@ public final class Agreement extends Invariant {
             Noted noted, Fact.Chosen chosen, List<Noted> ofInstance) {
         for (Noted other : ofInstance) {
             if (!other.node().equals(noted.node())
-                    && other.fact() instanceof Fact.Chosen its
-                    && !its.value().equals(chosen.value())) {
+                    && other.fact() instanceof Fact.Chosen rival
+                    && !rival.value().equals(chosen.value())) {
                 return broken(
                         noted.node() + " decided " + told(chosen) + " at "
                                 + SimTime.moment(noted.atNanos()) + ", but " + other.node()
-                                + " had decided \"" + ShownText.of(its.value()) + "\" at "
+                                + " had decided \"" + ShownText.of(rival.value()) + "\" at "
                                 + SimTime.moment(other.atNanos()) + ".",
                         Evidence.of(other),
                         Evidence.of(noted));

@@ -79,7 +79,7 @@ final class Ancestry {
                 || reaches(
                         now,
                         Computed::shortcuts,
-                        one -> !computed.containsKey(one) && keeps(one, version));
+                        candidate -> !computed.containsKey(candidate) && keeps(candidate, version));
     }
 
     private boolean reaches(

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The versions that nodes of a store without a leader found on their disks when they started again.
- * These were on the disk since the crash, so a checker can look them up here when it comes to the
+ * The versions were on the disk since the crash, so a checker can look them up here when it comes to the
  * crash.
  */
 final class Comebacks {

@@ -67,15 +67,17 @@ final class DistinctVersions {
     private Version sourceOf(Fact.Written written, Version source) {
         Write write = best(
                 source,
-                one -> one.command().key().equals(written.command().key()),
-                one -> written.command().appliedTo(one.what().value()).equals(written.value()));
+                candidate -> candidate.command().key().equals(written.command().key()),
+                candidate -> written.command()
+                        .appliedTo(candidate.what().value())
+                        .equals(written.value()));
         return write == null ? source : write.version();
     }
 
     /** Takes an acknowledgement, which is about the coordinator's latest write of this version. */
     @Nullable
     Write acknowledge(Version version, long atNanos) {
-        Write write = best(version, one -> true, one -> true);
+        Write write = best(version, _ -> true, _ -> true);
         return write == null || write.committedNanos() <= atNanos
                 ? write
                 : writes.merge(
@@ -103,9 +105,9 @@ final class DistinctVersions {
     Version of(Operation operation) {
         Write write = best(
                 operation.version(),
-                one -> one.began().atNanos() <= operation.returnedNanos(),
-                one -> one.what().client().equals(operation.client())
-                        && one.command().equals(operation.command()));
+                candidate -> candidate.began().atNanos() <= operation.returnedNanos(),
+                candidate -> candidate.what().client().equals(operation.client())
+                        && candidate.command().equals(operation.command()));
         return write == null ? operation.version() : write.version();
     }
 
@@ -147,8 +149,8 @@ final class DistinctVersions {
     }
 
     /** Orders versions that have a rank from the oldest to the newest. */
-    int compareRanks(Version one, Version other) {
-        return order.compare(one, other);
+    int compareRanks(Version left, Version right) {
+        return order.compare(left, right);
     }
 
     private static boolean isSubstitute(Write write) {

@@ -88,7 +88,7 @@ public final class Guard {
         return first;
     }
 
-    /** These nodes are Byzantine from now on. */
+    /** Treats the nodes as Byzantine from now on. */
     public void turnedByzantine(List<NodeId> nodes) {
         properties.forEach(property -> nodes.forEach(property.watch::turnedByzantine));
     }

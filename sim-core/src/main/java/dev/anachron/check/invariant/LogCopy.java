@@ -205,10 +205,12 @@ final class LogCopy {
     private Found executed() {
         if (found == null) {
             found = new Found(new LinkedHashSet<>(), new ByPosition<>());
-            for (Executed one = state; one != null; one = one.before()) {
-                found.contents().add(one.apply().content());
+            for (Executed executed = state; executed != null; executed = executed.before()) {
+                found.contents().add(executed.apply().content());
                 found.at()
-                        .putIfAbsent(one.apply().entry().position(), one.apply().entry());
+                        .putIfAbsent(
+                                executed.apply().entry().position(),
+                                executed.apply().entry());
             }
         }
         return found;

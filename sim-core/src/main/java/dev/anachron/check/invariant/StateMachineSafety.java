@@ -104,7 +104,7 @@ public final class StateMachineSafety extends Invariant {
                 Evidence.of(noted));
     }
 
-    private static boolean same(Fact.Apply one, Fact.Apply other) {
-        return one.entry().equals(other.entry()) && one.content().equals(other.content());
+    private static boolean same(Fact.Apply left, Fact.Apply right) {
+        return left.entry().equals(right.entry()) && left.content().equals(right.content());
     }
 }

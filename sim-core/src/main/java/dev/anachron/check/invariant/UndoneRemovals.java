@@ -38,14 +38,16 @@ final class UndoneRemovals {
         Map<Command, Integer> insertions = new LinkedHashMap<>();
         Map<Command, Integer> arrivals = new LinkedHashMap<>();
         Map<Held, Long> shownNanos = new LinkedHashMap<>();
-        for (Operation one : set.operations()) {
-            List<Value> shown = one.isRead() ? SetItems.of(one.value()).items() : List.of();
-            if (one.command() instanceof Command.Insert insert && one.outcome() != Outcome.FAIL) {
+        for (Operation operation : set.operations()) {
+            List<Value> shown =
+                    operation.isRead() ? SetItems.of(operation.value()).items() : List.of();
+            if (operation.command() instanceof Command.Insert insert
+                    && operation.outcome() != Outcome.FAIL) {
                 insertions.merge(insert, 1, Integer::sum);
-                shown = one.ok() ? List.of(insert.item()) : shown;
+                shown = operation.ok() ? List.of(insert.item()) : shown;
             }
             shown.forEach(item -> shownNanos.merge(
-                    new Held(one.servedBy(), item), one.returnedNanos(), Math::min));
+                    new Held(operation.servedBy(), item), operation.returnedNanos(), Math::min));
         }
         trace.of(Delivered.class).forEach(event -> {
             if (event.message() instanceof Request request

@@ -82,16 +82,16 @@ final class ValueRemains implements Remains {
             return;
         }
         List<Value> values = state.values(changes.getFirst().command().key());
-        if (kind instanceof ObjectKind.Counter) {
-            counter(changes, values);
-        } else if (kind instanceof ObjectKind.ItemSet) {
-            set(changes, values);
-            UndoneRemovals.of(ofObject, values, part.trace())
-                    .forEach(removal -> lost.set(removal.id()));
-        } else if (kind.appends()) {
-            sequence(changes, values);
-        } else if (kind instanceof ObjectKind.Register) {
-            register(changes, values);
+        switch (kind) {
+            case ObjectKind.Counter _ -> counter(changes, values);
+            case ObjectKind.ItemSet _ -> {
+                set(changes, values);
+                UndoneRemovals.of(ofObject, values, part.trace())
+                        .forEach(removal -> lost.set(removal.id()));
+            }
+            case ObjectKind.ItemList _, ObjectKind.Text _ -> sequence(changes, values);
+            case ObjectKind.Register _ -> register(changes, values);
+            case ObjectKind.Queue _, ObjectKind.Mixed _, ObjectKind.Other _ -> {}
         }
     }
 
@@ -121,8 +121,9 @@ final class ValueRemains implements Remains {
                 lastRemovals.merge(
                         remove.item(),
                         change,
-                        (one, other) ->
-                                one.latestEffectNanos() > other.latestEffectNanos() ? one : other);
+                        (left, right) -> left.latestEffectNanos() > right.latestEffectNanos()
+                                ? left
+                                : right);
             }
         }
         for (Operation change : changes) {

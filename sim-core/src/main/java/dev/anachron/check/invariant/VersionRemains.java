@@ -30,40 +30,40 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The remains of the data of a store without a leader. A write is there as long as some node holds
- * it, on its disk or for another node, or holds a version that overwrote it. If no node does, the
- * write is lost, and later writes overwrite nothing. A deletion need not be stored anywhere, but
- * then no older version may be readable.
+ * Finds the acknowledged writes that remain in a store without a leader, by following each copy of each version through the
+ * trace. A write remains as long as some node holds it, on its disk or as a hint for another node, or holds a version that
+ * overwrote it. At the first instant at which no node does, the write is lost, and a later write does not make up for that.
+ * For example, x=1 is lost if its only replica crashes without it on disk, even if a client then writes x=2.
+ *
+ * <p>A deletion need not be stored anywhere, but then no older version may be readable.
  */
 final class VersionRemains implements Remains {
     private final DistinctVersions versions;
     private final Ancestry ancestry;
     private final Trace trace;
     private final Set<NodeId> liars;
-    /** By object and node, the versions that the node has. */
-    private final Map<String, Map<NodeId, SortedSet<Version>>> taken = new LinkedHashMap<>();
-    /** By object, the deletions that some node has removed. */
-    private final SortedMap<String, SortedSet<Version>> forgotten = new TreeMap<>();
-    /** By node and object, the versions that it holds for others, and for how many. */
+    /** By object and node, the versions that the node holds as a replica. */
+    private final Map<String, Map<NodeId, SortedSet<Version>>> replicated = new LinkedHashMap<>();
+    /** By object, the deletions whose tombstones some node has dropped. */
+    private final SortedMap<String, SortedSet<Version>> droppedDeletions = new TreeMap<>();
+    /** By node and object, the versions that the node holds as hints, each with the number of nodes that it is meant for. */
     private final SortedMap<NodeId, SortedMap<String, SortedMap<Version, Integer>>> hinted =
             new TreeMap<>();
 
     private final SortedSet<NodeId> down = new TreeSet<>();
-    /**
-     * By node, the number of its crashes, and how many of the versions found after them are already
-     * known.
-     */
+    /** By node, the number of its crashes so far. */
     private final SortedMap<NodeId, Integer> crashes = new TreeMap<>();
 
-    private final Map<NodeId, Integer> toldAgain = new LinkedHashMap<>();
+    /** By node, how many of its next {@link Fact.Stored} facts only repeat versions that were counted at its crash. */
+    private final Map<NodeId, Integer> repeatsToSkip = new LinkedHashMap<>();
 
-    /** By object, the acknowledged versions that are there. */
+    /** By object, the acknowledged versions that are not lost so far. */
     private final Map<String, KeptVersions> kept = new LinkedHashMap<>();
-    /** The versions that a newer write had overwritten before a late retry overwrote that one. */
-    private final NavigableSet<Version> overwritten = new TreeSet<>();
+    /** The versions that vanished without being lost; see {@link #excuseOverwritten}. */
+    private final NavigableSet<Version> excused = new TreeSet<>();
 
-    /** Objects that lost a version of which this may have been the last copy. */
-    private final SortedSet<String> doubtful = new TreeSet<>();
+    /** The objects of which a copy has vanished since the last search for losses. That copy may have been the last. */
+    private final SortedSet<String> keysToSearch = new TreeSet<>();
 
     /** The writes of each request. A retry is another write, and any of them keeps the client's change. */
     private final Map<Request, List<Write>> attempts = new LinkedHashMap<>();
@@ -71,7 +71,10 @@ final class VersionRemains implements Remains {
     private @Nullable Comebacks comebacks;
     private long nowNanos;
 
-    /** The time of the call tells equal commands apart. An item is the same whenever a late retry adds it. */
+    /**
+     * What a client asked for. The time of the call tells equal commands apart, except those that add an item: the item is
+     * the same, however late a retry adds it.
+     */
     private record Request(NodeId client, Command command, long invokedNanos) {
         static Request of(NodeId client, Command command, long invokedNanos) {
             return new Request(
@@ -90,24 +93,25 @@ final class VersionRemains implements Remains {
         this.liars = trace.aftermath().liars();
         trace.events().insights().forEach(this::see);
 
-        taken.forEach((key, byNode) -> byNode.values().forEach(held -> keepGreatestSum(key, held)));
-        lookAfterAll();
-        forgotten.forEach(this::endDeletions);
+        replicated.forEach(
+                (key, byNode) -> byNode.values().forEach(held -> keepGreatestSum(key, held)));
+        searchForLosses();
+        droppedDeletions.forEach(this::endDeletions);
     }
 
-    /** A deletion that no node remembers keeps versions only if it is still in force at the end. */
+    /** A deletion whose tombstone was dropped accounts for the versions that it deleted only if it is still in force at the end. */
     private void endDeletions(String key, SortedSet<Version> deletions) {
         KeptVersions ofKey = kept(key);
         List<Version> inForce = new ArrayList<>();
         for (Version deletion : deletions) {
-            if (isUndisputed(deletion, key)) {
+            if (isInForce(deletion, key)) {
                 inForce.add(deletion);
             } else {
                 ofKey.release(deletion);
             }
         }
         ofKey.removeLost();
-        inForce.forEach(ofKey::release); // they are no copies
+        inForce.forEach(ofKey::release); // a dropped tombstone is no copy
     }
 
     @Override
@@ -124,9 +128,9 @@ final class VersionRemains implements Remains {
     }
 
     private boolean has(String key, Version version) {
-        // A coordinator that had read it may have brought it back within a later version.
+        // A coordinator that had read the version may have brought it back within a later version.
         return kept(key).contains(version)
-                || overwritten.contains(version)
+                || excused.contains(version)
                 || kept(key).isIncluded(version);
     }
 
@@ -150,7 +154,7 @@ final class VersionRemains implements Remains {
      */
     private void see(Insight event) {
         if (event.atNanos() > nowNanos) {
-            lookAfterAll();
+            searchForLosses();
             nowNanos = event.atNanos();
         }
         if (event instanceof Noted noted) {
@@ -160,7 +164,7 @@ final class VersionRemains implements Remains {
         }
     }
 
-    /** Sums that lie side by side are not added up: the next addition goes on from the greatest. */
+    /** Of the sums that a replica holds as siblings, only the greatest remains: the next addition to the counter goes on from it. */
     private void keepGreatestSum(String key, SortedSet<Version> held) {
         Version greatest = null;
         long most = Long.MIN_VALUE;
@@ -179,28 +183,33 @@ final class VersionRemains implements Remains {
         }
         if (greatest != null && held.size() > 1) {
             holdOnly(key, held, greatest);
-            doubtful.add(key);
+            keysToSearch.add(key);
         }
     }
 
-    private void lookAfterAll() {
-        if (doubtful.isEmpty()) {
+    /** Gives up the acknowledged versions that no copy keeps any more. */
+    private void searchForLosses() {
+        if (keysToSearch.isEmpty()) {
             return;
         }
-        doubtful.forEach(key -> excuseOverwritten(key, kept(key).removeLost()));
-        doubtful.clear();
+        keysToSearch.forEach(key -> excuseOverwritten(key, kept(key).removeLost()));
+        keysToSearch.clear();
     }
 
-    /** A late retry takes the place of the newest value alone. After a rollback, by contrast, the store has seen none of these. */
-    private void excuseOverwritten(String key, List<Version> gone) {
-        gone.stream()
+    /**
+     * Excuses the versions that vanished only because a late retry replaced the version that had overwritten them. For
+     * example, x=2 overwrites x=1, and then a late retry of an older request replaces x=2: x=2 is lost, but x=1 is not. A
+     * rollback excuses nothing, since it leaves no copy that was written after the vanished versions.
+     */
+    private void excuseOverwritten(String key, List<Version> vanished) {
+        vanished.stream()
                 .filter(ancestry::replaces)
-                .reduce((one, other) -> versions.precedes(one, other) ? other : one)
-                .filter(newest -> there(key, new TreeSet<>())
-                        .anyMatch(now -> now.compareTo(newest) > 0 && ancestry.replaces(now)))
-                .ifPresent(newest -> gone.stream()
+                .reduce((newest, next) -> versions.precedes(newest, next) ? next : newest)
+                .filter(newest -> copies(key, Set.of())
+                        .anyMatch(copy -> copy.compareTo(newest) > 0 && ancestry.replaces(copy)))
+                .ifPresent(newest -> vanished.stream()
                         .filter(version -> versions.precedes(version, newest))
-                        .forEach(overwritten::add));
+                        .forEach(excused::add));
     }
 
     private void see(ProcessChanged changed) {
@@ -210,60 +219,71 @@ final class VersionRemains implements Remains {
             comebacks = comebacks == null ? new Comebacks(trace) : comebacks;
             Comebacks.Found found = comebacks.after(node, crashes.merge(node, 1, Integer::sum) - 1);
             if (found != null) {
-                replace(node, found);
+                restoreFromDisk(node, found);
             }
         } else if (changed.change() == Change.RESTARTED) {
             down.remove(node);
         }
     }
 
-    /** After a crash, the node has the versions on its disk. */
-    private void replace(NodeId node, Comebacks.Found found) {
-        taken.forEach((key, byNode) -> {
+    /** Replaces the copies of a crashed node by those that it will find on its disk. */
+    private void restoreFromDisk(NodeId node, Comebacks.Found found) {
+        replicated.forEach((key, byNode) -> {
             SortedSet<Version> held = byNode.remove(node);
             if (held != null) {
                 held.forEach(kept(key)::release);
-                doubtful.add(key);
+                keysToSearch.add(key);
             }
         });
         SortedMap<String, SortedMap<Version, Integer>> hints = hinted.remove(node);
         if (hints != null) {
             hints.forEach((key, counts) -> counts.keySet().forEach(kept(key)::release));
-            doubtful.addAll(hints.keySet());
+            keysToSearch.addAll(hints.keySet());
         }
         int known = 0;
         for (Fact.Stored stored : found.versions()) {
             Write write = versions.of(stored);
-            if (write != null) { // otherwise it came after the restart
-                take(node, write, stored);
+            if (write != null) { // a write that is not known yet came after the restart
+                updateCopies(node, write, stored);
                 known++;
             }
         }
-        toldAgain.put(node, found.noted() ? known : 0);
+        repeatsToSkip.put(node, found.noted() ? known : 0);
     }
 
     private void see(Noted noted) {
-        if (noted.fact() instanceof Fact.Written written) {
-            Write write = versions.add(noted, written);
-            ancestry.add(write);
-            attempts.computeIfAbsent(
-                            Request.of(written.client(), write.command(), write.beganNanos()),
-                            _ -> new ArrayList<>())
-                    .add(write);
-        } else if (noted.fact() instanceof Fact.Stored stored) {
-            int again = toldAgain.getOrDefault(noted.node(), 0);
-            Write write = versions.of(stored);
-            if (again > 0) {
-                toldAgain.put(noted.node(), again - 1);
-            } else if (write != null && !liars.contains(noted.node())) {
-                take(noted.node(), write, stored);
-            }
-        } else if (noted.fact() instanceof Fact.Acknowledged acknowledged) {
-            Write write = versions.acknowledge(acknowledged.version(), noted.atNanos());
-            if (write != null && kept(write.command().key()).remains(write.version())) {
-                keep(write);
-                keepSources(write);
-            }
+        switch (noted.fact()) {
+            case Fact.Written written -> addAttempt(versions.add(noted, written), written.client());
+            case Fact.Stored stored -> seeStored(noted.node(), stored);
+            case Fact.Acknowledged acknowledged ->
+                acknowledge(acknowledged.version(), noted.atNanos());
+            default -> {}
+        }
+    }
+
+    private void addAttempt(Write write, NodeId client) {
+        ancestry.add(write);
+        attempts.computeIfAbsent(
+                        Request.of(client, write.command(), write.beganNanos()),
+                        _ -> new ArrayList<>())
+                .add(write);
+    }
+
+    private void seeStored(NodeId node, Fact.Stored stored) {
+        int repeats = repeatsToSkip.getOrDefault(node, 0);
+        Write write = versions.of(stored);
+        if (repeats > 0) {
+            repeatsToSkip.put(node, repeats - 1);
+        } else if (write != null && !liars.contains(node)) {
+            updateCopies(node, write, stored);
+        }
+    }
+
+    private void acknowledge(Version version, long atNanos) {
+        Write write = versions.acknowledge(version, atNanos);
+        if (write != null && kept(write.command().key()).remains(write.version())) {
+            keep(write);
+            keepSources(write);
         }
     }
 
@@ -278,7 +298,7 @@ final class VersionRemains implements Remains {
         }
     }
 
-    /** Returns whether the write was not kept before. */
+    /** Counts a write among those that remain, and returns whether it is new there. */
     private boolean keep(Write write) {
         return kept(write.command().key()).add(write.version());
     }
@@ -287,7 +307,8 @@ final class VersionRemains implements Remains {
         return kept.computeIfAbsent(key, _ -> new KeptVersions(versions, ancestry));
     }
 
-    private void take(NodeId node, Write write, Fact.Stored stored) {
+    /** Follows a fact by which a node gains or gives up a copy of a write. */
+    private void updateCopies(NodeId node, Write write, Fact.Stored stored) {
         String key = write.command().key();
         Version version = write.version();
         switch (stored.holding()) {
@@ -295,26 +316,28 @@ final class VersionRemains implements Remains {
                 SortedSet<Version> held = held(key, node);
                 for (Version before : held) {
                     if (!ancestry.keeps(version, before)) {
-                        doubtful.add(key);
+                        keysToSearch.add(key);
                     }
                 }
                 holdOnly(key, held, version);
-                comeBack(write);
+                keepIfAcknowledged(write);
             }
             case BESIDE -> {
                 if (held(key, node).add(version)) {
                     kept(key).hold(version);
                 }
-                comeBack(write);
+                keepIfAcknowledged(write);
             }
             case DROPPED -> {
                 if (held(key, node).remove(version)) {
                     kept(key).release(version);
                 }
-                doubtful.add(key);
+                keysToSearch.add(key);
                 if (write.command() instanceof Command.Delete
-                        && forgotten.computeIfAbsent(key, _ -> new TreeSet<>()).add(version)) {
-                    kept(key).hold(version); // it keeps what it overwrote, until the end
+                        && droppedDeletions
+                                .computeIfAbsent(key, _ -> new TreeSet<>())
+                                .add(version)) {
+                    kept(key).hold(version); // stands in for the tombstone until endDeletions
                 }
             }
             case HINTED -> {
@@ -325,11 +348,12 @@ final class VersionRemains implements Remains {
             case DISCARDED -> {
                 SortedMap<Version, Integer> hints = hints(key, node);
                 if (hints.containsKey(version)
-                        && hints.computeIfPresent(version, (v, n) -> n == 1 ? null : n - 1)
+                        && hints.computeIfPresent(
+                                        version, (_, count) -> count == 1 ? null : count - 1)
                                 == null) {
                     kept(key).release(version);
                 }
-                doubtful.add(key);
+                keysToSearch.add(key);
             }
         }
     }
@@ -342,14 +366,15 @@ final class VersionRemains implements Remains {
     }
 
     /** A message that was under way may bring a version back that all nodes had dropped. */
-    private void comeBack(Write write) {
+    private void keepIfAcknowledged(Write write) {
         if (write.committedNanos() <= nowNanos) {
             keep(write);
         }
     }
 
     private SortedSet<Version> held(String key, NodeId node) {
-        return taken.computeIfAbsent(key, _ -> new LinkedHashMap<>())
+        return replicated
+                .computeIfAbsent(key, _ -> new LinkedHashMap<>())
                 .computeIfAbsent(node, _ -> new TreeSet<>());
     }
 
@@ -358,18 +383,19 @@ final class VersionRemains implements Remains {
                 .computeIfAbsent(key, _ -> new TreeMap<>());
     }
 
-    /** A deletion that no node remembers is in force as long as no older version has come back. */
-    private boolean isUndisputed(Version deletion, String key) {
-        return there(key, down).noneMatch(now -> versions.precedes(now, deletion));
+    /** A deletion without a tombstone is in force as long as no node that is up holds an older version. */
+    private boolean isInForce(Version deletion, String key) {
+        return copies(key, down).noneMatch(copy -> versions.precedes(copy, deletion));
     }
 
-    private Stream<Version> there(String key, Set<NodeId> butNotAt) {
+    /** The versions of an object that nodes hold now, as replicas or as hints. */
+    private Stream<Version> copies(String key, Set<NodeId> ignoredNodes) {
         return Stream.concat(
-                taken.getOrDefault(key, new LinkedHashMap<>()).entrySet().stream()
-                        .filter(node -> !butNotAt.contains(node.getKey()))
+                replicated.getOrDefault(key, new LinkedHashMap<>()).entrySet().stream()
+                        .filter(node -> !ignoredNodes.contains(node.getKey()))
                         .flatMap(node -> node.getValue().stream()),
                 hinted.entrySet().stream()
-                        .filter(node -> !butNotAt.contains(node.getKey()))
+                        .filter(node -> !ignoredNodes.contains(node.getKey()))
                         .flatMap(node ->
                                 node
                                         .getValue()

@@ -3,9 +3,9 @@ package dev.anachron.check.kafka;
 import dev.anachron.base.LogRequest;
 import dev.anachron.check.AbstractChecker;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.ProofRoles;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Violation;
-import dev.anachron.check.ProofRoles;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 

@@ -34,7 +34,7 @@ public final class CheckerRunner {
     private static final List<String> OF_READS =
             List.of("causal", "pram", "monotonic-reads", "read-your-writes");
 
-    /** These take little time, and their violation decides the models that take long. */
+    /** The checkers that run first: they take little time, and their violation decides the models that take long. */
     private static final List<String> FIRST =
             List.of(LINEARIZABLE, "read-your-writes", "monotonic-reads");
 
@@ -93,7 +93,7 @@ public final class CheckerRunner {
     private Map<String, Verdict> judgeAll(List<Checker> checkers) {
         checkers.forEach(checker -> verdicts.put(checker.name(), Verdict.unknown("")));
         for (Checker checker : checkers.stream()
-                .sorted(Comparator.comparingInt(one -> rank(one.name())))
+                .sorted(Comparator.comparingInt(candidate -> rank(candidate.name())))
                 .toList()) {
             String name = checker.name();
             String reason = implied.get(name);
@@ -129,7 +129,7 @@ public final class CheckerRunner {
     }
 
     private void imply(Collection<String> weaker, String stronger) {
-        weaker.forEach(one -> implied.putIfAbsent(one, followsFrom(stronger)));
+        weaker.forEach(weakerName -> implied.putIfAbsent(weakerName, followsFrom(stronger)));
     }
 
     private static String followsFrom(String stronger) {

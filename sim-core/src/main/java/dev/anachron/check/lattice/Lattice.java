@@ -106,7 +106,7 @@ public final class Lattice {
     }
 
     /**
-     * These models and all others whose verdicts can decide theirs. Linearizability needs no others
+     * The named models and all others whose verdicts can decide theirs. Linearizability needs no others
      * unless its search gives up.
      */
     public static List<String> related(List<String> names) {

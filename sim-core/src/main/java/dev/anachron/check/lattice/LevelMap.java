@@ -73,8 +73,8 @@ public final class LevelMap {
                 some.add(new Level(
                         level.name(),
                         weaker.stream()
-                                .filter(one -> weaker.stream()
-                                        .noneMatch(other -> implied(other).contains(one)))
+                                .filter(candidate -> weaker.stream()
+                                        .noneMatch(other -> implied(other).contains(candidate)))
                                 .toList(),
                         level.local(),
                         level.availability(),

@@ -111,7 +111,7 @@ record Call(
     /**
      * Leaves out calls that cannot make a history illegal: reads of unknown outcome, and writes of
      * unknown outcome whose value no read returned, if there are only reads, writes and deletions.
-     * These may never have happened.
+     * Such writes may never have happened.
      */
     static List<Call> binding(List<Call> calls) {
         Set<Value> returned = plain(calls) ? returned(calls) : null;

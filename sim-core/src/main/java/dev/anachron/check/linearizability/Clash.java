@@ -15,13 +15,13 @@ import java.util.stream.Stream;
  *
  * @param entries the register's entries
  * @param entry the entry of the operation that returned
- * @param one the value of its cluster
- * @param other the value of the cluster that contradicts it; equal to {@code one} if the value was
+ * @param ownValue the value of that operation's cluster
+ * @param otherValue the value of the cluster that contradicts the operation; equal to {@code ownValue} if the value was
  *     never written
  * @param from the first entry that can belong to the contradiction
  * @param to the end of the register's entries
  */
-record Clash(Entries entries, int entry, long one, long other, int from, int to) {
+record Clash(Entries entries, int entry, long ownValue, long otherValue, int from, int to) {
     /**
      * Up to this many operations, each is tried for removal, so that the latest ones remain.
      * Beyond, a fixed choice is made.
@@ -37,12 +37,12 @@ record Clash(Entries entries, int entry, long one, long other, int from, int to)
     List<Operation> operations() {
         List<Integer> concerned = new ArrayList<>();
         for (int i = from; i < to && entries.called(i) <= entries.answered(entry); i++) {
-            if (entries.content(i) == one || entries.content(i) == other) {
+            if (entries.content(i) == ownValue || entries.content(i) == otherValue) {
                 concerned.add(i);
             }
         }
         List<Integer> few = concerned.size() <= AT_MOST ? concerned : fewOf(concerned);
-        return withoutReads(one, withoutReads(other, few)).stream()
+        return withoutReads(ownValue, withoutReads(otherValue, few)).stream()
                 .map(entries::operation)
                 .toList();
     }
@@ -67,7 +67,7 @@ record Clash(Entries entries, int entry, long one, long other, int from, int to)
      */
     private List<Integer> fewOf(List<Integer> concerned) {
         NavigableSet<Integer> few = new TreeSet<>(List.of(entry));
-        for (long content : new long[] {one, other}) {
+        for (long content : new long[] {ownValue, otherValue}) {
             List<Integer> cluster = concerned.stream()
                     .filter(i -> entries.content(i) == content)
                     .toList();

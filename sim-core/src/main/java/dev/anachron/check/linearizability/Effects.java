@@ -163,15 +163,12 @@ final class Effects {
     }
 
     private static long bytes(Value state) {
-        long bytes = 0;
-        if (state instanceof Value.Items set) {
-            bytes = (long) Integer.BYTES * set.items().size();
-        } else if (state instanceof Value.Listing list) {
-            bytes = (long) Integer.BYTES * list.values().size();
-        } else if (state instanceof Value.Text text) {
-            bytes = text.content().length();
-        }
-        return bytes;
+        return switch (state) {
+            case Value.Items set -> (long) Integer.BYTES * set.items().size();
+            case Value.Listing list -> (long) Integer.BYTES * list.values().size();
+            case Value.Text text -> text.content().length();
+            default -> 0;
+        };
     }
 
     Value value(int state) {

@@ -145,18 +145,18 @@ final class Frontier {
         }
     }
 
-    private boolean covers(long[] one, int at, long[] other, int otherAt) {
+    private boolean covers(long[] covering, int at, long[] other, int otherAt) {
         for (int word = 1; word <= words; word++) {
-            long free = one[at + words + word];
+            long free = covering[at + words + word];
             if ((other[otherAt + words + word] & ~free) != 0
-                    || ((one[at + word] ^ other[otherAt + word]) & ~free) != 0) {
+                    || ((covering[at + word] ^ other[otherAt + word]) & ~free) != 0) {
                 return false;
             }
         }
         for (int i = 1 + 2 * words; i < width; i++) {
             // With its top bit set no count borrows from the next one: the bit stays where it is no
             // less.
-            long less = (other[otherAt + i] | countTops) - one[at + i];
+            long less = (other[otherAt + i] | countTops) - covering[at + i];
             if ((less & countTops) != countTops) {
                 return false;
             }

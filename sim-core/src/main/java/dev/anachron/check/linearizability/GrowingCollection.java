@@ -112,12 +112,12 @@ final class GrowingCollection {
     /** The operations without all other items, which are few enough for the search to explain the conflict. */
     List<Operation> breach() {
         List<Operation> kept = new ArrayList<>();
-        for (Operation one : operations) {
-            Value item = Operations.addedItem(one.command());
+        for (Operation operation : operations) {
+            Value item = Operations.addedItem(operation.command());
             if (item != null && conflict.contains(item)) {
-                kept.add(one);
-            } else if (one.command() instanceof Command.Read && one.ok()) {
-                kept.add(restricted(one));
+                kept.add(operation);
+            } else if (operation.command() instanceof Command.Read && operation.ok()) {
+                kept.add(restricted(operation));
             }
         }
         return kept;

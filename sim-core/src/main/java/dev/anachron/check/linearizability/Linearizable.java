@@ -212,9 +212,9 @@ public final class Linearizable extends AbstractChecker {
     private static Verdict invalid(
             History history, GrowingCollection collection, EncodedCalls encoded, Found found) {
         List<Operation> told = new ArrayList<>();
-        for (Operation one : collection.breach()) {
-            Operation whole = history.operation(one.id());
-            told.add(one.at(whole.invokedNanos(), whole.returnedNanos()));
+        for (Operation restricted : collection.breach()) {
+            Operation whole = history.operation(restricted.id());
+            told.add(restricted.at(whole.invokedNanos(), whole.returnedNanos()));
         }
         Wording wording = wording(told, encoded, found, history.words());
         List<String> items = collection.conflictingItems().stream()

@@ -49,9 +49,9 @@ final class LogOrder {
         Operation first = operations.getFirst();
         List<Command> log = run.part(first).answer(APPLIED).get(first.command().key());
         Map<Integer, Version> versions = new LinkedHashMap<>();
-        for (Operation one : operations) {
-            if (!one.version().equals(Version.NONE)) {
-                versions.put(one.id(), one.version());
+        for (Operation operation : operations) {
+            if (!operation.version().equals(Version.NONE)) {
+                versions.put(operation.id(), operation.version());
             }
         }
         if (log == null && versions.isEmpty()) {
@@ -70,7 +70,7 @@ final class LogOrder {
             log.merge(
                     apply.entry().position(),
                     apply,
-                    (one, other) -> one.entry().epoch() < other.entry().epoch() ? other : one);
+                    (left, right) -> left.entry().epoch() < right.entry().epoch() ? right : left);
         }
         Map<String, List<Command>> byKey = new LinkedHashMap<>();
         for (Fact.Apply apply : log.values()) {

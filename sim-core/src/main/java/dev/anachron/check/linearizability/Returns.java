@@ -46,7 +46,7 @@ final class Returns {
 
     /**
      * Removes the first operation. The gap moves down to a leaf before the last operation fills it.
-     * That one nearly always belongs there, so no comparisons with it are needed on the way.
+     * The last operation nearly always belongs there, so no comparisons with it are needed on the way.
      */
     void removeFirst() {
         size--;
@@ -80,8 +80,8 @@ final class Returns {
      * 1 if the first operation returns before the second, otherwise 0. It is computed without a
      * branch, which no processor could predict.
      */
-    private int earlier(int one, int other) {
-        long order = at[one] == at[other] ? what[one] - what[other] : at[one] - at[other];
+    private int earlier(int left, int right) {
+        long order = at[left] == at[right] ? what[left] - what[right] : at[left] - at[right];
         return (int) (order >>> (Long.SIZE - 1));
     }
 

@@ -43,13 +43,13 @@ final class Suspects {
         List<Operation> outdated = new ArrayList<>();
         Version newest = Version.NONE;
         int returned = 0;
-        for (Operation one : answered) {
+        for (Operation operation : answered) {
             while (returned < byReturn.size()
-                    && byReturn.get(returned).returnedNanos() < one.invokedNanos()) {
+                    && byReturn.get(returned).returnedNanos() < operation.invokedNanos()) {
                 newest = newest.max(byReturn.get(returned++).version());
             }
-            if (one.command().answers() && one.version().compareTo(newest) < 0) {
-                outdated.add(one);
+            if (operation.command().answers() && operation.version().compareTo(newest) < 0) {
+                outdated.add(operation);
             }
         }
         return outdated;

@@ -168,18 +168,19 @@ final class UniqueQueue {
         int next = 0;
         long until = Long.MIN_VALUE;
         vain.sort(Comparator.comparingLong(Operation::invokedNanos));
-        for (Operation one : vain) {
-            while (next < inOrder.size() && inOrder.get(next).inReturned() < one.invokedNanos()) {
+        for (Operation dequeue : vain) {
+            while (next < inOrder.size()
+                    && inOrder.get(next).inReturned() < dequeue.invokedNanos()) {
                 until = Math.max(until, inOrder.get(next++).outCalled);
             }
             long filled = until;
             for (int i = next; i < inOrder.size() && inOrder.get(i).inReturned() < filled; i++) {
-                if (one.returnedNanos() < filled) {
+                if (dequeue.returnedNanos() < filled) {
                     break;
                 }
                 filled = Math.max(filled, inOrder.get(i).outCalled);
             }
-            if (one.invokedNanos() < filled && one.returnedNanos() < filled) {
+            if (dequeue.invokedNanos() < filled && dequeue.returnedNanos() < filled) {
                 return false;
             }
         }

@@ -57,17 +57,13 @@ record WholeValue(OperationWords words) implements Aspect {
         if (refused(operation)) {
             return null;
         }
-        Command command = operation.command();
-        if (command instanceof Command.Write write) {
-            return write.value();
-        }
-        if (command instanceof CompareAndSet swap) {
-            return swap.value();
-        }
-        if (command instanceof PutIfAbsent put) {
-            return put.value();
-        }
-        return command instanceof Command.Delete ? Value.NIL : null;
+        return switch (operation.command()) {
+            case Command.Write write -> write.value();
+            case CompareAndSet swap -> swap.value();
+            case PutIfAbsent put -> put.value();
+            case Command.Delete _ -> Value.NIL;
+            default -> null;
+        };
     }
 
     @Override

@@ -109,13 +109,13 @@ final class ZoneWalk {
      * The contradiction of two clusters. It begins with the first write of their values, since a
      * read cannot return a value earlier. The initial value exists from the start.
      */
-    private Clash clash(Register register, int stuck, int one, int other) {
-        int first = Math.min(clusters.writer[one], clusters.writer[other]);
+    private Clash clash(Register register, int stuck, int ownCluster, int otherCluster) {
+        int first = Math.min(clusters.writer[ownCluster], clusters.writer[otherCluster]);
         return new Clash(
                 entries,
                 stuck,
-                clusters.content(one),
-                clusters.content(other),
+                clusters.content(ownCluster),
+                clusters.content(otherCluster),
                 first == NONE ? register.begin() : first,
                 register.end());
     }

@@ -129,12 +129,12 @@ final class Zones {
 
     /** Before its first addition a counter looks like a register, but a read of 0 then needs no write. */
     private Zones leavingCounters(Dossier run) {
-        for (Register one : registers.values()) {
-            if (one.clash != null
-                    && one.clash.stuck().value().equals(Value.of(0))
-                    && run.kind(one.key) instanceof ObjectKind.Counter) {
-                one.clash = null;
-                one.leave();
+        for (Register register : registers.values()) {
+            if (register.clash != null
+                    && register.clash.stuck().value().equals(Value.of(0))
+                    && run.kind(register.key) instanceof ObjectKind.Counter) {
+                register.clash = null;
+                register.leave();
             }
         }
         return this;
@@ -164,10 +164,10 @@ final class Zones {
         }
         int[] begins = new int[byKey.size()];
         int end = 0;
-        for (Register one : byKey.values()) {
-            begins[one.number] = end;
-            end += one.entries;
-            one.end = end;
+        for (Register laidOut : byKey.values()) {
+            begins[laidOut.number] = end;
+            end += laidOut.entries;
+            laidOut.end = end;
         }
         return new Entries(operations.subList(0, Math.min(last + 1, place)), objectOf, begins);
     }

@@ -66,35 +66,45 @@ public final class UnacknowledgedWrites {
         // By the number of an input, the write that it carries or refuses.
         Map<Integer, Integer> inputs = new LinkedHashMap<>();
         for (TraceEvent event : events) {
-            if (event instanceof Invoked invoked && writes.containsKey(invoked.operation())) {
-                pending.put(invoked.client(), invoked.operation());
-            } else if (event instanceof Sent one && one.message() instanceof Request request) {
-                Operation write = writes.get(pending.get(one.from()));
-                if (write != null && write.command().equals(request.command())) {
-                    sent.put(new Serial(request.client(), request.serial()), write.id());
+            switch (event) {
+                case Invoked invoked
+                when writes.containsKey(invoked.operation()) ->
+                    pending.put(invoked.client(), invoked.operation());
+                case Sent sending
+                when sending.message() instanceof Request request -> {
+                    Operation write = writes.get(pending.get(sending.from()));
+                    if (write != null && write.command().equals(request.command())) {
+                        sent.put(new Serial(request.client(), request.serial()), write.id());
+                    }
                 }
-            } else if (event instanceof Sent one
-                    && one.message() instanceof Response.Refused refusal) {
-                Integer write = sent.get(new Serial(one.to(), refusal.serial()));
-                if (write != null) {
-                    refusalNanos.put(writes.get(write), one.atNanos());
+                case Sent sending
+                when sending.message() instanceof Response.Refused refusal -> {
+                    Integer write = sent.get(new Serial(sending.to(), refusal.serial()));
+                    if (write != null) {
+                        refusalNanos.put(writes.get(write), sending.atNanos());
+                    }
                 }
-            } else if (event instanceof Delivered input) {
-                Integer write = sent.get(serial(input));
-                if (write != null) {
-                    inputs.put(input.number(), write);
+                case Delivered input -> {
+                    Integer write = sent.get(serial(input));
+                    if (write != null) {
+                        inputs.put(input.number(), write);
+                    }
                 }
-            } else if (event instanceof Noted noted && FencedWrites.isTaken(noted)) {
-                Integer write = inputs.get(noted.cause());
-                if (write != null) {
-                    taken.put(write, ((Fact.Apply) noted.fact()).entry());
+                case Noted noted
+                when FencedWrites.isTaken(noted) -> {
+                    Integer write = inputs.get(noted.cause());
+                    if (write != null) {
+                        taken.put(write, ((Fact.Apply) noted.fact()).entry());
+                    }
                 }
-            } else if (event instanceof Completed end) {
-                pending.remove(end.client());
-                Integer write = inputs.get(end.cause());
-                if (write != null && write == end.operation()) {
-                    refused.add(writes.get(write));
+                case Completed end -> {
+                    pending.remove(end.client());
+                    Integer write = inputs.get(end.cause());
+                    if (write != null && write == end.operation()) {
+                        refused.add(writes.get(write));
+                    }
                 }
+                default -> {}
             }
         }
     }
@@ -121,7 +131,7 @@ public final class UnacknowledgedWrites {
         return Collections.unmodifiableMap(refusalNanos);
     }
 
-    /** Those whose clients got a refusal before they gave up, in the order of their calls. Without a trace, those that failed. */
+    /** The writes whose clients got a refusal before they gave up, in the order of their calls. Without a trace, the writes that failed. */
     public List<Operation> refused() {
         return List.copyOf(refused);
     }

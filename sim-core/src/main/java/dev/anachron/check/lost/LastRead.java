@@ -107,16 +107,17 @@ public final class LastRead {
         List<Operation> reads = new ArrayList<>();
         List<Operation> changes = new ArrayList<>();
         List<Operation> overwrites = new ArrayList<>();
-        for (Operation one : object.operations()) {
-            if (one.ok() && one.isRead()) {
+        for (Operation operation : object.operations()) {
+            if (operation.ok() && operation.isRead()) {
                 if (!reads.isEmpty() && !run.history().isFinal(reads.getFirst())) {
                     reads.clear();
                 }
-                reads.add(one);
-            } else if (Effect.ifDone(one.command()) == null && !one.command().readsOnly()) {
-                changes.add(one);
-            } else if (one.mayChange()) {
-                overwrites.add(one);
+                reads.add(operation);
+            } else if (Effect.ifDone(operation.command()) == null
+                    && !operation.command().readsOnly()) {
+                changes.add(operation);
+            } else if (operation.mayChange()) {
+                overwrites.add(operation);
             }
         }
         // If every change has failed, a read can still show one of them.
@@ -171,7 +172,7 @@ public final class LastRead {
             boolean empty = read.value().equals(Value.NIL);
             return done()
                     .filter(operation -> empty || Operations.delta(operation) > 0)
-                    .reduce((one, later) -> later)
+                    .reduce((_, later) -> later)
                     .filter(operation -> empty || shortfall() > 0)
                     .stream();
         } else if (!changes.isEmpty()) {

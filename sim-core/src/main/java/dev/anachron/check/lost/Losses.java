@@ -80,12 +80,12 @@ public final class Losses {
         return sinceNanos != SimTime.NEVER && sinceNanos > last.read().invokedNanos();
     }
 
-    /** Those that will not come back. */
+    /** The lost writes that will not come back. */
     public static Stream<LostWrite> forGood(Dossier run) {
         return run.answer(QUESTION).stream().filter(loss -> loss.proof() != Proof.LAST_READ);
     }
 
-    /** Those that a last read lacks, once for each such read. */
+    /** The writes that a last read lacks, once for each such read. */
     public static Stream<LostWrite> inLastReads(Dossier run) {
         return run.answer(QUESTION).stream().filter(loss -> loss.proof() == Proof.LAST_READ);
     }

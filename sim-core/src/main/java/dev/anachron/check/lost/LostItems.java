@@ -62,18 +62,18 @@ final class LostItems {
         long again = 0;
         long certain = 0;
         long kept = 0;
-        for (Map.Entry<Name, Item> one : items.entrySet()) {
-            Item item = one.getValue();
+        for (Map.Entry<Name, Item> entry : items.entrySet()) {
+            Item item = entry.getValue();
             if (item.in.isEmpty()) {
                 Operation out = item.out.getFirst();
                 return Verdict.invalid(
-                        one.getKey().item().text() + " came out, but had never been put in.",
+                        entry.getKey().item().text() + " came out, but had never been put in.",
                         List.of(NothingLost.evidence(out, words.text(out))));
             }
             long acknowledged =
                     item.in.stream().filter(in -> in.ok() && drained.test(in)).count();
             for (long missing = acknowledged - item.out.size(); missing > 0; missing--) {
-                lost.add(one.getKey());
+                lost.add(entry.getKey());
                 certain += item.in.stream().anyMatch(doubtful) ? 0 : 1;
             }
             kept += Math.min(acknowledged, item.out.size());

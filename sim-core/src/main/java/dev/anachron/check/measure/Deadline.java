@@ -24,7 +24,8 @@ public final class Deadline extends AbstractMeasure {
     @Override
     public double measure(Dossier run) {
         return run.history().operations().stream()
-                .mapToDouble(operation -> SimTime.toMillis(ClientDeadline.nanos(operation, run.load())))
+                .mapToDouble(
+                        operation -> SimTime.toMillis(ClientDeadline.nanos(operation, run.load())))
                 .max()
                 .orElse(Double.NaN);
     }

@@ -5,9 +5,9 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
 import dev.anachron.check.CountedErrors;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.ProofRoles;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Violation;
-import dev.anachron.check.ProofRoles;
 import dev.anachron.history.Operation;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -79,8 +79,8 @@ public final class DoubleClaims implements CountedErrors {
         return claims;
     }
 
-    private static boolean isOfSame(Operation one, Operation other) {
-        return one.sameClient(other);
+    private static boolean isOfSame(Operation left, Operation right) {
+        return left.sameClient(right);
     }
 
     @Override

@@ -4,9 +4,9 @@ import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.check.CountedErrors;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.ProofRoles;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Violation;
-import dev.anachron.check.ProofRoles;
 import dev.anachron.history.Operation;
 
 import java.util.ArrayList;

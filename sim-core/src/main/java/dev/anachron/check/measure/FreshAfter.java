@@ -3,8 +3,8 @@ package dev.anachron.check.measure;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
-import dev.anachron.check.Violation;
 import dev.anachron.check.ProofRoles;
+import dev.anachron.check.Violation;
 import dev.anachron.trace.Visibility;
 
 import java.util.List;

@@ -29,11 +29,11 @@ final class LastBalances {
                     first.merge(
                             action.key(),
                             action,
-                            (one, other) -> one.version() <= other.version() ? one : other);
+                            (left, right) -> left.version() <= right.version() ? left : right);
                     last.merge(
                             action.key(),
                             action,
-                            (one, other) -> one.version() <= other.version() ? other : one);
+                            (left, right) -> left.version() <= right.version() ? right : left);
                 }
             }
         }

@@ -2,8 +2,8 @@ package dev.anachron.check.measure;
 
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.Violation;
 import dev.anachron.check.ProofRoles;
+import dev.anachron.check.Violation;
 import dev.anachron.check.lock.FencedWrites;
 import dev.anachron.check.lock.FencedWrites.LostUpdate;
 import dev.anachron.check.lock.MutualExclusion;

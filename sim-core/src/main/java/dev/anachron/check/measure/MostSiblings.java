@@ -3,8 +3,8 @@ package dev.anachron.check.measure;
 import dev.anachron.base.Value;
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.Violation;
 import dev.anachron.check.ProofRoles;
+import dev.anachron.check.Violation;
 import dev.anachron.history.Operation;
 
 import java.util.Comparator;

@@ -57,9 +57,9 @@ public record OperationLatency(
                 if (among == Among.PLAIN || among == Among.ANSWERED) {
                     all.add(new OperationLatency(reads, among, null));
                 }
-                for (Percentile one :
+                for (Percentile shown :
                         List.of(Percentile.P50, Percentile.P95, Percentile.P99, Percentile.P999)) {
-                    all.add(new OperationLatency(reads, among, one));
+                    all.add(new OperationLatency(reads, among, shown));
                 }
             }
         }

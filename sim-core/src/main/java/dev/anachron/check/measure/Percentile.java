@@ -29,7 +29,7 @@ public record Percentile(int perMille) {
         return "p" + (perMille % 10 == 0 ? perMille / 10 : perMille);
     }
 
-    /** Its name at the beginning of a sentence: {@code The 99th percentile}. */
+    /** The percentile's name at the beginning of a sentence: {@code The 99th percentile}. */
     public String words() {
         return switch (perMille) {
             case 1000 -> "The maximum";

@@ -50,16 +50,18 @@ public final class QueueGrowth extends AbstractMeasure {
         long quarterNanos = loaded.nanos() / 4;
         long gain = 0;
         long[] quickestNanos = {SimTime.NEVER, SimTime.NEVER, SimTime.NEVER};
-        for (Operation one : run.history().operations()) {
-            Interval wait = new Interval(one.invokedNanos(), one.returnedNanos());
+        for (Operation operation : run.history().operations()) {
+            Interval wait = new Interval(operation.invokedNanos(), operation.returnedNanos());
             gain += (wait.contains(loaded.toNanos()) ? 1 : 0)
                     - (wait.contains(loaded.toNanos() - 2 * quarterNanos) ? 1 : 0);
-            long fromEnd = quarterNanos == 0 || !one.ok() || !loaded.contains(one.returnedNanos())
+            long fromEnd = quarterNanos == 0
+                            || !operation.ok()
+                            || !loaded.contains(operation.returnedNanos())
                     ? quickestNanos.length
-                    : (loaded.toNanos() - one.returnedNanos()) / quarterNanos;
+                    : (loaded.toNanos() - operation.returnedNanos()) / quarterNanos;
             if (fromEnd < quickestNanos.length) {
                 quickestNanos[(int) fromEnd] =
-                        Math.min(quickestNanos[(int) fromEnd], one.latencyNanos());
+                        Math.min(quickestNanos[(int) fromEnd], operation.latencyNanos());
             }
         }
         long leastStepNanos =

@@ -32,8 +32,9 @@ public final class ServerMessages extends AbstractMeasure {
                 operations.stream().mapToLong(Operation::returnedNanos).max().orElseThrow();
         long sent = run.trace()
                 .of(Sent.class)
-                .takeWhile(one -> one.atNanos() <= endNanos)
-                .filter(one -> !clients.contains(one.from()) && !clients.contains(one.to()))
+                .takeWhile(message -> message.atNanos() <= endNanos)
+                .filter(message ->
+                        !clients.contains(message.from()) && !clients.contains(message.to()))
                 .count();
         return (sent + run.trace().aftermath().localMessages()) / (double) operations.size();
     }

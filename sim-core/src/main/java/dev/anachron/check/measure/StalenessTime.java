@@ -4,9 +4,9 @@ import dev.anachron.base.SimTime;
 import dev.anachron.check.ClientMeasure;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
+import dev.anachron.check.ProofRoles;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Violation;
-import dev.anachron.check.ProofRoles;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
 
@@ -14,7 +14,7 @@ import java.util.List;
 
 /**
  * A percentile of the time between the overwriting of a value and a stale read that returned it.
- * It is 0 if reads were made and none was stale, so that such a run meets every bound.
+ * The measure is 0 if reads were made and none was stale, so that such a run meets every bound.
  *
  * @param percentile the percentile
  */

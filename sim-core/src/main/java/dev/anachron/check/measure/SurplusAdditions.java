@@ -2,8 +2,8 @@ package dev.anachron.check.measure;
 
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.Violation;
 import dev.anachron.check.ProofRoles;
+import dev.anachron.check.Violation;
 import dev.anachron.check.lost.LastRead;
 
 /** The amount by which counters exceed the sum of all additions at the end. */

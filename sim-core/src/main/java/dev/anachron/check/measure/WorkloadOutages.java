@@ -224,11 +224,11 @@ final class WorkloadOutages implements ClientOutages {
 
     /** An open client calls again while it waits, and the new request then shows whether it is served. */
     private Interval timeOf(int index) {
-        Operation one = requests.get(index);
+        Operation request = requests.get(index);
         long nextNanos = index + 1 < requests.size()
                 ? requests.get(index + 1).invokedNanos()
                 : run.endNanos();
-        return new Interval(one.invokedNanos(), Math.min(one.returnedNanos(), nextNanos));
+        return new Interval(request.invokedNanos(), Math.min(request.returnedNanos(), nextNanos));
     }
 
     @Override

@@ -34,10 +34,10 @@ public final class ItemChanges {
     public void moveTo(Operation read) {
         List<Value> now = Accesses.values(read);
         for (int i = 0; i < Math.max(before.size(), now.size()); i++) {
-            Value one = i < before.size() ? before.get(i) : Value.NIL;
-            Value other = i < now.size() ? now.get(i) : Value.NIL;
-            compare(Value.items(one), Value.items(other));
-            compare(Value.Text.of(one).content(), Value.Text.of(other).content());
+            Value oldItem = i < before.size() ? before.get(i) : Value.NIL;
+            Value newItem = i < now.size() ? now.get(i) : Value.NIL;
+            compare(Value.items(oldItem), Value.items(newItem));
+            compare(Value.Text.of(oldItem).content(), Value.Text.of(newItem).content());
         }
         before = now;
     }

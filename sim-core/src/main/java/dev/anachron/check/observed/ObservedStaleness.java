@@ -36,7 +36,8 @@ public final class ObservedStaleness {
     private static List<ObservedRead> find(Dossier run) {
         List<ObservedRead> reads = new ArrayList<>();
         ObservedObject.of(run).forEach(object -> reads.addAll(object.reads()));
-        reads.sort((one, other) -> Integer.compare(one.read().id(), other.read().id()));
+        reads.sort(
+                (left, right) -> Integer.compare(left.read().id(), right.read().id()));
         return reads;
     }
 }

@@ -53,7 +53,8 @@ final class Register implements DataType {
                 firstReads.merge(
                         value,
                         read,
-                        (one, other) -> other.returnedNanos() < one.returnedNanos() ? other : one);
+                        (left, right) ->
+                                right.returnedNanos() < left.returnedNanos() ? right : left);
             }
         }
         return acknowledged.missedSince(last, read);

@@ -36,7 +36,7 @@ final class SettlingTimes {
     /** The time that replicas get, as for {@code convergence}. */
     static final long OF_REPLICAS_NANOS = SimTime.SECOND;
 
-    /** These keep a store from recovering for as long as they last. Other faults disturb it when they begin and end. */
+    /** The faults that keep a store from recovering for as long as they last. Other faults disturb it when they begin and end. */
     private static final List<FaultType> LASTING = List.of(
             FaultType.PARTITION,
             FaultType.LOSS,

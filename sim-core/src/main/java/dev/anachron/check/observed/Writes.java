@@ -35,8 +35,8 @@ public final class Writes {
         // The client's next request began in the instant of the answer, and is not in it.
         int earlier = calledBy(read.returnedNanos() - 1);
         Operation last = earlier == 0 ? null : all.get(earlier - 1).lastToEnd;
-        for (Entry one : all.subList(earlier, called)) {
-            last = read.precedes(one.change) ? last : lastToEnd(last, one.change);
+        for (Entry entry : all.subList(earlier, called)) {
+            last = read.precedes(entry.change) ? last : lastToEnd(last, entry.change);
         }
         return last;
     }
@@ -57,13 +57,13 @@ public final class Writes {
         return firstIndex(all, entry -> entry.change.invokedNanos() > nanos);
     }
 
-    static @Nullable Operation lastToEnd(@Nullable Operation one, @Nullable Operation other) {
-        return one == null
-                        || (other != null
-                                && (other.latestEffectNanos() > one.latestEffectNanos()
-                                        || one.precedes(other)))
-                ? other
-                : one;
+    static @Nullable Operation lastToEnd(@Nullable Operation left, @Nullable Operation right) {
+        return left == null
+                        || (right != null
+                                && (right.latestEffectNanos() > left.latestEffectNanos()
+                                        || left.precedes(right)))
+                ? right
+                : left;
     }
 
     /** The changes that began after an operation had ended, and were acknowledged before a read began. Null is the start. */

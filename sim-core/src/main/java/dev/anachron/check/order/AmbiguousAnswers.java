@@ -110,8 +110,8 @@ final class AmbiguousAnswers {
         totals[object] += sum;
     }
 
-    private static long divisor(long one, long other) {
-        return other == 0 ? one : divisor(other, one % other);
+    private static long divisor(long left, long right) {
+        return right == 0 ? left : divisor(right, left % right);
     }
 
     private static Kind kind(ObjectKind kind) {
@@ -205,7 +205,7 @@ final class AmbiguousAnswers {
             for (int at = all.size() - 1; at >= 0; at--) {
                 int change = all.get(at);
                 int next = Arrays.stream(due)
-                        .filter(one -> on.madeBefore(change, one))
+                        .filter(candidate -> on.madeBefore(change, candidate))
                         .findFirst()
                         .orElse(Dependencies.NONE);
                 work += due.length;
@@ -284,11 +284,11 @@ final class AmbiguousAnswers {
                 }
                 if (command instanceof Command.Remove remove && there.contains(remove.item())) {
                     List<Integer> inserted = leaving(object, remove.item());
-                    if (inserted.stream().allMatch(one -> on.madeBefore(one, change))) {
+                    if (inserted.stream().allMatch(insertion -> on.madeBefore(insertion, change))) {
                         return new Lack(
                                 new int[] {last},
                                 IntStream.concat(
-                                                inserted.stream().mapToInt(one -> one),
+                                                inserted.stream().mapToInt(Integer::intValue),
                                                 IntStream.of(change))
                                         .toArray());
                     }

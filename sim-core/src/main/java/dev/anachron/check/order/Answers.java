@@ -188,7 +188,7 @@ final class Answers {
             if (on.shows(read) ? shownBy[change] != read + 1 : older(read, change)) {
                 return new Lack(
                         new int[] {change},
-                        IntStream.of(source).filter(one -> one >= 0).toArray());
+                        IntStream.of(source).filter(operation -> operation >= 0).toArray());
             }
         }
         return null;

@@ -52,8 +52,8 @@ public final class ByVersion<T> {
             all.sort(Comparator.comparing(Item::version));
         }
         List<T> items = new ArrayList<>(all.size());
-        for (Item<T> one : all) {
-            items.add(one.item());
+        for (Item<T> versioned : all) {
+            items.add(versioned.item());
         }
         return items;
     }

@@ -61,21 +61,21 @@ public final class ClientOrder {
         this.lastAnswer = new int[steps.length][];
         Arrays.fill(answered, Integer.MAX_VALUE);
         boolean any = false;
-        for (int one = 0; one < steps.length; one++) {
-            any |= open[one];
-            index(one);
+        for (int clientIndex = 0; clientIndex < steps.length; clientIndex++) {
+            any |= open[clientIndex];
+            index(clientIndex);
         }
         this.anyOpen = any;
     }
 
-    private void index(int one) {
-        lastAnswer[one] = new int[steps[one].length];
+    private void index(int clientIndex) {
+        lastAnswer[clientIndex] = new int[steps[clientIndex].length];
         int last = NONE;
-        for (int at = 0; at < steps[one].length; at++) {
-            int step = steps[one][at];
-            lastAnswer[one][at] = last;
+        for (int at = 0; at < steps[clientIndex].length; at++) {
+            int step = steps[clientIndex][at];
+            lastAnswer[clientIndex][at] = last;
             if (step >= 0) {
-                client[step] = one;
+                client[step] = clientIndex;
                 begun[step] = at;
             } else {
                 last = ~step;
@@ -90,13 +90,13 @@ public final class ClientOrder {
                 List.copyOf(SessionStep.byClient(operations).values());
         int[][] steps = new int[all.size()][];
         boolean[] open = new boolean[all.size()];
-        for (int one = 0; one < steps.length; one++) {
-            List<SessionStep> own = all.get(one);
-            steps[one] = new int[own.size()];
+        for (int clientIndex = 0; clientIndex < steps.length; clientIndex++) {
+            List<SessionStep> own = all.get(clientIndex);
+            steps[clientIndex] = new int[own.size()];
             for (int at = 0; at < own.size(); at++) {
                 SessionStep step = own.get(at);
-                steps[one][at] = step.answer() ? ~step.place() : step.place();
-                open[one] |= !step.operation()
+                steps[clientIndex][at] = step.answer() ? ~step.place() : step.place();
+                open[clientIndex] |= !step.operation()
                         .client()
                         .equals(own.getFirst().operation().client());
             }
@@ -113,8 +113,8 @@ public final class ClientOrder {
     }
 
     /** Whether a client has several connections, so that its operations may overlap. */
-    public boolean isOpen(int one) {
-        return open[one];
+    public boolean isOpen(int clientIndex) {
+        return open[clientIndex];
     }
 
     public boolean anyOpen() {
@@ -122,28 +122,28 @@ public final class ClientOrder {
     }
 
     /** A client's steps in order: an operation where it begins, and its complement where it is answered. */
-    public int[] steps(int one) {
-        return steps[one];
+    public int[] steps(int clientIndex) {
+        return steps[clientIndex];
     }
 
     /** A client's answered operations that match, in the order of their beginnings. */
-    public int[] select(int one, IntPredicate matches) {
-        return Arrays.stream(steps[one])
+    public int[] select(int clientIndex, IntPredicate matches) {
+        return Arrays.stream(steps[clientIndex])
                 .filter(step -> step >= 0 && isAnswered(step) && matches.test(step))
                 .toArray();
     }
 
     /** A client's answered operations, in the order of their answers. */
-    int[] answers(int one) {
-        return Arrays.stream(steps[one])
+    int[] answers(int clientIndex) {
+        return Arrays.stream(steps[clientIndex])
                 .filter(step -> step < 0)
                 .map(step -> ~step)
                 .toArray();
     }
 
     /** Whether the operation is an answered one of this client. */
-    boolean isAnswerOf(int one, int operation) {
-        return client[operation] == one && isAnswered(operation);
+    boolean isAnswerOf(int clientIndex, int operation) {
+        return client[operation] == clientIndex && isAnswered(operation);
     }
 
     private boolean isAnswered(int operation) {
@@ -171,9 +171,9 @@ public final class ClientOrder {
 
     /** Calls {@link #link} for all open clients. The order of the others is that of their chains. */
     void linkOpen(Graph graph, IntUnaryOperator group, IntPredicate from, IntPredicate to) {
-        for (int one = 0; one < steps.length; one++) {
-            if (open[one]) {
-                link(one, graph, group, from, to);
+        for (int clientIndex = 0; clientIndex < steps.length; clientIndex++) {
+            if (open[clientIndex]) {
+                link(clientIndex, graph, group, from, to);
             }
         }
     }
@@ -182,9 +182,14 @@ public final class ClientOrder {
      * Adds paths from a client's operations {@code from} to those {@code to} of the same group that
      * they precede. An operation gets at most two edges and one junction.
      */
-    void link(int one, Graph graph, IntUnaryOperator group, IntPredicate from, IntPredicate to) {
+    void link(
+            int clientIndex,
+            Graph graph,
+            IntUnaryOperator group,
+            IntPredicate from,
+            IntPredicate to) {
         Map<Integer, Latest> groups = new LinkedHashMap<>();
-        for (int step : steps[one]) {
+        for (int step : steps[clientIndex]) {
             int operation = step < 0 ? ~step : step;
             if ((step < 0 ? from : to).test(operation)) {
                 Latest latest =

@@ -69,8 +69,8 @@ final class Deletions {
     private List<Version> newestSoFar(List<Deletion> deletions) {
         List<Version> newest = new ArrayList<>();
         Version last = Version.NONE;
-        for (Deletion one : deletions) {
-            last = precedes.test(last, one.version()) ? one.version() : last;
+        for (Deletion deletion : deletions) {
+            last = precedes.test(last, deletion.version()) ? deletion.version() : last;
             newest.add(last);
         }
         return newest;
@@ -108,9 +108,10 @@ final class Deletions {
         for (int i = firstIndex(object.newest, version -> precedes.test(known, version));
                 i < object.all.size() && object.firstCallNanos[i] < read.returnedNanos();
                 i++) {
-            Deletion one = object.all.get(i);
-            if (one.beganNanos() < read.returnedNanos() && precedes.test(known, one.version())) {
-                return one.version();
+            Deletion deletion = object.all.get(i);
+            if (deletion.beganNanos() < read.returnedNanos()
+                    && precedes.test(known, deletion.version())) {
+                return deletion.version();
             }
         }
         return newest;

@@ -237,7 +237,7 @@ public final class Dependencies {
     }
 
     /**
-     * These dependencies, including the changes of unknown outcome that no operation is known to
+     * The dependencies of this history, including the changes of unknown outcome that no operation is known to
      * have seen.
      */
     Dependencies whole() {
@@ -247,7 +247,7 @@ public final class Dependencies {
         return whole;
     }
 
-    /** These dependencies as far as the answers alone tell them, without versions. */
+    /** The dependencies of this history as far as the answers alone tell them, without versions. */
     public Dependencies byAnswers() {
         if (byAnswers == null) {
             byAnswers = new DependenciesBuilder(history).build();
@@ -343,7 +343,7 @@ public final class Dependencies {
         return history;
     }
 
-    /** It reads the trace, so only the sentence of a violation asks for it. */
+    /** How the store's versions are written. Finding that out reads the trace, so only the sentence of a violation asks. */
     public VersionNotation notation() {
         return notation.get();
     }
@@ -544,8 +544,8 @@ public final class Dependencies {
         if (source[read] == change) {
             return true;
         }
-        for (int one : shown(read)) {
-            if (one == change) {
+        for (int shownChange : shown(read)) {
+            if (shownChange == change) {
                 return true;
             }
         }

@@ -4,13 +4,13 @@ import java.util.List;
 
 /** What a session guarantee (Terry and others, 1994) demands of the changes that a read includes. */
 public enum Guarantee {
-    /** Those that the earlier reads of its client included. */
+    /** A read includes the changes that the earlier reads of its client included. */
     MONOTONIC_READS,
-    /** Those that its client had made. */
+    /** A read includes the changes that its client had made. */
     READ_YOUR_WRITES,
-    /** With each change, the earlier ones of the same client. */
+    /** With each change, a read includes the earlier changes of the same client. */
     MONOTONIC_WRITES,
-    /** Nothing but that some changes give its answer. */
+    /** Some changes give the read's answer; nothing more is demanded. */
     WRITTEN_VALUES;
 
     /** One serialization per session. These prove the guarantee, but only registers need them. */

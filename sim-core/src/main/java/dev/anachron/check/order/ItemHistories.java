@@ -71,9 +71,9 @@ final class ItemHistories {
             Set<Value> news = differences(before, now);
             if (step.answer()) {
                 // An own change that was answered after the last read stays the one to follow.
-                for (Value one : news) {
+                for (Value newItem : news) {
                     if (last != null) {
-                        unsettled.merge(one, last, ItemHistories::lastAnswered);
+                        unsettled.merge(newItem, last, ItemHistories::lastAnswered);
                     }
                 }
                 unsettled.values().removeIf(other -> other.precedesInSession(operation));
@@ -82,11 +82,13 @@ final class ItemHistories {
                 continue;
             }
             news.addAll(unsettled.keySet());
-            for (Value one : news) {
-                byItem.computeIfAbsent(one, _ -> new ArrayList<>())
+            for (Value newItem : news) {
+                byItem.computeIfAbsent(newItem, _ -> new ArrayList<>())
                         .add(answered(
                                 operation,
-                                now.contains(one) ? new Value.Items(List.of(one)) : Value.NIL));
+                                now.contains(newItem)
+                                        ? new Value.Items(List.of(newItem))
+                                        : Value.NIL));
             }
         }
     }
@@ -98,8 +100,8 @@ final class ItemHistories {
         return news;
     }
 
-    private static Operation lastAnswered(Operation one, Operation other) {
-        return one.returnedNanos() < other.returnedNanos() ? other : one;
+    private static Operation lastAnswered(Operation left, Operation right) {
+        return left.returnedNanos() < right.returnedNanos() ? right : left;
     }
 
     private static Operation answered(Operation read, Value value) {

@@ -118,7 +118,7 @@ final class ItemPredecessors {
                 latest.merge(
                         all.getFirst().operation().client().owner(),
                         all.getFirst(),
-                        (one, other) -> one.predecessors() < other.predecessors() ? other : one);
+                        (left, right) -> left.predecessors() < right.predecessors() ? right : left);
             }
         }
         for (Insertion seen : latest.values()) {

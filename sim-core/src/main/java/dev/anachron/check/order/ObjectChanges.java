@@ -122,11 +122,12 @@ final class ObjectChanges {
     String both(Value value, List<Operation> operations, OperationWords words) {
         int first = byValue.getOrDefault(value, Dependencies.INITIAL);
         int other = second.getOrDefault(value, Dependencies.INITIAL);
-        String one = first < 0 ? "the initial state" : operations.get(first).text();
+        String firstText =
+                first < 0 ? "the initial state" : operations.get(first).text();
         String two = other < 0 ? "another change" : operations.get(other).text();
-        return one.equals(two)
-                ? one + ", done by " + words.moment(operations.get(first).returnedNanos())
+        return firstText.equals(two)
+                ? firstText + ", done by " + words.moment(operations.get(first).returnedNanos())
                         + " or by " + words.moment(operations.get(other).returnedNanos())
-                : one + " or " + two;
+                : firstText + " or " + two;
     }
 }

@@ -66,9 +66,9 @@ public final class Propagation {
 
     /** Which changes are the predecessors of a change, together with their own predecessors. */
     public enum Rule {
-        /** Those that its client made before it. */
+        /** The predecessors of a change are the changes that its client made before it. */
         EARLIER_CHANGES,
-        /** Those that its client had read before it. */
+        /** The predecessors of a change are the changes that its client had read before it. */
         READ_CHANGES
     }
 
@@ -128,7 +128,7 @@ public final class Propagation {
     }
 
     private static boolean readsSeveral(Dependencies on, int client) {
-        return Arrays.stream(on.clientOrder().select(client, one -> Answers.reads(on, one)))
+        return Arrays.stream(on.clientOrder().select(client, step -> Answers.reads(on, step)))
                         .map(on::object)
                         .distinct()
                         .limit(2)
@@ -255,10 +255,10 @@ public final class Propagation {
     }
 
     /** The steps from a change to the read in which it is due. */
-    private List<Step> way(Due one, int read) {
-        List<Step> steps = predecessors.path(one.change(), one.seen());
-        steps.add(new Step(one.seen(), one.witness(), Cycle.SESSION));
-        steps.add(new Step(one.witness(), read, Cycle.SESSION));
+    private List<Step> way(Due due, int read) {
+        List<Step> steps = predecessors.path(due.change(), due.seen());
+        steps.add(new Step(due.seen(), due.witness(), Cycle.SESSION));
+        steps.add(new Step(due.witness(), read, Cycle.SESSION));
         return steps;
     }
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *   c4   read l → [a, b]         a before b, b before c4's read, c4's read before c
  * </pre>
  *
- * These edges determine everything: if they form no cycle, a view exists, and no search is needed.
+ * The edges of the reads determine everything: if they form no cycle, a view exists, and no search is needed.
  */
 public final class ReadsOfGrowingObjects {
     /** With more chains, an edge for each pair of them would take too much memory. */

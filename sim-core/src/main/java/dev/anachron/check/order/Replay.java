@@ -60,7 +60,7 @@ final class Replay {
             Operation later = lastOfClient.merge(
                     change.client().owner(),
                     change,
-                    (one, other) -> one.id() > other.id() ? one : other);
+                    (left, right) -> left.id() > right.id() ? left : right);
             if (change.precedesInSession(later)) {
                 return false;
             }

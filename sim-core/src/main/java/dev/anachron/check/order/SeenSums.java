@@ -134,8 +134,8 @@ final class SeenSums {
         long[] moments = new long[on.size()];
         long[] ranks = new long[on.size()];
         for (int i = 0; i < moments.length; i++) {
-            Operation one = on.operation(i);
-            moments[i] = on.isChange(i) ? one.invokedNanos() : one.returnedNanos();
+            Operation operation = on.operation(i);
+            moments[i] = on.isChange(i) ? operation.invokedNanos() : operation.returnedNanos();
             ranks[i] = Long.MAX_VALUE;
         }
         for (int client = 0; lasting && client < lastRead.length; client++) {
@@ -166,10 +166,10 @@ final class SeenSums {
         }
     }
 
-    private static int[] joined(int[] one, int[] other) {
-        int[] both = one.clone();
+    private static int[] joined(int[] left, int[] right) {
+        int[] both = left.clone();
         for (int i = 0; i < both.length; i++) {
-            both[i] = Math.max(both[i], other[i]);
+            both[i] = Math.max(both[i], right[i]);
         }
         return both;
     }

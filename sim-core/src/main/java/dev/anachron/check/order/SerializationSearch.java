@@ -296,7 +296,7 @@ final class SerializationSearch {
                     : firstWaiting.getOrDefault(new Wanted(on.object(change), gives), NEVER);
             urgency[change] = Math.min(on.operation(change).ok() ? change : NEVER, waiting);
         }
-        found.sort((one, other) -> Integer.compare(urgency[one], urgency[other]));
+        found.sort((left, right) -> Integer.compare(urgency[left], urgency[right]));
         int[] sorted = new int[found.size()];
         for (int i = 0; i < sorted.length; i++) {
             sorted[i] = found.get(i);

@@ -50,7 +50,7 @@ final class Serializations {
     Verdict all(List<Serialization> goals) {
         Verdict all = FOUND;
         for (Serialization goal : goals) {
-            Verdict verdict = one(goal);
+            Verdict verdict = find(goal);
             if (verdict.status() == Status.INVALID) {
                 return verdict;
             } else if (exhausted()) {
@@ -61,8 +61,8 @@ final class Serializations {
         return all;
     }
 
-    /** Valid if it exists. */
-    Verdict one(Serialization goal) {
+    /** Searches for a serialization; the verdict is valid if one exists. */
+    Verdict find(Serialization goal) {
         GrowingCounter counter = GrowingCounter.of(goal);
         Verdict refuted = counter == null ? PossibleSums.exceeded(goal) : counter.refuted();
         if (refuted != null) {

@@ -146,7 +146,7 @@ public final class SessionSearch {
         left -= cost(object);
         Verdict together = left < 0
                 ? Serializations.OPEN
-                : search.one(LeastOrder.of(object, guarantee, reads));
+                : search.find(LeastOrder.of(object, guarantee, reads));
         if (together.status() != Status.INVALID || reads.length == 1) {
             return breach(together);
         }

@@ -113,8 +113,10 @@ public final class ShownPredecessors {
     private int lastBefore(int now, Incidence in, int[] last) {
         int found = demanded.previous(now) < 0 ? Dependencies.NONE : last[demanded.previous(now)];
         for (int at = in.begin(now); at < in.end(now); at++) {
-            int one = last[demanded.from(in.edge(at))];
-            found = one >= 0 && (found < 0 || place[one] > place[found]) ? one : found;
+            int candidate = last[demanded.from(in.edge(at))];
+            found = candidate >= 0 && (found < 0 || place[candidate] > place[found])
+                    ? candidate
+                    : found;
         }
         work += 1L + in.end(now) - in.begin(now);
         return found;

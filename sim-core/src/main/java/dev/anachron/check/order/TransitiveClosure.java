@@ -35,36 +35,36 @@ final class TransitiveClosure {
         work.spend(size);
     }
 
-    boolean before(int one, int other) {
-        return later[one].length > 0 && (later[one][other / Long.SIZE] & 1L << other) != 0;
+    boolean before(int from, int to) {
+        return later[from].length > 0 && (later[from][to / Long.SIZE] & 1L << to) != 0;
     }
 
-    /** Adds an edge that closes no cycle. This is quickest if no edge ends at {@code one} yet. */
-    void add(int one, int other) {
-        if (before(one, other)) {
+    /** Adds an edge that closes no cycle. This is quickest if no edge ends at {@code from} yet. */
+    void add(int from, int to) {
+        if (before(from, to)) {
             return;
         }
-        findGains(one, other);
-        extend(one, other);
+        findGains(from, to);
+        extend(from, to);
         while (waiting.size() > 0) {
             int node = waiting.removeLast();
             for (int edge = lastEdge[node]; edge != NONE; edge = previousEdge.get(edge)) {
                 work.spend(1);
-                if (!before(start.get(edge), other)) {
-                    extend(start.get(edge), other);
+                if (!before(start.get(edge), to)) {
+                    extend(start.get(edge), to);
                 }
             }
         }
-        previousEdge.add(lastEdge[other]);
-        lastEdge[other] = start.size();
-        start.add(one);
+        previousEdge.add(lastEdge[to]);
+        lastEdge[to] = start.size();
+        start.add(from);
     }
 
-    /** The words in which {@code one} gains successors. Its predecessors can gain no others. */
-    private void findGains(int one, int other) {
+    /** The words in which {@code from} gains successors. Its predecessors can gain no others. */
+    private void findGains(int from, int to) {
         gained.cut(0);
-        long[] known = row(one);
-        long[] more = later[other];
+        long[] known = row(from);
+        long[] more = later[to];
         for (int word = 0; word < more.length; word++) {
             if ((more[word] & ~known[word]) != 0) {
                 gained.add(word);

@@ -350,20 +350,20 @@ final class UniqueItems {
             return choose && add(read, in);
         }
 
-        private boolean before(int one, int other) {
-            return order.before(one, other);
+        private boolean before(int earlier, int later) {
+            return order.before(earlier, later);
         }
 
         /** Adds an edge; returns whether it was new. */
-        private boolean add(int one, int other) {
-            if (before(one, other)) {
+        private boolean add(int earlier, int later) {
+            if (before(earlier, later)) {
                 return false;
             }
-            if (one == other || before(other, one)) {
+            if (earlier == later || before(later, earlier)) {
                 cycle = true;
                 return false;
             }
-            order.add(one, other);
+            order.add(earlier, later);
             return true;
         }
     }

@@ -273,30 +273,30 @@ public final class Views {
             isOwn[chain] = false;
         }
         connections = Arrays.stream(answers)
-                .filter(one -> on.place(one) == 1)
+                .filter(operation -> on.place(operation) == 1)
                 .map(on::chain)
                 .toArray();
         for (int chain : connections) {
             isOwn[chain] = true;
         }
         knownBefore = new int[connections.length > 1 ? on.size() : 0];
-        for (int one : answers) {
-            index[one] = Dependencies.NONE;
+        for (int answer : answers) {
+            index[answer] = Dependencies.NONE;
         }
         own = new int[answers.length];
         int placed = 0;
-        for (int one : answers) {
-            int source = on.source(one);
+        for (int answer : answers) {
+            int source = on.source(answer);
             if (source >= 0
                     && isOwn[on.chain(source)]
                     && index[source] < 0
-                    && !clients.precedes(one, source)) {
+                    && !clients.precedes(answer, source)) {
                 index[source] = placed;
                 own[placed++] = source;
             }
-            if (index[one] < 0) {
-                index[one] = placed;
-                own[placed++] = one;
+            if (index[answer] < 0) {
+                index[answer] = placed;
+                own[placed++] = answer;
             }
         }
     }

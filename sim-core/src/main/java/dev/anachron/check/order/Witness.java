@@ -100,8 +100,8 @@ public final class Witness {
         Map<Value, Integer> shown = new LinkedHashMap<>();
         Map<Value, Integer> appended = new LinkedHashMap<>();
         Value.items(read.value()).forEach(item -> shown.merge(item, 1, Integer::sum));
-        for (Operation one : history.operations()) {
-            if (one.command() instanceof Command.Append append
+        for (Operation operation : history.operations()) {
+            if (operation.command() instanceof Command.Append append
                     && append.key().equals(read.command().key())) {
                 appended.merge(append.item(), 1, Integer::sum);
             }
@@ -132,7 +132,8 @@ public final class Witness {
 
     private Verdict verdict(String sentence) {
         return Verdict.invalid(
-                sentence, named.stream().map(one -> evidence(on, one)).toList());
+                sentence,
+                named.stream().map(operation -> evidence(on, operation)).toList());
     }
 
     private boolean reasoned(Step step) {
@@ -350,7 +351,9 @@ public final class Witness {
 
     /** The operations as evidence. */
     public static List<Evidence> evidence(Dependencies on, int[] operations) {
-        return Arrays.stream(operations).mapToObj(one -> evidence(on, one)).toList();
+        return Arrays.stream(operations)
+                .mapToObj(operation -> evidence(on, operation))
+                .toList();
     }
 
     private static Evidence evidence(Dependencies on, int operation) {

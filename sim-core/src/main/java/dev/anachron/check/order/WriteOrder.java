@@ -73,12 +73,11 @@ public final class WriteOrder {
         }
 
         trace.events().insightsAndCalls().forEach(event -> {
-            if (event instanceof Invoked invoked) {
-                calls.add(invoked);
-            } else if (event instanceof Completed completed) {
-                calls.add(completed);
-            } else if (event instanceof Noted noted) {
-                see(noted, calls, writes);
+            switch (event) {
+                case Invoked invoked -> calls.add(invoked);
+                case Completed completed -> calls.add(completed);
+                case Noted noted -> see(noted, calls, writes);
+                default -> {}
             }
         });
         return new WriteOrder(writes, calls);
@@ -143,8 +142,8 @@ public final class WriteOrder {
     }
 
     /** Orders the writes of one object from the oldest to the newest. */
-    public int compare(Version one, Version other) {
-        return precedes(one, other) ? -1 : precedes(other, one) ? 1 : 0;
+    public int compare(Version left, Version right) {
+        return precedes(left, right) ? -1 : precedes(right, left) ? 1 : 0;
     }
 
     /** Whether the second version is certainly newer; see {@link Recency}. */

@@ -58,14 +58,14 @@ final class Additions {
                         .equals(Value.Listing.of(shorter).values());
     }
 
-    private static Verdict broken(Dependencies on, int one, int other) {
-        Operation first = on.operation(one);
-        Operation second = on.operation(other);
+    private static Verdict broken(Dependencies on, int left, int right) {
+        Operation first = on.operation(left);
+        Operation second = on.operation(right);
         return Verdict.invalid(
                 first.text() + " and " + second.text() + ", while "
                         + first.command().key()
                         + " was only added to: no order of the additions begins with the one and with the"
                         + " other.",
-                Witness.evidence(on, new int[] {one, other}));
+                Witness.evidence(on, new int[] {left, right}));
     }
 }

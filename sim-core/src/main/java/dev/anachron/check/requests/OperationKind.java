@@ -28,7 +28,7 @@ public enum OperationKind {
         return command.readsOnly() ? READ : WRITE;
     }
 
-    /** Its key in {@code result.json}. */
+    /** The key of this kind in {@code result.json}. */
     public String key() {
         return Spelling.of(this);
     }

@@ -105,13 +105,13 @@ public record RequestAccount(
     }
 
     private static boolean hasOnlyReadsAndWrites(Dossier run) {
-        for (Operation one : run.history().operations()) {
-            if (!isReadOrWrite(one.command())) {
+        for (Operation request : run.history().operations()) {
+            if (!isReadOrWrite(request.command())) {
                 return false;
             }
         }
-        for (LoadCounts.Skipped one : run.load().skipped()) {
-            if (!isReadOrWrite(one.command())) {
+        for (LoadCounts.Skipped request : run.load().skipped()) {
+            if (!isReadOrWrite(request.command())) {
                 return false;
             }
         }
@@ -132,25 +132,25 @@ public record RequestAccount(
         List<Operation> refused = new ArrayList<>();
         List<Sample> samples = new ArrayList<>();
         List<Operation> open = new ArrayList<>();
-        for (Operation one : candidates(run, clients)) {
-            if (!clients.test(one.client())
-                    || !commands.test(one.command())
-                    || one.process() == Operation.BEFORE_ALL
-                    || !run.counts(one)) {
+        for (Operation request : candidates(run, clients)) {
+            if (!clients.test(request.client())
+                    || !commands.test(request.command())
+                    || request.process() == Operation.BEFORE_ALL
+                    || !run.counts(request)) {
                 continue;
             }
-            if (isPending(one, run)) {
-                open.add(one);
+            if (isPending(request, run)) {
+                open.add(request);
                 continue;
             }
-            Sample sample = sample(one, run);
+            Sample sample = sample(request, run);
             samples.add(sample);
-            if (one.ok()) {
-                answered.add(one);
-            } else if (sample.nanos() >= load.client(one.client()).timeoutNanos()) {
-                timedOut.add(one);
+            if (request.ok()) {
+                answered.add(request);
+            } else if (sample.nanos() >= load.client(request.client()).timeoutNanos()) {
+                timedOut.add(request);
             } else {
-                (one.outcome() == Outcome.INFO ? abandoned : refused).add(one);
+                (request.outcome() == Outcome.INFO ? abandoned : refused).add(request);
             }
         }
         Quantiles ended = new Quantiles(samples);
@@ -213,10 +213,10 @@ public record RequestAccount(
     private static long overdueNanos(Dossier run) {
         List<Sample> ended = new ArrayList<>();
         long longestNanos = 0;
-        for (Operation one : run.history().operations()) {
-            if (one.returnedNanos() != SimTime.NEVER) {
-                ended.add(Sample.of(one.latencyNanos()));
-                longestNanos = Math.max(longestNanos, one.latencyNanos());
+        for (Operation request : run.history().operations()) {
+            if (request.returnedNanos() != SimTime.NEVER) {
+                ended.add(Sample.of(request.latencyNanos()));
+                longestNanos = Math.max(longestNanos, request.latencyNanos());
             }
         }
         return longestNanos <= SimTime.SECOND

@@ -29,21 +29,23 @@ final class SkippedRequests {
         Map<NodeId, List<Operation>> sent = new LinkedHashMap<>();
         Map<NodeId, Long> warmNanos = new LinkedHashMap<>();
         List<Sample> samples = new ArrayList<>();
-        for (LoadCounts.Skipped one : run.load().skipped()) {
-            if (!commands.test(one.command())
-                    || !run.load().measuring().window().contains(one.atNanos())
-                    || !clients.test(one.client())) {
+        for (LoadCounts.Skipped request : run.load().skipped()) {
+            if (!commands.test(request.command())
+                    || !run.load().measuring().window().contains(request.atNanos())
+                    || !clients.test(request.client())) {
                 continue;
             }
-            if (one.atNanos()
-                    >= warmNanos.computeIfAbsent(one.client(), client -> warmNanos(client, run))) {
-                Operation busy = busyWith(one, run);
+            if (request.atNanos()
+                    >= warmNanos.computeIfAbsent(
+                            request.client(), client -> warmNanos(client, run))) {
+                Operation busy = busyWith(request, run);
                 Sample like = estimate(
-                        one.atNanos(),
+                        request.atNanos(),
                         sent.computeIfAbsent(
-                                one.client(), client -> examples(client, commands, run)),
+                                request.client(), client -> examples(client, commands, run)),
                         run);
-                long lateNanos = busy == null ? 0 : restOfMissedWaitNanos(busy, one.atNanos(), run);
+                long lateNanos =
+                        busy == null ? 0 : restOfMissedWaitNanos(busy, request.atNanos(), run);
                 samples.add(new Sample(Math.max(like.nanos(), lateNanos), like.over()));
             }
         }
@@ -75,14 +77,14 @@ final class SkippedRequests {
                 : busy.invokedNanos() + waitNanos - dueNanos;
     }
 
-    /** Those of the same kind; any, if the client never got to send one. */
+    /** The client's requests of the same kind as a skipped one; requests of any kind, if the client never got to send one. */
     private static List<Operation> examples(
             NodeId client, Predicate<Command> commands, Dossier run) {
         List<Operation> all = run.byClient().getOrDefault(client, List.of());
         List<Operation> alike = new ArrayList<>();
-        for (Operation one : all) {
-            if (commands.test(one.command()) && !RequestAccount.isPending(one, run)) {
-                alike.add(one);
+        for (Operation request : all) {
+            if (commands.test(request.command()) && !RequestAccount.isPending(request, run)) {
+                alike.add(request);
             }
         }
         return alike.isEmpty() ? all : alike;

@@ -2,10 +2,10 @@ package dev.anachron.check.session;
 
 import dev.anachron.check.Dossier;
 import dev.anachron.check.ObjectKind;
+import dev.anachron.check.ProofRoles;
 import dev.anachron.check.TimedEvidence;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
-import dev.anachron.check.ProofRoles;
 import dev.anachron.check.order.Dependencies;
 import dev.anachron.check.order.VersionOrder;
 import dev.anachron.history.History;
@@ -52,9 +52,9 @@ record BackwardReads(Verdict verdict, List<Integer> reads) {
         boolean byNumbers = byStore && order.leaderless();
         // If the store reversed two changes, reads that alternate between them go back only by its
         // order.
-        BiPredicate<Operation, Operation> older = (one, other) -> one.precedes(other)
-                && (!byNumbers || one.sameClient(other))
-                && !(byStore && other.ok() && order.precedes(other.version(), one.version()));
+        BiPredicate<Operation, Operation> older = (earlier, later) -> earlier.precedes(later)
+                && (!byNumbers || earlier.sameClient(later))
+                && !(byStore && later.ok() && order.precedes(later.version(), earlier.version()));
         SortedMap<Integer, BackwardRead> all = new TreeMap<>();
         for (History object : part.byObject()) {
             if (!on.versionsGiveSums() || part.kind(object) instanceof ObjectKind.Register) {

@@ -89,18 +89,22 @@ final class EqualAnswers {
                 break;
             }
             beforeKnown |= change.id() == known.id();
-            if (change.command() instanceof Command.Insert insert) {
-                if (judged.add(insert.item()) && !there.has(insert.item())) {
-                    return false;
+            switch (change.command()) {
+                case Command.Insert insert -> {
+                    if (judged.add(insert.item()) && !there.has(insert.item())) {
+                        return false;
+                    }
                 }
-            } else if (change.command() instanceof Command.Remove remove) {
-                if (judged.add(remove.item()) && there.has(remove.item())) {
-                    return false;
+                case Command.Remove remove -> {
+                    if (judged.add(remove.item()) && there.has(remove.item())) {
+                        return false;
+                    }
                 }
-            } else {
-                return !judged.isEmpty()
-                        && change.command() instanceof Command.Delete
-                        && judged.containsAll(there.items());
+                default -> {
+                    return !judged.isEmpty()
+                            && change.command() instanceof Command.Delete
+                            && judged.containsAll(there.items());
+                }
             }
         }
         return true;

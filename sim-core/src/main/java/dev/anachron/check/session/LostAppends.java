@@ -81,9 +81,9 @@ final class LostAppends {
 
     private static Map<Object, Integer> counts(Value value) {
         Map<Object, Integer> counts = new LinkedHashMap<>();
-        for (Value one :
+        for (Value sibling :
                 value instanceof Value.Siblings siblings ? siblings.values() : List.of(value)) {
-            Growth.elements(one).forEach(element -> counts.merge(element, 1, Integer::sum));
+            Growth.elements(sibling).forEach(element -> counts.merge(element, 1, Integer::sum));
         }
         return counts;
     }

@@ -117,11 +117,11 @@ final class OlderAnswers {
         return changes.computeIfAbsent(value, _ -> new Writes());
     }
 
-    private static @Nullable Operation later(@Nullable Operation one, @Nullable Operation other) {
-        return one == null
-                        || (other != null && other.latestEffectNanos() >= one.latestEffectNanos())
-                ? other
-                : one;
+    private static @Nullable Operation later(@Nullable Operation left, @Nullable Operation right) {
+        return left == null
+                        || (right != null && right.latestEffectNanos() >= left.latestEffectNanos())
+                ? right
+                : left;
     }
 
     /** An earlier read with a newer answer; null for none. */
@@ -135,20 +135,18 @@ final class OlderAnswers {
     }
 
     private void learn(Sight sight, Operation read) {
-        if (kind instanceof ObjectKind.Register) {
-            learnValue(sight, read);
-        } else if (kind instanceof ObjectKind.Counter) {
-            learnSum(sight, read);
-        } else {
-            learnItems(sight, read);
+        switch (kind) {
+            case ObjectKind.Register _ -> learnValue(sight, read);
+            case ObjectKind.Counter _ -> learnSum(sight, read);
+            default -> learnItems(sight, read);
         }
     }
 
     private @Nullable Operation newerValue(Sight sight, Operation read) {
         Operation source = sight.source;
         boolean back = source != null;
-        for (Value one : Value.siblings(read.value())) {
-            Value value = Effect.found(one);
+        for (Value sibling : Value.siblings(read.value())) {
+            Value value = Effect.found(sibling);
             Operation last = of(giving, value).lastFor(read);
             back &= last == null
                     ? value.equals(Value.NIL)
@@ -158,8 +156,8 @@ final class OlderAnswers {
     }
 
     private void learnValue(Sight sight, Operation read) {
-        for (Value one : Value.siblings(read.value())) {
-            Value value = Effect.found(one);
+        for (Value sibling : Value.siblings(read.value())) {
+            Value value = Effect.found(sibling);
             Writes writes = of(giving, value);
             Operation first =
                     value.equals(Value.NIL) || writes.lastFor(read) == null ? null : writes.first();

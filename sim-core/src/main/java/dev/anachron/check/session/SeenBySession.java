@@ -130,8 +130,8 @@ final class SeenBySession {
         return on.binds(operation) || on.shows(operation);
     }
 
-    private boolean precedes(int one, int other) {
-        return on.operation(one).precedesInSession(on.operation(other));
+    private boolean precedes(int earlier, int later) {
+        return on.operation(earlier).precedesInSession(on.operation(later));
     }
 
     /** The last change of a counter, a list or a set says little about its answer, so {@link ReadsGoBack} judges it. */
@@ -197,7 +197,7 @@ final class SeenBySession {
 
         private int since = Dependencies.NONE;
 
-        /** The same two of the reads that returned another change. */
+        /** Like {@code latest} and {@code since}, but among the reads that returned another change. */
         private int other = Dependencies.NONE;
 
         private int otherSince = Dependencies.NONE;

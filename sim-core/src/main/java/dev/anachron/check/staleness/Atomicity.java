@@ -118,9 +118,9 @@ public final class Atomicity {
         return most;
     }
 
-    private static long demanded(Cluster one, Cluster other) {
+    private static long demanded(Cluster left, Cluster right) {
         return Math.min(
-                one.earlierBy(other.firstReturnNanos()), other.earlierBy(one.firstReturnNanos()));
+                left.earlierBy(right.firstReturnNanos()), right.earlierBy(left.firstReturnNanos()));
     }
 
     /** The number of values that some client knew before a moment. */
@@ -131,7 +131,7 @@ public final class Atomicity {
 
     /**
      * A number k for which some order exists in which each read returns one of the k latest writes.
-     * It is 1 if, and only if, the register is linearizable. If it is more than 2, a smaller number
+     * The number is 1 if, and only if, the register is linearizable. If it is more than 2, a smaller number
      * may be possible, because only one order is tried: that in which clients first knew the
      * values. {@link Integer#MAX_VALUE} if no number is enough.
      */

@@ -37,7 +37,7 @@ final class Clusters {
         /** When the last read was called. */
         private long readNanos = Long.MIN_VALUE;
 
-        /** Its place in the order of first returns. */
+        /** The cluster's place in the order of first returns. */
         int place() {
             return place;
         }

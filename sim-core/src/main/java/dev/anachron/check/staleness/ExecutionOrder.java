@@ -45,7 +45,7 @@ final class ExecutionOrder {
         writes.forEach(write -> firsts.merge(
                 Call.of(write),
                 write,
-                (one, other) -> other.committedNanos() < one.committedNanos() ? other : one));
+                (left, right) -> right.committedNanos() < left.committedNanos() ? right : left));
         List<Execution> all = new ArrayList<>();
         for (WriteOrder.Write write : writes) {
             Command command = write.command();

@@ -72,7 +72,7 @@ final class Executions {
         return BinarySearch.first(0, all.size(), place -> firstCallNanos[place] > nanos);
     }
 
-    /** Those after a change that were committed before a read began. Null is the start. */
+    /** The executions that follow an earlier one and were committed before a read began; from the start if {@code earlier} is null. */
     List<Execution> between(@Nullable Execution earlier, Operation read) {
         List<Execution> found = new ArrayList<>();
         int next = earlier == null
@@ -86,7 +86,7 @@ final class Executions {
         return found;
     }
 
-    static @Nullable Execution later(@Nullable Execution one, @Nullable Execution other) {
-        return one == null || (other != null && other.rank() > one.rank()) ? other : one;
+    static @Nullable Execution later(@Nullable Execution left, @Nullable Execution right) {
+        return left == null || (right != null && right.rank() > left.rank()) ? right : left;
     }
 }

@@ -143,10 +143,10 @@ final class KeptSiblings extends NoLeader {
         long madeNanos = write.began().atNanos();
         return deletions
                 .subList(
-                        firstIndex(deletions, one -> one.began().atNanos() >= madeNanos),
+                        firstIndex(deletions, deletion -> deletion.began().atNanos() >= madeNanos),
                         firstIndex(
                                 deletions,
-                                one -> one.began().atNanos()
+                                deletion -> deletion.began().atNanos()
                                         > Math.max(madeNanos, read.returnedNanos())))
                 .stream()
                 .anyMatch(hidden -> replaces(hidden, write)

@@ -43,7 +43,7 @@ final class LeaderlessCommits extends CommitTimes {
             if (own.stream().anyMatch(write -> write.what().past() != null)) {
                 byKey.put(key, new KeptSiblings(part.kind(key), own, order, object));
             } else if (!own.isEmpty()) {
-                own.sort((one, other) -> order.compare(one.version(), other.version()));
+                own.sort((left, right) -> order.compare(left.version(), right.version()));
                 byKey.put(key, new NoLeader(part.kind(key), own, order, object));
             }
         }

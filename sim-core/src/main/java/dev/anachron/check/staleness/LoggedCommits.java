@@ -134,15 +134,15 @@ final class LoggedCommits extends CommitTimes {
     }
 
     /** Whether two requests were applied as the same entry. An equal command is another request if it was made in between. */
-    private static boolean isAnother(Noted one, Noted other, List<Operation> answered) {
-        Command command = ((Fact.Apply) other.fact()).command();
-        return !Objects.equals(((Fact.Apply) one.fact()).command(), command)
+    private static boolean isAnother(Noted earlier, Noted later, List<Operation> answered) {
+        Command command = ((Fact.Apply) later.fact()).command();
+        return !Objects.equals(((Fact.Apply) earlier.fact()).command(), command)
                 || (answered.size() > 1
                         && answered.stream()
                                 .anyMatch(write -> write.command().equals(command)
-                                        && write.invokedNanos() > one.atNanos()
-                                        && write.invokedNanos() < other.atNanos()
-                                        && write.returnedNanos() > other.atNanos()));
+                                        && write.invokedNanos() > earlier.atNanos()
+                                        && write.invokedNanos() < later.atNanos()
+                                        && write.returnedNanos() > later.atNanos()));
     }
 
     private static ByVersion<Noted> before(ByVersion<Noted> all, Version entry) {

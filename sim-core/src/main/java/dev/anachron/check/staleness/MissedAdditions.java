@@ -55,7 +55,7 @@ final class MissedAdditions {
             return firstIndex(additions, execution -> moment.applyAsLong(execution) >= nanos);
         }
 
-        /** Those of the instant in which a read ended that it may show. */
+        /** The additions that a read may show although they belong to the instant in which it ended. */
         Stream<Execution> lastInstant(Operation read) {
             return additions
                     .subList(

@@ -89,7 +89,7 @@ final class MissedItems implements ObjectCommits.Comparison {
         }
     }
 
-    /** It is quickest for reads in the order of their calls. */
+    /** This method is quickest if it gets the reads in the order of their calls. */
     @Override
     public Missed by(Operation read) {
         reopenCommitted(read);

@@ -161,7 +161,7 @@ sealed class NoLeader extends ObjectCommits permits KeptSiblings {
             Collections.reverse(firstDeletionNanos);
         }
         return Math.max(
-                firstIndex(oldest, one -> order.precedes(version, one)),
+                firstIndex(oldest, candidate -> order.precedes(version, candidate)),
                 firstIndex(
                         firstDeletionNanos,
                         nanos -> nanos > committedNanos || nanos == SimTime.NEVER));

@@ -60,12 +60,12 @@ final class TransactionVersions {
         writes.sort(Comparator.comparingInt(Execution::rank));
         Map<String, List<Execution>> ofObjects = new LinkedHashMap<>();
         Map<Assignment, List<Execution>> ofValues = new LinkedHashMap<>();
-        for (Execution one : writes) {
-            Command.Write write = (Command.Write) one.command();
-            ofObjects.computeIfAbsent(write.key(), _ -> new ArrayList<>()).add(one);
+        for (Execution execution : writes) {
+            Command.Write write = (Command.Write) execution.command();
+            ofObjects.computeIfAbsent(write.key(), _ -> new ArrayList<>()).add(execution);
             ofValues.computeIfAbsent(
                             new Assignment(write.key(), write.value()), _ -> new ArrayList<>())
-                    .add(one);
+                    .add(execution);
         }
         ofObjects.forEach((key, own) -> byObject.put(key, new Executions(own)));
         ofValues.forEach((value, own) -> byValue.put(value, new Executions(own)));
@@ -84,7 +84,7 @@ final class TransactionVersions {
             reads.merge(
                     new Read(transaction.id(), new Assignment(action.key(), action.value())),
                     action,
-                    (one, other) -> one.version() >= other.version() ? one : other);
+                    (left, right) -> left.version() >= right.version() ? left : right);
         }
     }
 

@@ -35,11 +35,11 @@ public final class UnacknowledgedMisses {
                 .filter(read -> read.missed() > 0)
                 .forEach(read -> evident.add(read.read().id()));
         Map<Write, Long> acknowledgedNanos = new LinkedHashMap<>();
-        for (Operation one : part.history().operations()) {
-            if (one.ok() && !one.command().readsOnly()) {
+        for (Operation operation : part.history().operations()) {
+            if (operation.ok() && !operation.command().readsOnly()) {
                 acknowledgedNanos.merge(
-                        new Write(one.command().key(), one.version()),
-                        one.returnedNanos(),
+                        new Write(operation.command().key(), operation.version()),
+                        operation.returnedNanos(),
                         Math::min);
             }
         }

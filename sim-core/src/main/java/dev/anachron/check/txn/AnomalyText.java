@@ -135,12 +135,12 @@ final class AnomalyText {
     }
 
     /** A transaction that mixes the writes of two others, shown by one read of each. */
-    Verdict ofMixture(int one, int other, int reader, int readOfOne, int readOfOther) {
+    Verdict ofMixture(int writer, int otherWriter, int reader, int readOfOne, int readOfOther) {
         Map<Integer, Set<Integer>> proof = new LinkedHashMap<>();
-        for (int transaction : List.of(one, other, reader)) {
+        for (int transaction : List.of(writer, otherWriter, reader)) {
             keys(proof, transaction).addAll(List.of(on.key(readOfOne), on.key(readOfOther)));
         }
-        IntFunction<String> name = inOrder(List.of(one, other, reader));
+        IntFunction<String> name = inOrder(List.of(writer, otherWriter, reader));
         return Verdict.invalid(
                 "read skew (G-single): " + name.apply(3) + " " + on.text(readOfOne) + " from "
                         + name.apply(1) + " and "
@@ -171,7 +171,7 @@ final class AnomalyText {
         Cycle after = shortened(proof.after());
         cycles.addAll(List.of(before, after));
         reason.append(proof.steps().isEmpty() ? "if " : "If ")
-                .append(order(puzzle, proof.one(), proof.other()) + ", " + told(before, names))
+                .append(order(puzzle, proof.left(), proof.right()) + ", " + told(before, names))
                 .append(". If it came after, " + told(after, names) + ".");
         String name = before.name().equals(after.name())
                 ? before.name()
@@ -179,8 +179,8 @@ final class AnomalyText {
         return Verdict.invalid(name + ": " + reason, evidence(names, cycles, more));
     }
 
-    private String order(VersionOrderProblem puzzle, int one, int other) {
-        return on.text(puzzle.write(one)) + " came before " + on.text(puzzle.write(other));
+    private String order(VersionOrderProblem puzzle, int earlier, int later) {
+        return on.text(puzzle.write(earlier)) + " came before " + on.text(puzzle.write(later));
     }
 
     private String told(Cycle cycle, Map<Integer, String> names) {
@@ -276,7 +276,8 @@ final class AnomalyText {
     /** Adds a transaction that read one of some keys from a writer, unless the proof has one. */
     private void addReader(int writer, IntPredicate keys, Map<Integer, Set<Integer>> proof) {
         IntStream.concat(
-                        proof.keySet().stream().mapToInt(one -> one), IntStream.range(0, on.size()))
+                        proof.keySet().stream().mapToInt(Integer::intValue),
+                        IntStream.range(0, on.size()))
                 .filter(on::answered)
                 .flatMap(reader -> IntStream.range(on.first(reader), on.end(reader)))
                 .filter(read -> keys.test(on.key(read)) && saw(read, writer))

@@ -99,16 +99,16 @@ final class Arranging {
             for (List<Integer> key : puzzle.keys()) {
                 for (int i = 0; i < key.size(); i++) {
                     for (int j = i + 1; j < key.size(); j++) {
-                        int one = key.get(i);
+                        int version = key.get(i);
                         int other = key.get(j);
-                        if (later.get(one).get(other) || later.get(other).get(one)) {
+                        if (later.get(version).get(other) || later.get(other).get(version)) {
                             continue;
                         }
                         budget -= 20;
-                        boolean notFirst = rules.forbids(one, other, later);
-                        boolean notLast = rules.forbids(other, one, later);
+                        boolean notFirst = rules.forbids(version, other, later);
+                        boolean notLast = rules.forbids(other, version, later);
                         if (notFirst || notLast) {
-                            before(later, notFirst ? other : one, notFirst ? one : other);
+                            before(later, notFirst ? other : version, notFirst ? version : other);
                             changed = true;
                         }
                         if (notFirst && notLast) {
@@ -121,14 +121,14 @@ final class Arranging {
         return true;
     }
 
-    private void before(List<BitSet> later, int one, int other) {
-        before(puzzle, later, one, other);
+    private void before(List<BitSet> later, int version, int other) {
+        before(puzzle, later, version, other);
     }
 
     /** Puts a version before another one, with all that follows. */
-    static void before(VersionOrderProblem puzzle, List<BitSet> later, int one, int other) {
-        for (int earlier : puzzle.sameKey(one)) {
-            if (earlier == one || later.get(earlier).get(one)) {
+    static void before(VersionOrderProblem puzzle, List<BitSet> later, int version, int other) {
+        for (int earlier : puzzle.sameKey(version)) {
+            if (earlier == version || later.get(earlier).get(version)) {
                 later.get(earlier).set(other);
                 later.get(earlier).or(later.get(other));
             }
@@ -147,10 +147,10 @@ final class Arranging {
                     .thenComparingInt(puzzle::place));
             for (int i = 0; i < left.size(); i++) {
                 for (int j = i + 1; j < left.size(); j++) {
-                    int one = left.get(i);
+                    int version = left.get(i);
                     int other = left.get(j);
-                    if (!later.get(one).get(other) && !later.get(other).get(one)) {
-                        before(later, one, other);
+                    if (!later.get(version).get(other) && !later.get(other).get(version)) {
+                        before(later, version, other);
                     }
                 }
             }
@@ -159,14 +159,14 @@ final class Arranging {
 
     private int[] undecided(List<BitSet> later) {
         for (List<Integer> key : puzzle.keys()) {
-            for (int one : key) {
+            for (int version : key) {
                 for (int other : key) {
-                    if (one != other
-                            && !later.get(one).get(other)
-                            && !later.get(other).get(one)) {
-                        return puzzle.place(one) < puzzle.place(other)
-                                ? new int[] {one, other}
-                                : new int[] {other, one};
+                    if (version != other
+                            && !later.get(version).get(other)
+                            && !later.get(other).get(version)) {
+                        return puzzle.place(version) < puzzle.place(other)
+                                ? new int[] {version, other}
+                                : new int[] {other, version};
                     }
                 }
             }

@@ -71,7 +71,7 @@ public final class Attempt {
         return earlier ? Outcome.FAIL : operation.outcome();
     }
 
-    /** Its reads and writes in order; without an answer, only writes. */
+    /** The attempt's reads and writes in order; without an answer, only writes. */
     public List<MicroOperation> micros() {
         return Collections.unmodifiableList(micros);
     }
@@ -88,7 +88,7 @@ public final class Attempt {
     }
 
     /**
-     * Its write that explains a value; null if it has none.
+     * The write of this attempt that explains a value; null if there is none.
      *
      * @param version tells equal values of this attempt apart
      * @param before only writes with a lower index count

@@ -80,13 +80,15 @@ final class CommitOrder {
         Precedence known = new Precedence(on, writers, versions, reads);
         known.seen(sink);
         known.sessions(sink);
-        for (int one = 0; one < versions.keys(); one++) {
-            int loose = versions.loose(one);
-            for (int place = versions.begin(one) + 1; place < versions.end(one); place++) {
+        for (int keyIndex = 0; keyIndex < versions.keys(); keyIndex++) {
+            int loose = versions.loose(keyIndex);
+            for (int place = versions.begin(keyIndex) + 1;
+                    place < versions.end(keyIndex);
+                    place++) {
                 int before = Math.min(place, loose) - 1;
-                int earlier = before < versions.begin(one) ? -1 : versions.owner(before);
+                int earlier = before < versions.begin(keyIndex) ? -1 : versions.owner(before);
                 if (earlier >= 0 && earlier != versions.owner(place)) {
-                    sink.edge(earlier, versions.owner(place), Edge.WW.label(one));
+                    sink.edge(earlier, versions.owner(place), Edge.WW.label(keyIndex));
                 }
             }
         }
@@ -107,9 +109,9 @@ final class CommitOrder {
     /** All versions in an order that the level allows, if it holds. */
     int[] chain() {
         int[] chain = versions.chain().clone();
-        for (int one = 0; one < versions.keys(); one++) {
-            int begin = versions.loose(one);
-            int end = versions.end(one);
+        for (int keyIndex = 0; keyIndex < versions.keys(); keyIndex++) {
+            int begin = versions.loose(keyIndex);
+            int end = versions.end(keyIndex);
             if (end - begin > 1) {
                 long[] sorted = new long[end - begin];
                 for (int i = begin; i < end; i++) {
@@ -159,21 +161,21 @@ final class CommitOrder {
         before[seen] = seen;
         CycleAutomaton walk = CycleAutomaton.of(Forbids.WRITES_AND_READS, level.time());
         for (int at = 0; before[by] < 0 && at < queue.size(); at++) {
-            int one = queue.get(at);
-            for (int edge = 0; edge < graph.edges(one); edge++) {
-                int next = graph.to(one, edge);
-                int label = graph.label(one, edge);
+            int reached = queue.get(at);
+            for (int edge = 0; edge < graph.edges(reached); edge++) {
+                int next = graph.to(reached, edge);
+                int label = graph.label(reached, edge);
                 if (Edge.of(label) != Edge.WW
                         && walk.next(0, label) != CycleAutomaton.NO
                         && before[next] < 0) {
-                    before[next] = one;
+                    before[next] = reached;
                     queue.add(next);
                 }
             }
         }
         all.set(seen);
-        for (int one = by; before[one] >= 0 && one != seen; one = before[one]) {
-            all.set(one);
+        for (int onPath = by; before[onPath] >= 0 && onPath != seen; onPath = before[onPath]) {
+            all.set(onPath);
         }
     }
 }

@@ -38,31 +38,32 @@ public final class CommittedHistory {
         }
         List<Operation> all = new ArrayList<>();
         TransactionNames.of(run.history())
-                .forEach((name, one) -> all.add(ended(one, commits.getOrDefault(name, List.of()))));
+                .forEach((name, transaction) ->
+                        all.add(ended(transaction, commits.getOrDefault(name, List.of()))));
         return run.history().with(all);
     }
 
     /** A transaction that was executed twice has no single moment of commit, so it stays as its client saw it. */
-    private static Operation ended(Operation one, List<Commit> commits) {
+    private static Operation ended(Operation transaction, List<Commit> commits) {
         if (commits.isEmpty()) {
-            return one;
+            return transaction;
         }
-        Value answer = one.ok() ? one.value() : commits.getFirst().answer;
+        Value answer = transaction.ok() ? transaction.value() : commits.getFirst().answer;
         if (commits.stream().anyMatch(commit -> !commit.answer.equals(answer))) {
-            return one;
+            return transaction;
         }
         long atNanos = commits.getFirst().atNanos;
         return new Operation(
-                one.id(),
-                one.client(),
-                one.process(),
-                one.command(),
-                one.invokedNanos(),
-                one.ok() ? Math.min(atNanos, one.returnedNanos()) : atNanos,
+                transaction.id(),
+                transaction.client(),
+                transaction.process(),
+                transaction.command(),
+                transaction.invokedNanos(),
+                transaction.ok() ? Math.min(atNanos, transaction.returnedNanos()) : atNanos,
                 Outcome.OK,
                 answer,
-                one.version(),
-                one.position(),
-                one.servedBy());
+                transaction.version(),
+                transaction.position(),
+                transaction.servedBy());
     }
 }

@@ -67,7 +67,7 @@ final class Connections {
                 if (step < 0) {
                     latest.add(~step);
                 } else if (writers.committed(step)) {
-                    latest.before(step, one -> sink.edge(one, step, Edge.SESSION.label()));
+                    latest.before(step, earlier -> sink.edge(earlier, step, Edge.SESSION.label()));
                 }
             }
         }
@@ -106,9 +106,9 @@ final class Connections {
         }
 
         void before(int later, IntConsumer sink) {
-            for (int one : byAnswer) {
-                if (on.session(one) != on.session(later)) {
-                    sink.accept(one);
+            for (int earlier : byAnswer) {
+                if (on.session(earlier) != on.session(later)) {
+                    sink.accept(earlier);
                 }
             }
         }

@@ -59,14 +59,15 @@ final class Contradiction {
         return proof == null ? story.of(few) : story.of(puzzle, proof, needed(few));
     }
 
-    /** Those of some transactions that matter for more than a value that another one of them read. */
+    /** The given transactions, without those that only supply a value to another of them and read from none of them. */
     private List<Integer> needed(int[] some) {
         BitSet all = new BitSet();
         BitSet sources = new BitSet();
         IntStream.of(some).forEach(all::set);
         IntStream.of(some).flatMap(this::sources).forEach(sources::set);
         return IntStream.of(some)
-                .filter(one -> !sources.get(one) || sources(one).anyMatch(all::get))
+                .filter(transaction ->
+                        !sources.get(transaction) || sources(transaction).anyMatch(all::get))
                 .boxed()
                 .toList();
     }
@@ -84,14 +85,14 @@ final class Contradiction {
     private @Nullable Verdict mixture(int[] some) {
         for (int i = 0; i < some.length && some.length == 3; i++) {
             int reader = some[i];
-            int one = some[i == 0 ? 1 : 0];
-            int other = some[i == 2 ? 1 : 2];
-            int ofOne = readInstead(reader, one, other);
-            int ofOther = readInstead(reader, other, one);
+            int writer = some[i == 0 ? 1 : 0];
+            int otherWriter = some[i == 2 ? 1 : 2];
+            int ofOne = readInstead(reader, writer, otherWriter);
+            int ofOther = readInstead(reader, otherWriter, writer);
             if (ofOne != Writers.NONE
                     && ofOther != Writers.NONE
                     && on.key(ofOne) != on.key(ofOther)) {
-                return story.ofMixture(one, other, reader, ofOne, ofOther);
+                return story.ofMixture(writer, otherWriter, reader, ofOne, ofOther);
             }
         }
         return null;

@@ -126,7 +126,7 @@ record Cycle(List<Step> steps) {
         return false;
     }
 
-    /** Its name in words, and in the letters of Adya and Elle. */
+    /** The name of the cycle's anomaly in words, and in the letters of Adya and Elle. */
     String name() {
         String time = has(Edge.TIME) ? "-realtime" : has(Edge.SESSION) ? "-process" : "";
         long missed = missed();

@@ -21,7 +21,7 @@ final class Deduction {
     record Order(int earlier, int later, Cycle otherwise) {}
 
     /** Two writes that fit in neither order, with a cycle for each, and the orders that follow before. */
-    record Proof(List<Order> steps, int one, int other, Cycle before, Cycle after) {}
+    record Proof(List<Order> steps, int left, int right, Cycle before, Cycle after) {}
 
     private final VersionOrderProblem puzzle;
     private final Isolation level;
@@ -61,23 +61,23 @@ final class Deduction {
         int before;
         do {
             before = known.size();
-            for (int one = 0; one < puzzle.versions(); one++) {
-                for (int other : puzzle.sameKey(one)) {
+            for (int left = 0; left < puzzle.versions(); left++) {
+                for (int right : puzzle.sameKey(left)) {
                     List<BitSet> later = sure(known);
-                    if (one >= other
-                            || later.get(one).get(other)
-                            || later.get(other).get(one)) {
+                    if (left >= right
+                            || later.get(left).get(right)
+                            || later.get(right).get(left)) {
                         continue;
                     }
-                    Cycle first = closed(known, one, other);
-                    Cycle second = first == null && !learning ? null : closed(known, other, one);
+                    Cycle first = closed(known, left, right);
+                    Cycle second = first == null && !learning ? null : closed(known, right, left);
                     if (first != null && second != null) {
-                        return shortened(known, one, other);
+                        return shortened(known, left, right);
                     }
                     if (learning && first != null) {
-                        known.add(new Order(other, one, first));
+                        known.add(new Order(right, left, first));
                     } else if (learning && second != null) {
-                        known.add(new Order(one, other, second));
+                        known.add(new Order(left, right, second));
                     }
                 }
             }
@@ -86,10 +86,10 @@ final class Deduction {
     }
 
     /** The proof with only those steps that it needs. */
-    private @Nullable Proof shortened(List<Order> known, int one, int other) {
+    private @Nullable Proof shortened(List<Order> known, int left, int right) {
         BitSet needed = new BitSet();
-        needed.or(needed(known, known.size(), one, other));
-        needed.or(needed(known, known.size(), other, one));
+        needed.or(needed(known, known.size(), left, right));
+        needed.or(needed(known, known.size(), right, left));
         for (int i = known.size() - 1; i >= 0; i--) {
             if (needed.get(i)) {
                 needed.or(needed(known, i, known.get(i).later(), known.get(i).earlier()));
@@ -104,20 +104,20 @@ final class Deduction {
             }
             steps.add(new Order(step.earlier(), step.later(), otherwise));
         }
-        Cycle before = closed(steps, one, other);
-        Cycle after = closed(steps, other, one);
+        Cycle before = closed(steps, left, right);
+        Cycle after = closed(steps, right, left);
         return before == null || after == null || steps.size() > STEPS
                 ? null
-                : new Proof(steps, one, other, before, after);
+                : new Proof(steps, left, right, before, after);
     }
 
     /** Which of the first steps a cycle needs that two versions in this order close. */
-    private BitSet needed(List<Order> known, int first, int one, int other) {
+    private BitSet needed(List<Order> known, int first, int left, int right) {
         BitSet needed = new BitSet();
         needed.set(0, first);
         for (int i = first - 1; i >= 0; i--) {
             needed.clear(i);
-            if (closed(needed.stream().mapToObj(known::get).toList(), one, other) == null) {
+            if (closed(needed.stream().mapToObj(known::get).toList(), left, right) == null) {
                 needed.set(i);
             }
         }
@@ -125,9 +125,9 @@ final class Deduction {
     }
 
     /** The cycle that one version before another closes, if some orders are known. */
-    private @Nullable Cycle closed(List<Order> known, int one, int other) {
+    private @Nullable Cycle closed(List<Order> known, int left, int right) {
         List<BitSet> later = sure(known);
-        Arranging.before(puzzle, later, one, other);
+        Arranging.before(puzzle, later, left, right);
         return closed(later);
     }
 
@@ -138,12 +138,12 @@ final class Deduction {
     /** What is certain, also because a transaction that read a version wrote a later one. */
     private List<BitSet> sure(List<Order> known) {
         List<BitSet> sure = puzzle.sure();
-        for (int one = 0; one < puzzle.versions(); one++) {
-            for (int other : puzzle.sameKey(one)) {
-                boolean updated = puzzle.readsOf(one).stream()
+        for (int version = 0; version < puzzle.versions(); version++) {
+            for (int other : puzzle.sameKey(version)) {
+                boolean updated = puzzle.readsOf(version).stream()
                         .anyMatch(read -> read.reader() == puzzle.writer(other));
-                if (updated && one != other && level.forbids() != Forbids.WRITES) {
-                    Arranging.before(puzzle, sure, one, other);
+                if (updated && version != other && level.forbids() != Forbids.WRITES) {
+                    Arranging.before(puzzle, sure, version, other);
                 }
             }
         }

@@ -318,9 +318,9 @@ public final class IsolationJudge {
     }
 
     /** Whether a proof needs fewer transactions than another one. */
-    private static boolean isShorter(Verdict one, Verdict other) {
-        return one.status() == Status.INVALID
-                && one.evidence().size() < other.evidence().size();
+    private static boolean isShorter(Verdict verdict, Verdict other) {
+        return verdict.status() == Status.INVALID
+                && verdict.evidence().size() < other.evidence().size();
     }
 
     /** Whether an order of writes that is at hand satisfies a level and gives the lists of mixed objects. */

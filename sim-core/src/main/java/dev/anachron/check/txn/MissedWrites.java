@@ -215,14 +215,14 @@ final class MissedWrites {
     }
 
     /** Whether one transaction wrote an earlier version of a key than the other. */
-    private boolean comesBefore(int one, int other, int key) {
-        int from = one;
-        for (int steps = 0; from != NONE && from != other && steps < on.size(); steps++) {
+    private boolean comesBefore(int earlier, int later, int key) {
+        int from = earlier;
+        for (int steps = 0; from != NONE && from != later && steps < on.size(); steps++) {
             int next = NONE;
             for (int edge = 0; edge < graph.dataEdges(from); edge++) {
                 int label = graph.label(from, edge);
                 if (Edge.of(label) == Edge.WW && Edge.key(label) == key) {
-                    if (graph.to(from, edge) == other) {
+                    if (graph.to(from, edge) == later) {
                         return true;
                     }
                     next = next == NONE ? graph.to(from, edge) : next;

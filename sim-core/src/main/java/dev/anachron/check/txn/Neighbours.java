@@ -119,7 +119,7 @@ final class Neighbours {
             for (int state = 0; state < states; state++) {
                 int component = components.at(i * states + state);
                 if (components.size(component) > 1) {
-                    IntList some = byComponent.computeIfAbsent(component, one -> new IntList());
+                    IntList some = byComponent.computeIfAbsent(component, _ -> new IntList());
                     if (some.size() == 0 || some.last() != i) {
                         some.add(i);
                     }

@@ -83,7 +83,8 @@ public final class OverwrittenUpdates {
                 updates.merge(
                         action.key(),
                         new Update(transaction, read, action, action),
-                        (one, later) -> new Update(transaction, one.read, one.first, action));
+                        (earlier, later) ->
+                                new Update(transaction, earlier.read, earlier.first, action));
             } else {
                 reads.put(action.key(), action);
             }

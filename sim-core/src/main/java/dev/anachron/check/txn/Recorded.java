@@ -97,8 +97,8 @@ public final class Recorded {
                         .toList());
     }
 
-    private static Operation failed(Operation one) {
-        return one.part(one.command(), Outcome.FAIL, one.value());
+    private static Operation failed(Operation operation) {
+        return operation.part(operation.command(), Outcome.FAIL, operation.value());
     }
 
     static List<Statement> statements(Operation operation) {

@@ -140,25 +140,25 @@ final class Rules {
      * Whether a version comes between the one that a transaction read and the one that it wrote
      * over it.
      */
-    private boolean updated(int one, int other, List<BitSet> later) {
+    private boolean updated(int left, int right, List<BitSet> later) {
         if (level.forbids() != Forbids.LOST_UPDATES) {
             return false;
         }
-        for (Read read : puzzle.firstReads(puzzle.key(one))) {
-            if (overwrites(read, other, one)) {
+        for (Read read : puzzle.firstReads(puzzle.key(left))) {
+            if (overwrites(read, right, left)) {
                 return true;
             }
         }
-        for (int version : puzzle.sameKey(one)) {
-            boolean between = version != one && later.get(version).get(one);
+        for (int version : puzzle.sameKey(left)) {
+            boolean between = version != left && later.get(version).get(left);
             for (Read read : between ? puzzle.readsOf(version) : List.<Read>of()) {
-                if (overwrites(read, other, one)) {
+                if (overwrites(read, right, left)) {
                     return true;
                 }
             }
-            boolean before = version != other && later.get(other).get(version);
-            for (Read read : before ? puzzle.readsOf(one) : List.<Read>of()) {
-                if (overwrites(read, version, other)) {
+            boolean before = version != right && later.get(right).get(version);
+            for (Read read : before ? puzzle.readsOf(left) : List.<Read>of()) {
+                if (overwrites(read, version, right)) {
                     return true;
                 }
             }
@@ -177,19 +177,19 @@ final class Rules {
     }
 
     /** Whether one version may not come before another one of the same key. */
-    boolean forbids(int one, int other, List<BitSet> later) {
-        int from = puzzle.writer(other);
-        int to = puzzle.writer(one);
-        if (closes(to, from, Edge.WW.label(puzzle.key(one)))) {
+    boolean forbids(int left, int right, List<BitSet> later) {
+        int from = puzzle.writer(right);
+        int to = puzzle.writer(left);
+        if (closes(to, from, Edge.WW.label(puzzle.key(left)))) {
             return true;
         }
         if (level.forbids() == Forbids.ONE_MISSED && reach.leads(from, 0, to, 1)) {
             return true;
         }
         if (looksAtOthers()) {
-            return missed(one, other) || updated(one, other, later);
+            return missed(left, right) || updated(left, right, later);
         }
-        for (Read read : puzzle.readsOf(one)) {
+        for (Read read : puzzle.readsOf(left)) {
             if (read.reader() != from && closes(read, from)) {
                 return true;
             }

@@ -123,10 +123,10 @@ final class SeenThroughOthers {
         int[] all = nodes.toArray();
         int[] open = new int[clocks.length];
         int[] first = new int[clocks.length + 1];
-        for (int one : all) {
-            each(one, earlier -> {
+        for (int transaction : all) {
+            each(transaction, earlier -> {
                 needed[earlier]++;
-                open[one]++;
+                open[transaction]++;
             });
         }
         for (int i = 0; i < clocks.length; i++) {
@@ -134,19 +134,19 @@ final class SeenThroughOthers {
         }
         int[] later = new int[first[clocks.length]];
         int[] next = first.clone();
-        for (int one : all) {
-            each(one, earlier -> later[next[earlier]++] = one);
+        for (int transaction : all) {
+            each(transaction, earlier -> later[next[earlier]++] = transaction);
         }
         IntList ready = new IntList();
-        for (int one : all) {
-            if (open[one] == 0) {
-                ready.add(one);
+        for (int transaction : all) {
+            if (open[transaction] == 0) {
+                ready.add(transaction);
             }
         }
         for (int at = 0; at < ready.size(); at++) {
-            int one = ready.get(at);
-            visit(one, sink);
-            for (int i = first[one]; i < first[one + 1]; i++) {
+            int transaction = ready.get(at);
+            visit(transaction, sink);
+            for (int i = first[transaction]; i < first[transaction + 1]; i++) {
                 if (--open[later[i]] == 0) {
                     ready.add(later[i]);
                 }

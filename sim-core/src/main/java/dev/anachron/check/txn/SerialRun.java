@@ -126,13 +126,13 @@ final class SerialRun {
     private boolean backtrack(int urgent) {
         List<Integer> blocked = new ArrayList<>();
         Set<Integer> met = new TreeSet<>();
-        int one = urgent;
-        while (met.add(one)) {
-            blocked.add(one);
-            int other = blocker(one);
-            one = other == NONE ? urgent : other; // it can run only after the deadline
+        int waiting = urgent;
+        while (met.add(waiting)) {
+            blocked.add(waiting);
+            int other = blocker(waiting);
+            waiting = other == NONE ? urgent : other; // it can run only after the deadline
         }
-        List<Integer> cycle = blocked.subList(blocked.indexOf(one), blocked.size());
+        List<Integer> cycle = blocked.subList(blocked.indexOf(waiting), blocked.size());
         List<Runnable> repairs = new ArrayList<>();
         for (int i = 0; i < cycle.size(); i++) {
             int late = cycle.get(i);

@@ -112,7 +112,7 @@ public final class Transactions {
         }
     }
 
-    /** The same history with other outcomes, and without some keys. The other operations stay in their order. */
+    /** Copies a history with other outcomes, and without some keys. The other operations stay in their order. */
     private Transactions(
             Transactions all, Outcome[] outcome, BitSet without, @Nullable Transactions told) {
         this.size = all.size;
@@ -156,19 +156,19 @@ public final class Transactions {
         this.values = all.values;
     }
 
-    /** The same history on all keys but some. */
+    /** A copy of this history without the operations on some keys. */
     Transactions without(BitSet keys) {
         return new Transactions(this, outcome, keys, null);
     }
 
-    /** The same history as if this transaction, which only read, had been aborted. */
+    /** A copy of this history as if the given transaction, which only read, had been aborted. */
     Transactions without(int reader) {
         Outcome[] others = outcome.clone();
         others[reader] = Outcome.FAIL;
         return new Transactions(this, others, new BitSet(), told);
     }
 
-    /** The same history in which some reads of lists return one item each. */
+    /** A copy of this history in which some reads of lists return one item each. */
     Transactions asRegisters(int[] reads, IntUnaryOperator item) {
         Transactions changed = new Transactions(this, outcome, new BitSet(), this);
         for (int read : reads) {
@@ -210,12 +210,12 @@ public final class Transactions {
     }
 
     /** Whether one client made both, and was told of the first one's commit before it began the other. */
-    boolean precedesInSession(int one, int other) {
-        return one < other
-                && answered(one)
-                && (session[one] == session[other]
-                        || (owners[session[one]] == owners[session[other]]
-                                && returned[one] < call[other]));
+    boolean precedesInSession(int earlier, int later) {
+        return earlier < later
+                && answered(earlier)
+                && (session[earlier] == session[later]
+                        || (owners[session[earlier]] == owners[session[later]]
+                                && returned[earlier] < call[later]));
     }
 
     /** The process of a transaction, {@code p3} for one with a number. */
@@ -278,12 +278,12 @@ public final class Transactions {
         return outcome[transaction] == Outcome.FAIL;
     }
 
-    /** Its first operation. */
+    /** The index of a transaction's first operation. */
     public int first(int transaction) {
         return first[transaction];
     }
 
-    /** The one after its last operation. */
+    /** The index after a transaction's last operation. */
     public int end(int transaction) {
         return end[transaction];
     }

@@ -91,15 +91,15 @@ final class VersionOrderProblem {
             sure.add(new BitSet());
         }
         byKey.forEach((key, some) -> {
-            for (int one : some) {
+            for (int version : some) {
                 for (int other : some) {
-                    int place = versions.get(one)[2];
+                    int place = versions.get(version)[2];
                     boolean known = place < loose.from(key)
-                            || writer(one) == writer(other)
-                            || kept.get(transactions[writer(one)])
+                            || writer(version) == writer(other)
+                            || kept.get(transactions[writer(version)])
                             || kept.get(transactions[writer(other)]);
                     if (known && place < versions.get(other)[2]) {
-                        sure.get(one).set(other);
+                        sure.get(version).set(other);
                     }
                 }
             }
@@ -107,13 +107,13 @@ final class VersionOrderProblem {
     }
 
     private void time(Transactions on, Graph graph) {
-        for (int one = 0; one < transactions.length; one++) {
-            for (int other = one + 1; other < transactions.length; other++) {
-                if (on.precedesInSession(transactions[one], transactions[other])) {
-                    fixed.add(new int[] {one, other, Edge.SESSION.label()});
+        for (int earlier = 0; earlier < transactions.length; earlier++) {
+            for (int later = earlier + 1; later < transactions.length; later++) {
+                if (on.precedesInSession(transactions[earlier], transactions[later])) {
+                    fixed.add(new int[] {earlier, later, Edge.SESSION.label()});
                 }
-                if (graph.returnedBefore(transactions[one], transactions[other])) {
-                    fixed.add(new int[] {one, other, Edge.TIME.label()});
+                if (graph.returnedBefore(transactions[earlier], transactions[later])) {
+                    fixed.add(new int[] {earlier, later, Edge.TIME.label()});
                 }
             }
         }

@@ -283,13 +283,13 @@ final class Versions {
         }
     }
 
-    /** These versions with another order of the loose ones, which are certain from then on. */
+    /** A copy of the versions with another order of the loose ones, which are certain from then on. */
     Versions arranged(int[] order) {
         return new Versions(
                 on, writers, longest, begin, Arrays.copyOfRange(begin, 1, begin.length), order);
     }
 
-    /** These versions with the loose ones in the order of their numbers. */
+    /** A copy of the versions with the loose ones in the order of their numbers. */
     Versions hinted() {
         int[] order = chain.clone();
         for (int key = 0; key < keys(); key++) {

@@ -9,7 +9,7 @@ public final class Write {
 
     final String key;
     final boolean appends;
-    /** Its place among the writes of its transaction. */
+    /** The place of this write among the writes of its transaction. */
     final int index;
     /** The number of statements {@code only if} before it that may have ended its transaction. */
     final int guards;
@@ -18,13 +18,13 @@ public final class Write {
     final boolean computed;
 
     Value value;
-    /** Its place among the values of its object, according to the store; 0 if it is not known. */
+    /** The place of the written value among the values of its object, according to the store; 0 if it is not known. */
     long version;
     /** Whether a client read it. */
     boolean seen;
 
     int id;
-    /** Its number among the {@link Names} of values, once it has one. */
+    /** The number of the written value among the {@link Names} of values, once it has one. */
     int name;
 
     Write(String key, boolean appends, Value value, int index, int guards) {

@@ -26,12 +26,12 @@ public final class MeasureSentences {
         }
         Optional<Measure> measure = Measures.named(name);
         Measurement found =
-                measure.map(one -> one.marking(value, run)).orElse(Measurement.exactly(value));
+                measure.map(known -> known.marking(value, run)).orElse(Measurement.exactly(value));
         String amount = amount(name, found, unit);
         return (MeasureWords.isOfSums(name) && LastRead.sumsAreKnown(run)
                         ? filled(name, value, amount)
                         : withAmount(name, value, amount))
-                + measure.filter(one -> !MeasureWords.of(name).isCount()
+                + measure.filter(known -> !MeasureWords.of(name).isCount()
                                 || (value == 0 && found.failures().areAll()))
                         .flatMap(found::failuresLeftOutBy)
                         .map(text -> " (" + text + ")")

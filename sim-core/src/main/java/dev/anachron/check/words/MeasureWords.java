@@ -165,7 +165,7 @@ public record MeasureWords(String noun, String singular, String clause) {
     /** The measure that counts the violations of a promise. */
     public static Optional<String> countOf(String promise) {
         return ERRORS.keySet().stream()
-                .filter(one -> promiseOf(one).equals(promise))
+                .filter(candidate -> promiseOf(candidate).equals(promise))
                 .findFirst();
     }
 

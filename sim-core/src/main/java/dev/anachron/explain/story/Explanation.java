@@ -1,9 +1,9 @@
 package dev.anachron.explain.story;
 
-import dev.anachron.check.ProofRoles;
 import dev.anachron.base.Command;
 import dev.anachron.check.Change;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.ProofRoles;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Violation;
 import dev.anachron.check.Violations;
@@ -81,7 +81,7 @@ public final class Explanation {
         } else if (violation instanceof Violation.LostEntry lost) {
             return LossStory.of(new Change(lost.entry(), null, null), story);
         } else if (violation instanceof Violation.Divergence reads) {
-            return DivergenceStory.of(reads.one(), reads.other(), story);
+            return DivergenceStory.of(reads.first(), reads.other(), story);
         } else if (violation instanceof Violation.ReturnedItem back) {
             return ReturnedItemStory.of(back.removal(), back.read(), story);
         } else if (violation instanceof Violation.LateWrite late) {
