@@ -1,5 +1,8 @@
 package dev.anachron.browser;
 
+import dev.anachron.load.ScenarioText;
+import dev.anachron.load.ScenarioKnobs;
+import dev.anachron.load.SweepLoader;
 import dev.anachron.codec.json.JsonArray;
 import dev.anachron.codec.json.JsonObject;
 import dev.anachron.engine.Simulation;
@@ -85,7 +88,7 @@ public final class Workbench {
         PageView page = PageView.of(Runs.shown(report).withSets(request.sets()), FilmJson::of);
         JsonObject scenario = new JsonObject()
                 .put("seed", Long.toString(report.seed()))
-                .put("written", ScenarioLoader.withChanges(request.source(), request.overrides()))
+                .put("written", ScenarioText.withChanges(request.source(), request.overrides()))
                 .set("knobs", Embedded.knobs(knobs(request)));
         return new Page(
                 ReportPage.body(page),
@@ -153,7 +156,7 @@ public final class Workbench {
     private static List<Knob> knobs(Request request) throws InvalidScenarioException {
         return request.variants().size() == 1
                 ? List.of()
-                : ScenarioLoader.knobs(request.source(), request.overrides());
+                : ScenarioKnobs.of(request.source(), request.overrides());
     }
 
     /**
@@ -165,7 +168,7 @@ public final class Workbench {
         try {
             List<String> notices = new ArrayList<>(
                     ScenarioLoader.load(request.source(), request.overrides()).notices());
-            if (ScenarioLoader.sweep(request.source()).isPresent()) {
+            if (SweepLoader.section(request.source()).isPresent()) {
                 notices.add("This page runs one seed and one setting, and ignores 'sweep'."
                         + " For the whole experiment, save the text and run: anachron sweep "
                         + Shell.quoted(request.name()));

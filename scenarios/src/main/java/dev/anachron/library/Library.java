@@ -2,7 +2,6 @@ package dev.anachron.library;
 
 import dev.anachron.load.Heading;
 import dev.anachron.load.InvalidScenarioException;
-import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.load.stored.StoredScenario;
 import dev.anachron.result.ResultFiles;
@@ -57,7 +56,7 @@ public final class Library {
         List<Heading> headings = new ArrayList<>();
         for (Source source : catalogue.values()) {
             try {
-                headings.add(ScenarioLoader.heading(source));
+                headings.add(Heading.of(source));
             } catch (InvalidScenarioException e) {
                 throw new IllegalStateException("a scenario of the catalogue is wrong", e);
             }

@@ -1,5 +1,6 @@
 package dev.anachron.load;
 
+import dev.anachron.load.experiment.SweepSection;
 import dev.anachron.load.document.ScenarioReader.Plan;
 import dev.anachron.load.variant.Ineffective;
 import dev.anachron.load.variant.SetOption;
@@ -123,6 +124,16 @@ public final class SweepLoader {
                         && (only.isEmpty() || only.contains(repeated.variant())))
                 .map(repeated ->
                         repeated.within() + set.substring(set.indexOf('=')).stripTrailing());
+    }
+
+    /** Reads only the section {@code sweep}, so it needs none of the user's protocols. */
+    public static SweepSection section(Source source) throws InvalidScenarioException {
+        Problems problems = new Problems();
+        SweepSection section = SweepSection.read(ScenarioTree.parsed(source, problems), problems);
+        if (section.isPresent()) {
+            InvalidScenarioException.throwIfAny(problems);
+        }
+        return section;
     }
 
     public Loaded load(List<String> combination, List<String> only)

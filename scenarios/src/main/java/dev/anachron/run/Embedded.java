@@ -1,5 +1,7 @@
 package dev.anachron.run;
 
+import dev.anachron.load.ScenarioText;
+import dev.anachron.load.ScenarioKnobs;
 import dev.anachron.codec.json.JsonArray;
 import dev.anachron.codec.json.JsonObject;
 import dev.anachron.load.InvalidScenarioException;
@@ -70,14 +72,14 @@ public final class Embedded {
         overrides.sets().forEach(request.putArray("sets")::add);
         overrides.variants().forEach(request.putArray("variants")::add);
         String yaml = editing && lesson == null
-                ? ScenarioLoader.alone(source)
-                : ScenarioLoader.forReaders(source);
+                ? ScenarioText.selfContained(source)
+                : ScenarioText.forEditing(source);
         request.put("yaml", yaml);
-        String written = ScenarioLoader.withChanges(new Source(source.name(), yaml), overrides);
+        String written = ScenarioText.withChanges(new Source(source.name(), yaml), overrides);
         if (!written.equals(yaml)) {
             request.put("written", written);
         }
-        request.set("knobs", knobs(ScenarioLoader.knobs(source, overrides)));
+        request.set("knobs", knobs(ScenarioKnobs.of(source, overrides)));
         request.put("editing", editing);
         if (lesson != null) {
             Setup setup = ScenarioLoader.load(source, overrides)

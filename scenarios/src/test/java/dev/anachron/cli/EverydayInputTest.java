@@ -2,6 +2,8 @@ package dev.anachron.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.load.ScenarioText;
+import dev.anachron.load.Heading;
 import dev.anachron.load.Loaded;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
@@ -67,9 +69,9 @@ class EverydayInputTest {
         Source source = new Source("course/week 1.yaml", line + "\n" + NAMELESS);
         Loaded loaded = ScenarioLoader.load(source, Overrides.NONE);
         assertThat(loaded.scenario().name()).isEqualTo(name);
-        assertThat(ScenarioLoader.heading(source).name()).isEqualTo(name);
-        for (String copy : List.of(loaded.resolvedYaml(), ScenarioLoader.forReaders(source))) {
-            assertThat(ScenarioLoader.heading(new Source("scenario.yaml", copy)).name())
+        assertThat(Heading.of(source).name()).isEqualTo(name);
+        for (String copy : List.of(loaded.resolvedYaml(), ScenarioText.forEditing(source))) {
+            assertThat(Heading.of(new Source("scenario.yaml", copy)).name())
                     .isEqualTo(name);
         }
     }
@@ -79,7 +81,7 @@ class EverydayInputTest {
         List<String> names = new ArrayList<>();
         for (String name :
                 List.of("练习 3", "Задача 3", "练习", "..", "x".repeat(101), "x".repeat(102))) {
-            names.add(ScenarioLoader.heading(new Source("s.yaml", "name: " + name))
+            names.add(Heading.of(new Source("s.yaml", "name: " + name))
                     .name());
         }
         assertThat(names).doesNotHaveDuplicates().allMatch(name -> name.matches("\\w[\\w-]{0,79}"));

@@ -2,6 +2,7 @@ package dev.anachron.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.load.Heading;
 import dev.anachron.answer.Answer;
 import dev.anachron.answer.Room;
 import dev.anachron.answer.RunTable;
@@ -97,7 +98,7 @@ class RunComparisonTest {
         String broken = SCENARIO.replace("Who waits for", "|\n  Who waits\n  for");
         String question = "Who waits for the slow replica?";
         assertThat(report(broken).title()).isEqualTo(question);
-        assertThat(ScenarioLoader.heading(new Source("own", broken)).question())
+        assertThat(Heading.of(new Source("own", broken)).question())
                 .isEqualTo(question);
     }
 

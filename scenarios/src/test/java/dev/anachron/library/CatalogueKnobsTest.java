@@ -2,6 +2,7 @@ package dev.anachron.library;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.load.ScenarioKnobs;
 import dev.anachron.engine.Simulation;
 import dev.anachron.load.Loaded;
 import dev.anachron.load.Overrides;
@@ -27,7 +28,7 @@ class CatalogueKnobsTest {
         for (String name : LIBRARY.names()) {
             Source source = LIBRARY.find(name);
             if (source.text().contains("\nknobs:")) {
-                for (Knob knob : ScenarioLoader.knobs(source, Overrides.NONE)) {
+                for (Knob knob : ScenarioKnobs.of(source, Overrides.NONE)) {
                     List<String> values = knob.values();
                     (knob.scale() ? List.of(values.get(0), values.get(values.size() - 1)) : values)
                             .stream()

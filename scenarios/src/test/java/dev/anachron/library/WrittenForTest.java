@@ -2,8 +2,8 @@ package dev.anachron.library;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.load.ScenarioText;
 import dev.anachron.Golden;
-import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +33,7 @@ class WrittenForTest {
             if (text.contains("\nparameters:")) {
                 continue; // each choice is a set-up of its own
             }
-            String line = ScenarioLoader.writtenFor(new Source(file.toString(), text)) + "\n";
+            String line = ScenarioText.writtenForLine(new Source(file.toString(), text)) + "\n";
             if (Golden.isRewritten()) {
                 String bare = text.replaceFirst("(?m)^written-for:.*\n", "");
                 Files.writeString(

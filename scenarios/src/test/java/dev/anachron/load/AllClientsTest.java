@@ -130,10 +130,10 @@ class AllClientsTest {
 
     @Test
     void aKnobNeedsTheSameValueInAllClients() throws InvalidScenarioException {
-        assertThat(ScenarioLoader.knobs(scenario(""), Overrides.NONE))
+        assertThat(ScenarioKnobs.of(scenario(""), Overrides.NONE))
                 .extracting(Knob::path)
                 .containsExactly("clients.*.timeout");
-        assertThat(ScenarioLoader.knobs(scenario(""), Fakes.sets("clients.b.timeout=2s")))
+        assertThat(ScenarioKnobs.of(scenario(""), Fakes.sets("clients.b.timeout=2s")))
                 .extracting(Knob::path)
                 .doesNotContain("clients.*.timeout");
     }

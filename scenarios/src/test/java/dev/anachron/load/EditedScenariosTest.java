@@ -51,7 +51,7 @@ class EditedScenariosTest {
                 .singleElement()
                 .asString()
                 .endsWith("this knob is left out: the scenario has no 'faults'");
-        assertThat(ScenarioLoader.knobs(new Source("edited.yaml", edited), Overrides.NONE))
+        assertThat(ScenarioKnobs.of(new Source("edited.yaml", edited), Overrides.NONE))
                 .hasSize(2);
     }
 

@@ -24,7 +24,7 @@ class KnobsTest {
             """;
 
     private static List<Knob> knobs(String yaml, String... sets) throws InvalidScenarioException {
-        return ScenarioLoader.knobs(new Source("small.yaml", yaml), Fakes.sets(sets));
+        return ScenarioKnobs.of(new Source("small.yaml", yaml), Fakes.sets(sets));
     }
 
     @ParameterizedTest

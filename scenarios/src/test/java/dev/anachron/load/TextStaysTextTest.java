@@ -76,7 +76,7 @@ class TextStaysTextTest {
     void aKnobOffersTexts() throws Exception {
         String file = scenario("\"01\"", "n")
                 + "knobs: [ { path: script.1.write.x, label: x, choices: [\"01\", \"2\", 2] } ]\n";
-        assertThat(ScenarioLoader.knobs(new Source("s.yaml", file), Overrides.NONE)
+        assertThat(ScenarioKnobs.of(new Source("s.yaml", file), Overrides.NONE)
                         .get(0)
                         .values())
                 .containsExactly("\"01\"", "\"2\"", "2");

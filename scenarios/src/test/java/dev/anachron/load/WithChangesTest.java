@@ -22,8 +22,8 @@ class WithChangesTest {
                 # Short.
                 duration: 1s  # or 2s
                 """);
-        assertThat(ScenarioLoader.withChanges(source, Overrides.NONE)).isEqualTo(source.text());
-        assertThat(ScenarioLoader.withChanges(source, CHANGES))
+        assertThat(ScenarioText.withChanges(source, Overrides.NONE)).isEqualTo(source.text());
+        assertThat(ScenarioText.withChanges(source, CHANGES))
                 .contains("nodes: 5")
                 .endsWith("\n\n# Short.\nduration: 1s  # or 2s\nseed: 9\n");
     }
@@ -37,7 +37,7 @@ class WithChangesTest {
             })
     void anyLayoutGivesTheChangedScenario(String text) throws Exception {
         Source source = new Source("a.yaml", text);
-        Source written = new Source("a.yaml", ScenarioLoader.withChanges(source, CHANGES));
+        Source written = new Source("a.yaml", ScenarioText.withChanges(source, CHANGES));
         assertThat(ScenarioLoader.load(written, Overrides.NONE).resolvedYaml())
                 .isEqualTo(ScenarioLoader.load(source, CHANGES).resolvedYaml());
     }

@@ -2,6 +2,7 @@ package dev.anachron.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.load.ScenarioKnobs;
 import dev.anachron.browser.Request;
 import dev.anachron.browser.Workbench;
 import dev.anachron.engine.Simulation;
@@ -48,7 +49,7 @@ class DerivedAnswersTest {
 
     @Test
     void knobsAreThoseOfTheScenariosProtocol() throws Exception {
-        assertThat(ScenarioLoader.knobs(source("geo-ryw"), Overrides.NONE))
+        assertThat(ScenarioKnobs.of(source("geo-ryw"), Overrides.NONE))
                 .extracting(Knob::label)
                 .containsExactly("How writes are replicated", "Latency of the network");
     }

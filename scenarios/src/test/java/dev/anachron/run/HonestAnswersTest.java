@@ -2,6 +2,7 @@ package dev.anachron.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.load.ScenarioText;
 import dev.anachron.answer.Answer;
 import dev.anachron.answer.VariantHeadline;
 import dev.anachron.browser.Request;
@@ -132,11 +133,11 @@ class HonestAnswersTest {
         assertThat(page(NOTED, List.of(), "base")).contains("gets the 1", "stores a one");
         Loaded changed = ScenarioLoader.load(
                 source, new Overrides(List.of("script.1.write.x=2"), null, List.of()));
-        String edited = ScenarioLoader.forReaders(source).replace("x: 1", "x: 2");
+        String edited = ScenarioText.forEditing(source).replace("x: 1", "x: 2");
         for (String again : List.of(changed.resolvedYaml(), changed.variantYaml("base"), edited)) {
             assertThat(page(again, List.of(), "base")).doesNotContain("gets the 1", "stores a one");
         }
-        assertThat(answer(new Source("again", ScenarioLoader.forReaders(source))))
+        assertThat(answer(new Source("again", ScenarioText.forEditing(source))))
                 .contains("gets the 1");
     }
 

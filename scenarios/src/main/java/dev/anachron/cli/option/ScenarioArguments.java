@@ -1,5 +1,6 @@
 package dev.anachron.cli.option;
 
+import dev.anachron.load.ScenarioTree;
 import dev.anachron.cli.terminal.Headline;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.library.Library;
@@ -111,7 +112,7 @@ public final class ScenarioArguments {
 
     /** The variants as they are written, by name. */
     public Map<String, Mapping> trees() throws UnknownScenarioException, InvalidScenarioException {
-        return ScenarioLoader.trees(new Library().find(scenario), overrides());
+        return ScenarioTree.ofVariants(new Library().find(scenario), overrides());
     }
 
     /** The headline of the scenario that was loaded. */

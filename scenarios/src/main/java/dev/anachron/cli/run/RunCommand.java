@@ -1,5 +1,6 @@
 package dev.anachron.cli.run;
 
+import dev.anachron.load.SweepLoader;
 import dev.anachron.cli.option.ChartArguments;
 import dev.anachron.cli.option.ScenarioArguments;
 import dev.anachron.cli.terminal.Browser;
@@ -10,7 +11,6 @@ import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Loaded;
-import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.picture.render.Pictures;
 import dev.anachron.plugin.OwnProtocols;
@@ -249,7 +249,7 @@ public final class RunCommand extends Subcommand {
         PrintWriter out = terminal().out();
         if (json) {
             out.print(ResultJson.text(report));
-        } else if (ScenarioLoader.sweep(new Source("the scenario", loaded.resolvedYaml()))
+        } else if (SweepLoader.section(new Source("the scenario", loaded.resolvedYaml()))
                 .isPresent()) {
             out.println("This was one seed and one setting. For the whole experiment:");
             out.println("  anachron sweep " + Shell.quoted(arguments.scenario));

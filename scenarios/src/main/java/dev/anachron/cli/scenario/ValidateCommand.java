@@ -1,5 +1,6 @@
 package dev.anachron.cli.scenario;
 
+import dev.anachron.load.SweepLoader;
 import dev.anachron.cli.terminal.Exit;
 import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.library.Library;
@@ -43,7 +44,7 @@ public final class ValidateCommand extends Subcommand {
         try {
             Source source = new Library().find(file);
             List<String> notices = ScenarioLoader.load(source, Overrides.NONE).notices();
-            if (ScenarioLoader.sweep(source).isPresent()) {
+            if (SweepLoader.section(source).isPresent()) {
                 notices = Experiment.of(source).noticesWithRun();
             }
             notices.forEach(spec.commandLine().getErr()::println);

@@ -1,5 +1,6 @@
 package dev.anachron.cli.teach;
 
+import dev.anachron.load.SweepLoader;
 import dev.anachron.base.Counts;
 import dev.anachron.cli.terminal.Exit;
 import dev.anachron.cli.terminal.ProgressLine;
@@ -335,7 +336,7 @@ public final class SiteCommand extends Subcommand {
             }
             taken.add(title);
             sources.put(title, source);
-            if (ScenarioLoader.sweep(source).isPresent()) {
+            if (SweepLoader.section(source).isPresent()) {
                 experiments.put(name, Experiment.of(source));
             }
             String command = "anachron run " + Shell.quoted(name) + " --seed "

@@ -53,7 +53,7 @@ public final class Experiment {
     /** @param options a {@code --set} may have several values, and replaces those that the scenario has for its path */
     public Experiment(Source source, Overrides options, RunLimits limits)
             throws InvalidScenarioException {
-        this.section = ScenarioLoader.sweep(source);
+        this.section = SweepLoader.section(source);
         this.source = source;
         this.options = options;
         Map<SourcePosition, SourcePosition> written = new HashMap<>();

@@ -154,7 +154,7 @@ public final class Trials implements Tasks<Task, List<Ending>> {
 
     private static SweepSection section(Loaded loaded) {
         try {
-            return ScenarioLoader.sweep(new Source("the scenario", loaded.resolvedYaml()));
+            return SweepLoader.section(new Source("the scenario", loaded.resolvedYaml()));
         } catch (InvalidScenarioException e) {
             throw new IllegalStateException("what was read cannot be read again", e);
         }

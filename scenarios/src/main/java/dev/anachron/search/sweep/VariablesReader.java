@@ -1,8 +1,9 @@
 package dev.anachron.search.sweep;
 
+import dev.anachron.load.SweepLoader;
+import dev.anachron.load.Heading;
 import dev.anachron.answer.SweepLabels;
 import dev.anachron.load.InvalidScenarioException;
-import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.load.experiment.Amount;
 import dev.anachron.load.experiment.SweepSection;
@@ -24,7 +25,7 @@ final class VariablesReader {
     private VariablesReader() {}
 
     static Variables of(Source scenario, Design design) throws InvalidScenarioException {
-        SweepSection section = ScenarioLoader.sweep(scenario);
+        SweepSection section = SweepLoader.section(scenario);
         List<Factor> factors = IntStream.range(
                         0, design.cells().getFirst().sets().size())
                 .mapToObj(index -> factor(
@@ -36,7 +37,7 @@ final class VariablesReader {
                                 .toList()))
                 .toList();
         return new Variables(
-                ScenarioLoader.heading(scenario).question(),
+                Heading.of(scenario).question(),
                 section.about(),
                 section.also(),
                 section.isPresent(),

@@ -3,6 +3,7 @@ package dev.anachron.teach.course;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import dev.anachron.load.ScenarioKnobs;
 import dev.anachron.Sample;
 import dev.anachron.answer.Answer;
 import dev.anachron.check.Checkers;
@@ -107,7 +108,7 @@ class LessonSentencesTest {
         for (long seed = 1; seed <= SEEDS; seed++) {
             all.add(new Overrides(List.of(), seed, List.of()));
         }
-        for (Knob knob : ScenarioLoader.knobs(source, Overrides.NONE)) {
+        for (Knob knob : ScenarioKnobs.of(source, Overrides.NONE)) {
             for (int end : List.of(0, knob.values().size() - 1)) {
                 String set = knob.path() + "=" + knob.values().get(end);
                 all.add(new Overrides(List.of(set), null, List.of()));
