@@ -20,8 +20,8 @@ public record Premises(boolean zero, List<String> warnings) {
     /** Word capitalises by itself, and a stale read of what is then another object breaks nothing. */
     public static Premises of(boolean zero, List<Operation> operations) {
         Map<String, String> spellings = new HashMap<>();
-        for (Operation one : operations) {
-            String key = one.command().key();
+        for (Operation operation : operations) {
+            String key = operation.command().key();
             String first = spellings.putIfAbsent(key.toLowerCase(Locale.ROOT), key);
             if (first != null && !first.equals(key)) {
                 return new Premises(

@@ -10,16 +10,16 @@ import org.jspecify.annotations.Nullable;
  * A history from a file.
  *
  * @param file the name of the file for messages
- * @param format its format
- * @param type the type of its objects
- * @param versioned whether its values had versions, which are not checked
- * @param remark the reason why its times are not used, so that events are one millisecond apart;
+ * @param format the format of the file
+ * @param type the type of the history's objects
+ * @param versioned whether the values had versions, which are not checked
+ * @param remark the reason why the file's times are not used, so that events are one millisecond apart;
  *     null if they are used
  * @param lines the line of each operation's beginning, by its number in the history; 0 for added
  *     operations
  * @param kept the promise of a store with such objects that only converges; null for none
- * @param notes sentences about how it was understood
- * @param faults those that its nemesis recorded
+ * @param notes sentences about how the file was understood
+ * @param faults the faults that the test's nemesis recorded
  */
 public record ReadHistory(
         String file,
@@ -49,7 +49,7 @@ public record ReadHistory(
                 faults);
     }
 
-    /** The same file with another form of its history. */
+    /** A copy with another form of the history, read from the same file. */
     public ReadHistory with(History other) {
         return new ReadHistory(
                 file, format, type, versioned, remark, other, lines, kept, order, notes, premises,

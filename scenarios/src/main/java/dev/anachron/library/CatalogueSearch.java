@@ -30,11 +30,11 @@ public final class CatalogueSearch {
     private static final double LEAST_SHARE = 0.25;
 
     private record Words(List<String> name, List<String> title, List<String> story) {
-        static Words of(Heading one) {
+        static Words of(Heading heading) {
             return new Words(
-                    words(one.name()),
-                    words(one.question() + " " + String.join(" ", one.tags())),
-                    words(one.story()));
+                    words(heading.name()),
+                    words(heading.question() + " " + String.join(" ", heading.tags())),
+                    words(heading.story()));
         }
 
         double weight(Pattern stem) {

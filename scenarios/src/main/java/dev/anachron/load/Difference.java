@@ -72,10 +72,10 @@ public final class Difference {
         if (text(first).equals(text(second))) {
             return;
         }
-        if (first instanceof Mapping one && second instanceof Mapping other) {
-            mappings(path, one, other);
-        } else if (first instanceof Items one && second instanceof Items other) {
-            items(path, one.items(), other.items());
+        if (first instanceof Mapping firstMap && second instanceof Mapping secondMap) {
+            mappings(path, firstMap, secondMap);
+        } else if (first instanceof Items firstList && second instanceof Items secondList) {
+            items(path, firstList.items(), secondList.items());
         } else {
             lines.add(path + ": " + text(first) + " → " + text(second));
         }
@@ -114,21 +114,21 @@ public final class Difference {
         }
         int until = Math.max(first.size(), second.size()) - after;
         for (int i = from; i < until; i++) {
-            Tree one = i < first.size() - after ? first.get(i) : null;
-            Tree other = i < second.size() - after ? second.get(i) : null;
-            different(path, i, one, other);
+            Tree firstItem = i < first.size() - after ? first.get(i) : null;
+            Tree secondItem = i < second.size() - after ? second.get(i) : null;
+            different(path, i, firstItem, secondItem);
         }
     }
 
     private void different(String path, int index, @Nullable Tree first, @Nullable Tree second) {
         String number = Integer.toString(index + 1);
-        String one = name(first, number);
-        String other = name(second, number);
-        if (first == null || second == null || one.equals(other)) {
-            compare(below(path, first == null ? other : one), first, second);
+        String firstName = name(first, number);
+        String secondName = name(second, number);
+        if (first == null || second == null || firstName.equals(secondName)) {
+            compare(below(path, first == null ? secondName : firstName), first, second);
         } else {
-            compare(below(path, one), first, null);
-            compare(below(path, other), null, second);
+            compare(below(path, firstName), first, null);
+            compare(below(path, secondName), null, second);
         }
     }
 

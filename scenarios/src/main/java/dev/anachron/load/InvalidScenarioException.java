@@ -26,9 +26,9 @@ public final class InvalidScenarioException extends Exception {
     /**
      * The text at one problem.
      *
-     * @param path the keys that lead to it from the top level
-     * @param value its value, if that is a single one
-     * @param nearby the keys beside and below it
+     * @param path the keys that lead to the problem from the top level
+     * @param value the value at that path, if it is a single value
+     * @param nearby the keys beside and below that path
      */
     public record Topic(List<String> path, String value, List<String> nearby) {}
 

@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * @param resolvedYaml the scenario with the seed, the changes and the selected variants; loading it
  *     gives an equal scenario
  * @param variantYamls each variant as a scenario of its own, by name
- * @param drawnYamls the same with the choices of the nemesis in its place
+ * @param drawnYamls the YAML of each variant, with the drawn faults in place of the nemesis
  * @param notices a line for each part of the scenario or the command line that runs, but may not
  *     do what its author meant
  */

@@ -74,7 +74,7 @@ public final class SingleClients {
                     map.place(),
                     map.entries().stream()
                             .flatMap(entry -> names.stream()
-                                    .map(one -> inKey.matcher(entry.key()).replaceAll(one))
+                                    .map(client -> inKey.matcher(entry.key()).replaceAll(client))
                                     .distinct()
                                     .map(key ->
                                             TREES.entry(key, replaced(entry.value(), name, names))))

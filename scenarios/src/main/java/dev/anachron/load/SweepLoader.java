@@ -71,13 +71,13 @@ public final class SweepLoader {
             varied.forEach((path, place) -> {
                 for (Tree.Entry section : plan.changes()) {
                     String target = AllClients.narrowed(path, section.key());
-                    Repeated one = new Repeated(plan.name(), path, target);
+                    Repeated repetition = new Repeated(plan.name(), path, target);
                     boolean own = plan.changes().stream()
                                     .anyMatch(change -> isIn(change.key(), target))
                             || combinations.getFirst().stream()
-                                    .anyMatch(set -> isIn(SetOption.path(set), one.within()));
-                    if (!own && isIn(target, section.key()) && !repeated.contains(one)) {
-                        repeatIfValid(one, place, combinations);
+                                    .anyMatch(set -> isIn(SetOption.path(set), repetition.within()));
+                    if (!own && isIn(target, section.key()) && !repeated.contains(repetition)) {
+                        repeatIfValid(repetition, place, combinations);
                     }
                 }
             });
@@ -90,19 +90,19 @@ public final class SweepLoader {
     }
 
     private void repeatIfValid(
-            Repeated one, SourcePosition place, List<List<String>> combinations) {
-        repeated.add(one);
+            Repeated repetition, SourcePosition place, List<List<String>> combinations) {
+        repeated.add(repetition);
         try {
             for (List<String> sets : combinations) {
-                read(sets, List.of(one.variant()));
+                read(sets, List.of(repetition.variant()));
             }
-            aboutVariants.add(place + ": notice: variant '" + one.variant()
-                    + (one.target().startsWith("clients.+.")
-                            ? "' adds a client; the sweep varies " + one.path()
-                            : "' replaces the section of " + one.path() + "; the sweep varies it")
+            aboutVariants.add(place + ": notice: variant '" + repetition.variant()
+                    + (repetition.target().startsWith("clients.+.")
+                            ? "' adds a client; the sweep varies " + repetition.path()
+                            : "' replaces the section of " + repetition.path() + "; the sweep varies it")
                     + " there, too");
         } catch (InvalidScenarioException e) {
-            repeated.remove(one); // another protocol may lack the setting; loading gives a notice
+            repeated.remove(repetition); // another protocol may lack the setting; loading gives a notice
         }
     }
 
@@ -141,17 +141,17 @@ public final class SweepLoader {
         ScenarioLoader.Reading reading = read(combination, only);
         found.addNoticesOf(reading.problems());
         mostNotices = Math.max(mostNotices, reading.problems().notices().size());
-        for (Ineffective.Undone one : reading.undone()) {
-            String path = one.change().key();
-            if (written.containsKey(one.change().place())) {
-                one.variants()
+        for (Ineffective.Undone undone : reading.undone()) {
+            String path = undone.change().key();
+            if (written.containsKey(undone.change().place())) {
+                undone.variants()
                         .forEach(
                                 variant -> aboutVariants.add(
                                         varied.get(path) + ": notice: 'vary' does not change "
                                                 + path + " in variant '" + variant
                                                 + "', which replaces it; that variant's results do not show its effect"));
             } else {
-                aboutVariants.add(one.notice());
+                aboutVariants.add(undone.notice());
             }
         }
         return reading.loaded();

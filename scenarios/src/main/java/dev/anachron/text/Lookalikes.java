@@ -13,7 +13,7 @@ public final class Lookalikes {
 
     private static final String DOUBLE_QUOTES = "“”„‟«»″";
     private static final String SINGLE_QUOTES = "‘’‚‛‹›′´";
-    /** Those that Unicode does not count as dash punctuation. */
+    /** Dashes that Unicode does not count as dash punctuation. */
     private static final String DASHES = "−˗⁃─➖";
 
     private static final String INVISIBLE =

@@ -18,31 +18,21 @@ public final class Values {
      * was never written. Keywords, fractions, maps and others are only compared.
      */
     public static Value of(Edn edn) {
-        if (edn instanceof Edn.Nil) {
-            return Value.NIL;
-        }
-        if (edn instanceof Edn.Num number) {
-            return Value.of(number.number());
-        }
-        if (edn instanceof Edn.Str string) {
-            return string.string().isEmpty()
-                    ? Value.nothing(edn.text())
-                    : new Value.Text(string.string());
-        }
-        if (edn instanceof Edn.Vec vec) {
-            return vec.items().isEmpty()
-                    ? Value.nothing(edn.text())
-                    : new Value.Listing(all(vec.items()));
-        }
-        if (edn instanceof Edn.Members members) {
-            return members.items().isEmpty()
-                    ? Value.nothing(edn.text())
-                    : Value.Items.of(all(members.items()));
-        }
-        if (edn instanceof Edn.Fields map) {
-            return new Value.Word(sorted(map));
-        }
-        String word = edn.text();
+        return switch (edn) {
+            case Edn.Nil _ -> Value.NIL;
+            case Edn.Num number -> Value.of(number.number());
+            case Edn.Str string when string.string().isEmpty() -> Value.nothing(edn.text());
+            case Edn.Str string -> new Value.Text(string.string());
+            case Edn.Vec vec when vec.items().isEmpty() -> Value.nothing(edn.text());
+            case Edn.Vec vec -> new Value.Listing(all(vec.items()));
+            case Edn.Members set when set.items().isEmpty() -> Value.nothing(edn.text());
+            case Edn.Members set -> Value.Items.of(all(set.items()));
+            case Edn.Fields map -> new Value.Word(sorted(map));
+            case Edn.Word _ -> ofWord(edn.text());
+        };
+    }
+
+    private static Value ofWord(String word) {
         return word.equals("true") || word.equals("false")
                 ? Value.of(Boolean.parseBoolean(word))
                 : new Value.Word(word);
@@ -93,14 +83,11 @@ public final class Values {
      */
     public static <T> List<T> each(Edn edn, String expected, Meaning<T> meaning)
             throws MalformedException {
-        List<Edn> items;
-        if (edn instanceof Edn.Members members) {
-            items = members.items();
-        } else if (edn instanceof Edn.Vec vec) {
-            items = vec.items();
-        } else {
-            throw Edn.expected(edn, expected);
-        }
+        List<Edn> items = switch (edn) {
+            case Edn.Members members -> members.items();
+            case Edn.Vec vec -> vec.items();
+            default -> throw Edn.expected(edn, expected);
+        };
         List<T> each = new ArrayList<>(items.size());
         for (Edn item : items) {
             each.add(meaning.of(item));

@@ -130,7 +130,7 @@ public final class FieldNames {
             return NONE;
         }
         String nearest =
-                Nearest.of(name, all.stream().filter(one -> one.length() > 1).toList());
+                Nearest.of(name, all.stream().filter(candidate -> candidate.length() > 1).toList());
         return name.equals("F") ? "f" : nearest == null ? NONE : nearest;
     }
 

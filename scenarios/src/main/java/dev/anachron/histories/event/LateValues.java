@@ -78,17 +78,17 @@ public final class LateValues {
                 .map(recorded -> Objects.requireNonNull(recorded.result).text())
                 .collect(Collectors.toSet());
         boolean late = false;
-        for (Recorded one : operations) {
-            if (one.key == null || (one.key instanceof Edn.Nil && one.answeredKey != null)) {
-                one.key = one.answeredKey;
+        for (Recorded operation : operations) {
+            if (operation.key == null || (operation.key instanceof Edn.Nil && operation.answeredKey != null)) {
+                operation.key = operation.answeredKey;
             }
             // Logs have the error, such as :timed-out, in the place of the value.
-            boolean status = one.result instanceof Edn.Word word
+            boolean status = operation.result instanceof Edn.Word word
                     && (statuses.contains(word.text())
-                            || (word.isKeyword() && one.outcome != Outcome.OK));
-            if (isOpen(one) && !status) {
-                one.argument = filled(one.argument, one.result);
-                late |= !isOpen(one);
+                            || (word.isKeyword() && operation.outcome != Outcome.OK));
+            if (isOpen(operation) && !status) {
+                operation.argument = filled(operation.argument, operation.result);
+                late |= !isOpen(operation);
             }
         }
         if (late) {
@@ -101,7 +101,7 @@ public final class LateValues {
         }
     }
 
-    private static boolean isOpen(Recorded one) {
-        return one.function.needsArgument() && lacksValue(one.argument);
+    private static boolean isOpen(Recorded operation) {
+        return operation.function.needsArgument() && lacksValue(operation.argument);
     }
 }

@@ -81,10 +81,10 @@ public final class Moments {
     /** Sets the times of all operations. */
     void settle(List<Recorded> operations) {
         settle();
-        for (Recorded one : operations) {
-            one.invokedNanos = at((int) one.invokedNanos);
-            if (one.returnedNanos != SimTime.NEVER) {
-                one.returnedNanos = at((int) one.returnedNanos);
+        for (Recorded operation : operations) {
+            operation.invokedNanos = at((int) operation.invokedNanos);
+            if (operation.returnedNanos != SimTime.NEVER) {
+                operation.returnedNanos = at((int) operation.returnedNanos);
             }
         }
     }

@@ -32,28 +32,28 @@ public final class Nemesis {
         Set<String> servers = servers(operations);
         List<FaultReport> faults = new ArrayList<>();
         List<Open> open = new ArrayList<>();
-        for (NemesisOperation one : operations) {
-            boolean server = one.type() == FaultType.OTHER
-                    && servers.contains(one.subject())
-                    && (one.saysBegin() || one.words().contains("stop"));
-            FaultType type = server ? FaultType.CRASH : one.type();
-            if (!(server ? one.saysBegin() : one.saysEnd())) {
+        for (NemesisOperation operation : operations) {
+            boolean server = operation.type() == FaultType.OTHER
+                    && servers.contains(operation.subject())
+                    && (operation.saysBegin() || operation.words().contains("stop"));
+            FaultType type = server ? FaultType.CRASH : operation.type();
+            if (!(server ? operation.saysBegin() : operation.saysEnd())) {
                 boolean lasts =
-                        one.saysBegin() || type != FaultType.OTHER || isEnded(one, operations);
-                Open fault = new Open(faults.size(), one, type, one.value().nodes());
-                faults.add(report(fault, lasts ? SimTime.NEVER : one.toNanos()));
+                        operation.saysBegin() || type != FaultType.OTHER || isEnded(operation, operations);
+                Open fault = new Open(faults.size(), operation, type, operation.value().nodes());
+                faults.add(report(fault, lasts ? SimTime.NEVER : operation.toNanos()));
                 if (lasts) {
                     open.add(fault);
                 }
                 continue;
             }
-            List<Open> meant = meant(one, type, open);
-            if (meant.isEmpty() && one.words().contains("restart")) {
+            List<Open> meant = meant(operation, type, open);
+            if (meant.isEmpty() && operation.words().contains("restart")) {
                 faults.add(report(
-                        new Open(faults.size(), one, FaultType.RESTART, Set.of()), one.toNanos()));
+                        new Open(faults.size(), operation, FaultType.RESTART, Set.of()), operation.toNanos()));
             }
-            for (Open fault : ended(one, meant)) {
-                faults.set(fault.number(), report(fault, one.toNanos()));
+            for (Open fault : ended(operation, meant)) {
+                faults.set(fault.number(), report(fault, operation.toNanos()));
                 open.remove(fault);
             }
         }
@@ -98,16 +98,16 @@ public final class Nemesis {
         Set<String> down = new HashSet<>();
         Set<String> started = new HashSet<>();
         Set<String> servers = new HashSet<>();
-        for (NemesisOperation one : operations) {
-            String subject = one.subject();
-            if (one.type() == FaultType.CRASH && !one.saysBegin() && !one.saysEnd()) {
-                down.add(String.join(" ", one.words().subList(1, one.words().size())));
+        for (NemesisOperation action : operations) {
+            String subject = action.subject();
+            if (action.type() == FaultType.CRASH && !action.saysBegin() && !action.saysEnd()) {
+                down.add(String.join(" ", action.words().subList(1, action.words().size())));
                 if (!bareStop) {
                     servers.add("");
                 }
-            } else if (one.words().contains("stop") && !one.value().nodes().isEmpty()) {
+            } else if (action.words().contains("stop") && !action.value().nodes().isEmpty()) {
                 down.add(subject);
-            } else if (one.saysBegin()
+            } else if (action.saysBegin()
                     && !subject.isEmpty()
                     && started.add(subject)
                     && down.contains(subject)) {
@@ -118,9 +118,9 @@ public final class Nemesis {
         return servers;
     }
 
-    private static boolean isEnded(NemesisOperation one, List<NemesisOperation> operations) {
+    private static boolean isEnded(NemesisOperation operation, List<NemesisOperation> operations) {
         return operations.stream()
-                .anyMatch(other -> other.saysEnd() && other.subject().equals(one.subject()));
+                .anyMatch(other -> other.saysEnd() && other.subject().equals(operation.subject()));
     }
 
     /** The open faults that an ending operation is about. */

@@ -128,13 +128,15 @@ final class NemesisValue {
         return byNode;
     }
 
-    private static boolean isCollection(Edn one) {
-        return one instanceof Edn.Vec || one instanceof Edn.Members;
+    private static boolean isCollection(Edn value) {
+        return value instanceof Edn.Vec || value instanceof Edn.Members;
     }
 
-    private static List<Edn> items(@Nullable Edn one) {
-        return one instanceof Edn.Vec list
-                ? list.items()
-                : one instanceof Edn.Members set ? set.items() : List.of();
+    private static List<Edn> items(@Nullable Edn value) {
+        return switch (value) {
+            case Edn.Vec list -> list.items();
+            case Edn.Members set -> set.items();
+            case null, default -> List.of();
+        };
     }
 }

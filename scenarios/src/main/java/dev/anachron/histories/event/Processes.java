@@ -21,8 +21,8 @@ public final class Processes {
     /**
      * A client, which has one operation at a time.
      *
-     * @param number its unique number
-     * @param name its name in the history
+     * @param number the client's unique number
+     * @param name the client's name in the history
      */
     public record Client(int number, String name) {
         /** The name in reports. */

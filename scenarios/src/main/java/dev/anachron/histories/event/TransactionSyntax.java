@@ -20,17 +20,17 @@ public final class TransactionSyntax {
     public static boolean reads(Edn value) {
         return value instanceof Edn.Vec all
                 && all.items().stream()
-                        .anyMatch(item -> item instanceof Edn.Vec one
-                                && !one.items().isEmpty()
-                                && kind(one.items().getFirst().name()) == Kind.READ);
+                        .anyMatch(item -> item instanceof Edn.Vec micro
+                                && !micro.items().isEmpty()
+                                && kind(micro.items().getFirst().name()) == Kind.READ);
     }
 
     static boolean isOne(Edn item) {
-        return item instanceof Edn.Vec one
-                && (one.items().size() == 3 || one.items().size() == 2)
-                && (one.items().getFirst() instanceof Edn.Word
-                        || one.items().getFirst() instanceof Edn.Str)
-                && kind(one.items().getFirst().name()) != null;
+        return item instanceof Edn.Vec micro
+                && (micro.items().size() == 3 || micro.items().size() == 2)
+                && (micro.items().getFirst() instanceof Edn.Word
+                        || micro.items().getFirst() instanceof Edn.Str)
+                && kind(micro.items().getFirst().name()) != null;
     }
 
     public static @Nullable Kind kind(String name) {

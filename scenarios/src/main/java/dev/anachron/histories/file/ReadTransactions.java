@@ -13,8 +13,8 @@ import java.util.List;
  * A history of transactions from a file.
  *
  * @param file the name of the file for messages
- * @param format its format
- * @param notes sentences about how it was understood
+ * @param format the format of the file
+ * @param notes sentences about how the file was understood
  */
 public record ReadTransactions(
         String file,

@@ -67,9 +67,9 @@ public final class StoredTransactions {
                 as,
                 new TransactionRecords.Listed(true, transaction -> {
                     int line = read.line(transaction);
-                    Operation one = operations.operation(line - 1);
+                    Operation operation = operations.operation(line - 1);
                     return new TransactionRecords.Call(
-                            one.invokedNanos(), one.returnedNanos(), one.servedBy(), line);
+                            operation.invokedNanos(), operation.returnedNanos(), operation.servedBy(), line);
                 }));
     }
 }

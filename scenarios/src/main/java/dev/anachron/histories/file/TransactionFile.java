@@ -31,10 +31,10 @@ import org.jspecify.annotations.Nullable;
 public final class TransactionFile {
     private TransactionFile() {}
 
-    /** Which histories are read as transactions although each of these has a single operation. */
+    /** Which histories are read as transactions although each transaction has a single operation. */
     public enum Single {
         NONE,
-        /** Those without {@code :f}, which only Elle reads. */
+        /** Histories without {@code :f}, which only Elle reads. */
         UNNAMED,
         ALL;
 
@@ -142,10 +142,10 @@ public final class TransactionFile {
                 as,
                 new TransactionRecords.Listed(
                         false,
-                        one -> new TransactionRecords.Call(
-                                SimTime.millis(2L * one),
-                                SimTime.millis(2L * one + 1),
+                        transaction -> new TransactionRecords.Call(
+                                SimTime.millis(2L * transaction),
+                                SimTime.millis(2L * transaction + 1),
                                 null,
-                                read.line(one))));
+                                read.line(transaction))));
     }
 }

@@ -66,21 +66,21 @@ final class JsonArrays {
     }
 
     /** An {@code add} is one to a set if reads return collections, as in Jepsen's histories. */
-    private Operation inserting(Operation one) {
-        return one.command() instanceof Command.Add add
+    private Operation inserting(Operation operation) {
+        return operation.command() instanceof Command.Add add
                         && collections.contains(add.key())
                         && shapes.get(add.key()) != Shape.LIST
-                ? with(one, new Command.Insert(add.key(), Value.of(add.delta())), Value.NIL)
-                : one;
+                ? with(operation, new Command.Insert(add.key(), Value.of(add.delta())), Value.NIL)
+                : operation;
     }
 
-    private Operation settled(Operation one) {
-        Shape shape = shapes.get(one.command().key());
-        if (one.command() instanceof Command.Append append && collections.contains(append.key())) {
-            return with(one, new Command.Append(append.key(), element(append.item())), one.value());
+    private Operation settled(Operation operation) {
+        Shape shape = shapes.get(operation.command().key());
+        if (operation.command() instanceof Command.Append append && collections.contains(append.key())) {
+            return with(operation, new Command.Append(append.key(), element(append.item())), operation.value());
         }
-        if (!(one.value() instanceof Value.Listing listing)) {
-            return one;
+        if (!(operation.value() instanceof Value.Listing listing)) {
+            return operation;
         }
         List<Value> values = listing.values();
         Value value;
@@ -91,12 +91,12 @@ final class JsonArrays {
                     ? Value.Items.of(values)
                     : new Value.Siblings(values);
         }
-        if (appended.contains(one.command().key())
-                && collections.contains(one.command().key())
+        if (appended.contains(operation.command().key())
+                && collections.contains(operation.command().key())
                 && !values.isEmpty()) {
             value = new Value.Listing(values.stream().map(JsonArrays::element).toList());
         }
-        return with(one, one.command(), value);
+        return with(operation, operation.command(), value);
     }
 
     /** An item of a list. As a text it would continue a text, as in a store of texts. */

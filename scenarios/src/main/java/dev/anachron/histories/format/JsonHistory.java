@@ -440,13 +440,13 @@ public final class JsonHistory {
         }
         List<Action> actions = new ArrayList<>();
         for (JsonNode node : line.required("value")) {
-            Line one = new Line(line.text(), line.number(), node);
+            Line action = new Line(line.text(), line.number(), node);
             actions.add(new Action(
-                    Action.Kind.valueOf(one.string("did").toUpperCase(Locale.ROOT)),
-                    one.string("key"),
-                    value(one.required("value"), line, 1),
-                    node.has("version") ? one.number("version") : 0,
-                    node.has("writer") ? one.string("writer") : ""));
+                    Action.Kind.valueOf(action.string("did").toUpperCase(Locale.ROOT)),
+                    action.string("key"),
+                    value(action.required("value"), line, 1),
+                    node.has("version") ? action.number("version") : 0,
+                    node.has("writer") ? action.string("writer") : ""));
         }
         return new Value.Actions(actions);
     }

@@ -22,7 +22,7 @@ final class LogClock {
 
     /**
      * The last time in a logger's text, since a build server puts its own before it; {@link Recorded#UNKNOWN} if there is none.
-     * It has whole microseconds, so that a step back differs from that value.
+     * The time is cut to whole microseconds, so that a step back in time never equals that constant.
      */
     long nanos(String logger) {
         MatchResult stamp = STAMP.matcher(logger)

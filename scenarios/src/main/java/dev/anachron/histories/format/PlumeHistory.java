@@ -72,12 +72,12 @@ public final class PlumeHistory {
         for (int i = 0, at = 0; i < length.size(); i++) {
             builder.returned(i, aborted.get(i) ? Outcome.FAIL : Outcome.OK);
             for (int end = at + length.get(i); at < end; at++) {
-                int one = order[at];
-                boolean nothing = !writes.get(one) && initial.get(one);
+                int access = order[at];
+                boolean nothing = !writes.get(access) && initial.get(access);
                 builder.add(
-                        writes.get(one) ? Kind.WRITE : Kind.READ,
-                        key.get(one),
-                        nothing ? Transactions.NOTHING : value.get(one));
+                        writes.get(access) ? Kind.WRITE : Kind.READ,
+                        key.get(access),
+                        nothing ? Transactions.NOTHING : value.get(access));
             }
         }
         return builder.build();
@@ -130,25 +130,25 @@ public final class PlumeHistory {
             throws MalformedException {
         int number = name == ABORTED ? known.size() : names.of(name);
         if (name != ABORTED && number < known.size()) {
-            int one = known.get(number);
-            if (session.get(one) != (int) client) {
+            int transaction = known.get(number);
+            if (session.get(transaction) != (int) client) {
                 throw new MalformedException(
                         line,
                         column,
-                        "transaction " + name + " belongs to session " + session.get(one)
+                        "transaction " + name + " belongs to session " + session.get(transaction)
                                 + "; expected the same session here");
             }
-            return one;
+            return transaction;
         }
-        int one = builder.call(client, "session " + client, line);
+        int transaction = builder.call(client, "session " + client, line);
         session.add((int) client);
         length.add(0);
         if (name == ABORTED) {
-            aborted.set(one);
+            aborted.set(transaction);
         } else {
-            known.add(one);
+            known.add(transaction);
         }
-        return one;
+        return transaction;
     }
 
     private void skipSpaces() throws IOException {

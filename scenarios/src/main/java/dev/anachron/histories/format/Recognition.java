@@ -159,7 +159,7 @@ public record Recognition(Format format, Layout layout) {
         return text;
     }
 
-    /** Whether it is a log that begins with its test, whose generator may have maps that look like events. */
+    /** Whether the text is a log that begins with its test, whose generator may have maps that look like events. */
     private static boolean isLogOfTest(String text) {
         Matcher test = TEST.matcher(text);
         return test.find() && !OF_PROCESS.matcher(text).region(0, test.start()).find();

@@ -37,19 +37,21 @@ public final class InitialValue {
     public static Optional<String> foundAtZero(List<Operation> operations) {
         Set<String> found = new LinkedHashSet<>();
         Set<String> written = new HashSet<>();
-        for (Operation one : operations) {
-            Command command = one.command();
+        for (Operation operation : operations) {
+            Command command = operation.command();
             Value seen = null;
             Value made = null;
-            if (command instanceof Command.Read) {
-                seen = one.ok() ? one.value() : null;
-            } else if (command instanceof Command.Write write) {
-                made = write.value();
-            } else if (command instanceof Command.CompareAndSet swap) {
-                seen = one.ok() && one.mayChange() ? swap.expected() : null;
-                made = one.mayChange() ? swap.value() : null;
-            } else if (!(command instanceof Command.Delete)) {
-                return Optional.empty();
+            switch (command) {
+                case Command.Read _ -> seen = operation.ok() ? operation.value() : null;
+                case Command.Write write -> made = write.value();
+                case Command.CompareAndSet swap -> {
+                    seen = operation.ok() && operation.mayChange() ? swap.expected() : null;
+                    made = operation.mayChange() ? swap.value() : null;
+                }
+                case Command.Delete _ -> {}
+                default -> {
+                    return Optional.empty();
+                }
             }
             if (Value.NIL.equals(seen)) {
                 return Optional.empty();

@@ -17,7 +17,7 @@ final class LookAlikes {
             "⊥⟂",
             "hℎ");
 
-    /** These take no column. */
+    /** Characters that take no column. */
     private static final String INVISIBLE = "\u00ad\u200b\u200e\u200f\u2060\ufeff";
 
     private static final String LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";

@@ -94,7 +94,7 @@ final class Spellings {
                 ? isAppended(text)
                 : !likeAWord(call)
                         || isPlainText(call)
-                        || text.chars().allMatch(one -> letters.indexOf(one) >= 0);
+                        || text.chars().allMatch(character -> letters.indexOf(character) >= 0);
     }
 
     /** Whether these parts of a text are only the letters of a word. */

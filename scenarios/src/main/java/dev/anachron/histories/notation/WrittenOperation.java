@@ -14,8 +14,8 @@ import java.util.stream.Stream;
  * An operation as a teacher wrote it.
  *
  * @param text the call with its result, which begins at this line and column
- * @param from its beginning, in nanoseconds
- * @param type how it ended: {@code :ok}, {@code :fail} or {@code :info}
+ * @param from when the operation began, in nanoseconds
+ * @param type how the operation ended: {@code :ok}, {@code :fail} or {@code :info}
  * @param version the store's number of a change; empty for none
  */
 record WrittenOperation(
@@ -51,7 +51,7 @@ record WrittenOperation(
         }
     }
 
-    /** Its beginning or its end, as Jepsen would have recorded it. */
+    /** The operation's beginning or end, as Jepsen would have recorded it. */
     Event event(Call call, int process, boolean end) {
         Map<String, Edn> fields = new LinkedHashMap<>();
         fields.put(":process", new Edn.Num(process, line, column));

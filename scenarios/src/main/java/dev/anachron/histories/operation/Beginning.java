@@ -82,16 +82,14 @@ public final class Beginning {
     }
 
     private static ObjectType typeBy(Command command, ObjectType otherwise) {
-        if (command instanceof Command.Add) {
-            return ObjectType.COUNTER;
-        } else if (command instanceof Command.Insert || command instanceof Command.Remove) {
-            return ObjectType.SET;
-        } else if (command instanceof Command.Append append) {
-            return append.item() instanceof Value.Text ? otherwise : ObjectType.LIST_APPEND;
-        } else if (command instanceof Command.Enqueue || command instanceof Command.Dequeue) {
-            return ObjectType.QUEUE;
-        }
-        return command.locks() ? ObjectType.LOCK : otherwise;
+        return switch (command) {
+            case Command.Add _ -> ObjectType.COUNTER;
+            case Command.Insert _, Command.Remove _ -> ObjectType.SET;
+            case Command.Append append ->
+                append.item() instanceof Value.Text ? otherwise : ObjectType.LIST_APPEND;
+            case Command.Enqueue _, Command.Dequeue _ -> ObjectType.QUEUE;
+            default -> command.locks() ? ObjectType.LOCK : otherwise;
+        };
     }
 
     /** The writes of initial values, in alphabetical order of the objects. */

@@ -19,12 +19,12 @@ public final class Drains {
     public static @Nullable NothingLost nothingLost(List<Operation> operations) {
         Map<String, Long> lastNanos = new HashMap<>();
         Set<String> unanswered = new HashSet<>();
-        for (Operation one : operations) {
-            if (one.command() instanceof Command.Dequeue dequeue
+        for (Operation operation : operations) {
+            if (operation.command() instanceof Command.Dequeue dequeue
                     && dequeue.takes() == Command.Dequeue.Takes.ALL) {
-                if (one.ok()) {
-                    lastNanos.put(dequeue.key(), one.invokedNanos());
-                } else if (one.outcome() == Outcome.INFO) {
+                if (operation.ok()) {
+                    lastNanos.put(dequeue.key(), operation.invokedNanos());
+                } else if (operation.outcome() == Outcome.INFO) {
                     unanswered.add(dequeue.key());
                 }
             }

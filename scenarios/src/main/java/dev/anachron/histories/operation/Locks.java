@@ -35,18 +35,18 @@ record Locks(boolean leased, boolean owned) {
         boolean anonymous = false;
         boolean named = true;
         boolean said = false;
-        for (Recorded one : operations) {
-            Edn argument = names.unwrapped(one.argument);
-            if (one.function == Function.ACQUIRE) {
-                said |= one.token != null;
+        for (Recorded operation : operations) {
+            Edn argument = names.unwrapped(operation.argument);
+            if (operation.function == Function.ACQUIRE) {
+                said |= operation.token != null;
                 anonymous |= argument instanceof Edn.Nil;
                 named &= argument instanceof Edn.Str;
                 owners.add(String.valueOf(argument == null ? null : argument.text()));
-                Long token = token(one, names);
+                Long token = token(operation, names);
                 if (token != null) {
                     tokens.add(Long.toString(token));
                 }
-            } else if (one.function == Function.RELEASE && argument != null) {
+            } else if (operation.function == Function.RELEASE && argument != null) {
                 anonymous |= argument instanceof Edn.Nil;
                 named &= argument instanceof Edn.Str;
                 released.add(argument.text());
@@ -59,15 +59,15 @@ record Locks(boolean leased, boolean owned) {
     }
 
     /** The token of a granted lock; null for none. */
-    private static @Nullable Long token(Recorded one, Names names) {
-        if (one.outcome != Outcome.OK || one.function != Function.ACQUIRE) {
+    private static @Nullable Long token(Recorded operation, Names names) {
+        if (operation.outcome != Outcome.OK || operation.function != Function.ACQUIRE) {
             return null;
         }
-        Edn result = names.unwrapped(one.result);
+        Edn result = names.unwrapped(operation.result);
         if (result instanceof Edn.Fields map && map.get(":fence") instanceof Edn.Num fence) {
             return fence.number() == 0 ? null : fence.number(); // Hazelcast's value for no token
         }
-        Edn argument = names.unwrapped(one.argument);
+        Edn argument = names.unwrapped(operation.argument);
         boolean said = argument != null && result != null && argument.text().equals(result.text());
         return result instanceof Edn.Num number && !said ? number.number() : null;
     }
@@ -82,19 +82,19 @@ record Locks(boolean leased, boolean owned) {
         boolean back = false;
         boolean byConnection = true;
         Recorded before = null;
-        for (Recorded one : operations) {
-            Long token = token(one, names);
+        for (Recorded operation : operations) {
+            Long token = token(operation, names);
             if (token == null) {
                 continue;
             }
-            fences |= names.unwrapped(one.result) instanceof Edn.Fields;
-            Long own = last.put(one.process, token);
+            fences |= names.unwrapped(operation.result) instanceof Edn.Fields;
+            Long own = last.put(operation.process, token);
             byConnection &= own == null ? token == 1 : token > own;
             Long earlier = before == null ? null : token(before, names);
-            if (before != null && earlier != null && before.returnedNanos < one.invokedNanos) {
+            if (before != null && earlier != null && before.returnedNanos < operation.invokedNanos) {
                 back |= earlier >= token;
             }
-            before = one;
+            before = operation;
         }
         return back && (fences || !byConnection);
     }
@@ -121,8 +121,8 @@ record Locks(boolean leased, boolean owned) {
     }
 
     /** The answer to an acquisition. */
-    Value granted(Recorded one, Names names) {
-        Long token = token(one, names);
+    Value granted(Recorded operation, Names names) {
+        Long token = token(operation, names);
         return leased ? new Value.Grant(token == null ? 0 : token, 0) : Value.of(true);
     }
 }

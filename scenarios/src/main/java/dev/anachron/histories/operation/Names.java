@@ -25,8 +25,8 @@ record Names(boolean keyed, boolean tupled, boolean quoted, boolean versioned) {
         boolean tupled = tuplesIn(operations);
         Set<String> texts = new HashSet<>();
         Set<String> others = new HashSet<>();
-        for (Recorded one : operations) {
-            Edn key = key(one, tupled);
+        for (Recorded operation : operations) {
+            Edn key = key(operation, tupled);
             if (key instanceof Edn.Str string) {
                 texts.add(string.string());
             } else if (key != null) {
@@ -82,19 +82,19 @@ record Names(boolean keyed, boolean tupled, boolean quoted, boolean versioned) {
         return key instanceof Edn.Str string && !quoted ? string.string() : key.text();
     }
 
-    private static @Nullable Edn key(Recorded one, boolean tupled) {
-        if (one.key != null) {
-            return one.key;
+    private static @Nullable Edn key(Recorded operation, boolean tupled) {
+        if (operation.key != null) {
+            return operation.key;
         }
-        if (one.function == Function.TRANSACTION) {
-            return one.argument instanceof Edn.Vec all
+        if (operation.function == Function.TRANSACTION) {
+            return operation.argument instanceof Edn.Vec all
                             && !all.items().isEmpty()
                             && all.items().get(0) instanceof Edn.Vec micro
                             && micro.items().size() > 1
                     ? micro.items().get(1)
                     : null;
         }
-        return tupled && one.argument instanceof Edn.Vec pair && !pair.items().isEmpty()
+        return tupled && operation.argument instanceof Edn.Vec pair && !pair.items().isEmpty()
                 ? pair.items().get(0)
                 : null;
     }

@@ -25,20 +25,20 @@ record OperationPayload(
     static final String ONLY = "x";
 
     /** Removes the wrapping. */
-    static OperationPayload of(Recorded one, Names names) throws MalformedException {
-        if (one.function == Function.TRANSACTION) {
-            return ofTransaction(one, names);
+    static OperationPayload of(Recorded operation, Names names) throws MalformedException {
+        if (operation.function == Function.TRANSACTION) {
+            return ofTransaction(operation, names);
         }
-        Edn result = one.outcome == Outcome.OK ? one.result : null;
-        if (one.key != null) {
-            agree(one, one.key, one.answeredKey);
-            return agreed(one, names.of(one.key), one.function, one.argument, result);
+        Edn result = operation.outcome == Outcome.OK ? operation.result : null;
+        if (operation.key != null) {
+            agree(operation, operation.key, operation.answeredKey);
+            return agreed(operation, names.of(operation.key), operation.function, operation.argument, result);
         }
         if (names.keyed()) {
-            throw one.place.wrong("this has no :key, which other operations have; expected one");
+            throw operation.place.wrong("this has no :key, which other operations have; expected one");
         }
-        if (one.function == Function.CAS
-                && one.argument instanceof Edn.Vec flat
+        if (operation.function == Function.CAS
+                && operation.argument instanceof Edn.Vec flat
                 && flat.items().size() == 3) {
             List<String> parts = flat.items().stream().map(Edn::shortened).toList();
             throw Edn.expected(
@@ -47,40 +47,40 @@ record OperationPayload(
                             + parts.get(2) + "]]" + (names.tupled() ? "" : ", or [expected new]"));
         }
         if (!names.tupled()) {
-            return agreed(one, ONLY, one.function, one.argument, result);
+            return agreed(operation, ONLY, operation.function, operation.argument, result);
         }
-        if (!(one.argument instanceof Edn.Vec tuple) || tuple.items().size() != 2) {
-            throw Edn.expected(one.argument, "[key value], as the first operation has it");
+        if (!(operation.argument instanceof Edn.Vec tuple) || tuple.items().size() != 2) {
+            throw Edn.expected(operation.argument, "[key value], as the first operation has it");
         }
         Edn key = tuple.items().get(0);
         Edn value = names.unversioned(tuple.items().get(1));
         if (result instanceof Edn.Vec pair && pair.items().size() == 2) {
-            agree(one, key, pair.items().get(0));
+            agree(operation, key, pair.items().get(0));
             return agreed(
-                    one,
+                    operation,
                     names.of(key),
-                    one.function,
+                    operation.function,
                     value,
                     names.unversioned(pair.items().get(1)));
         }
-        if (result != null && one.function.answers()) {
+        if (result != null && operation.function.answers()) {
             throw Edn.expected(
                     result,
                     "[" + Edn.shortened(key) + " value], since its begin in line "
-                            + one.place.line() + " names the object "
+                            + operation.place.line() + " names the object "
                             + Edn.shortened(key));
         }
-        if (result instanceof Edn.Vec && one.function.repeats()) {
-            agree(one, one.argument, result);
+        if (result instanceof Edn.Vec && operation.function.repeats()) {
+            agree(operation, operation.argument, result);
         }
-        return new OperationPayload(one.function, names.of(key), value, null);
+        return new OperationPayload(operation.function, names.of(key), value, null);
     }
 
     /** Reads Elle's {@code [[:append key value]]}. */
-    private static OperationPayload ofTransaction(Recorded one, Names names)
+    private static OperationPayload ofTransaction(Recorded operation, Names names)
             throws MalformedException {
-        List<Edn> asked = micro(one.argument, true);
-        Edn result = one.outcome == Outcome.OK ? one.result : null;
+        List<Edn> asked = micro(operation.argument, true);
+        Edn result = operation.outcome == Outcome.OK ? operation.result : null;
         List<Edn> answered = result == null ? null : micro(result, false);
         Function function = Function.of(asked.get(0).name());
         if (function != Function.READ
@@ -92,9 +92,9 @@ record OperationPayload(
         if (answered == null) {
             return new OperationPayload(function, key, asked.get(2), null);
         }
-        agree(one, asked.get(0), answered.get(0));
-        agree(one, asked.get(1), answered.get(1));
-        return agreed(one, key, function, asked.get(2), answered.get(2));
+        agree(operation, asked.get(0), answered.get(0));
+        agree(operation, asked.get(1), answered.get(1));
+        return agreed(operation, key, function, asked.get(2), answered.get(2));
     }
 
     /**
@@ -102,7 +102,7 @@ record OperationPayload(
      * true or "OK".
      */
     private static OperationPayload agreed(
-            Recorded one, String key, Function function, Edn argument, @Nullable Edn result)
+            Recorded operation, String key, Function function, Edn argument, @Nullable Edn result)
             throws MalformedException {
         boolean answer = result != null
                 && (result.name().equalsIgnoreCase("ok")
@@ -110,7 +110,7 @@ record OperationPayload(
                 && !(denied(result) && !function.mayBeDenied());
         boolean said = !(argument instanceof Edn.Nil) && !(result instanceof Edn.Nil);
         if (function.repeats() && said && !answer) {
-            agree(one, argument, result, "the same, or nil");
+            agree(operation, argument, result, "the same, or nil");
         }
         return new OperationPayload(function, key, argument, result);
     }
@@ -124,18 +124,18 @@ record OperationPayload(
     }
 
     /** Refuses an end that names another object or value than the beginning. */
-    private static void agree(Recorded one, Edn began, @Nullable Edn ended)
+    private static void agree(Recorded operation, Edn began, @Nullable Edn ended)
             throws MalformedException {
-        agree(one, began, ended, "the same");
+        agree(operation, began, ended, "the same");
     }
 
-    private static void agree(Recorded one, Edn began, @Nullable Edn ended, String expected)
+    private static void agree(Recorded operation, Edn began, @Nullable Edn ended, String expected)
             throws MalformedException {
-        if (one.outcome == Outcome.OK && ended != null && !ended.text().equals(began.text())) {
+        if (operation.outcome == Outcome.OK && ended != null && !ended.text().equals(began.text())) {
             throw ended.wrong(
-                    "process " + one.process.name() + " ends its :" + one.function.text() + " with "
+                    "process " + operation.process.name() + " ends its :" + operation.function.text() + " with "
                             + Edn.shortened(ended) + ", but began it with " + Edn.shortened(began)
-                            + " in line " + one.place.line()
+                            + " in line " + operation.place.line()
                             + (composed(ended).equals(composed(began))
                                     ? ". They look alike, but only one has its accent as a separate character"
                                     : "")
@@ -150,15 +150,15 @@ record OperationPayload(
     private static List<Edn> micro(Edn value, boolean asked) throws MalformedException {
         if (value instanceof Edn.Vec all
                 && all.items().size() == 1
-                && all.items().get(0) instanceof Edn.Vec one) {
-            if (one.items().size() == 3) {
-                return one.items();
+                && all.items().get(0) instanceof Edn.Vec micro) {
+            if (micro.items().size() == 3) {
+                return micro.items();
             }
-            if (asked && one.items().size() == 2 && TransactionSyntax.reads(value)) {
+            if (asked && micro.items().size() == 2 && TransactionSyntax.reads(value)) {
                 return List.of(
-                        one.items().get(0),
-                        one.items().get(1),
-                        new Edn.Nil(one.line(), one.column()));
+                        micro.items().get(0),
+                        micro.items().get(1),
+                        new Edn.Nil(micro.line(), micro.column()));
             }
         }
         throw Edn.expected(value, "a transaction of one operation, as [[:r key nil]]");

@@ -81,10 +81,10 @@ public final class Translation {
         this.addsByWriting = (asked == ObjectType.AUTO || asked == ObjectType.SET) && writesAdd();
         if (addsByWriting) {
             recorded.stream()
-                    .filter(one -> one.function == Function.WRITE)
-                    .forEach(one -> one.function = Function.INSERT);
+                    .filter(operation -> operation.function == Function.WRITE)
+                    .forEach(operation -> operation.function = Function.INSERT);
         }
-        recorded.forEach(one -> functions.add(one.function));
+        recorded.forEach(operation -> functions.add(operation.function));
         this.sets = asked == ObjectType.SET
                 || (functions.contains(Function.INSERT)
                         && !functions.contains(Function.ADD)
@@ -99,10 +99,10 @@ public final class Translation {
                 || asked == ObjectType.LIST_APPEND
                 || initial instanceof Edn.Vec
                 || recorded.stream()
-                        .anyMatch(one -> ((one.function == Function.WRITE
-                                                || one.function == Function.PUT_IF_ABSENT)
-                                        && names.unwrapped(one.argument) instanceof Edn.Vec)
-                                || (one.function == Function.CAS && swapsLists(one)));
+                        .anyMatch(operation -> ((operation.function == Function.WRITE
+                                                || operation.function == Function.PUT_IF_ABSENT)
+                                        && names.unwrapped(operation.argument) instanceof Edn.Vec)
+                                || (operation.function == Function.CAS && swapsLists(operation)));
         this.locks = Locks.in(recorded, names);
         this.type = asked == ObjectType.AUTO ? guessed() : asked;
     }
@@ -140,12 +140,12 @@ public final class Translation {
     /** Whether {@code :add} inserts items. Only the reads of the objects that are added to can show it. */
     private boolean areSets() {
         Set<String> addedTo = new HashSet<>();
-        for (Recorded one : recorded) {
-            if (one.function == Function.ADD) {
-                if (!isNumber(names.unwrapped(one.argument))) {
+        for (Recorded operation : recorded) {
+            if (operation.function == Function.ADD) {
+                if (!isNumber(names.unwrapped(operation.argument))) {
                     return true;
                 }
-                addedTo.add(object(one));
+                addedTo.add(object(operation));
             }
         }
         return recorded.stream()
@@ -156,9 +156,9 @@ public final class Translation {
     }
 
     /** The name of an operation's object; empty if it is malformed, which its translation reports. */
-    private String object(Recorded one) {
+    private String object(Recorded operation) {
         try {
-            return OperationPayload.of(one, names).key();
+            return OperationPayload.of(operation, names).key();
         } catch (MalformedException e) {
             return "";
         }
@@ -179,8 +179,8 @@ public final class Translation {
         return result instanceof Edn.Members || (result instanceof Edn.Vec && read.version == null);
     }
 
-    private boolean swapsLists(Recorded one) {
-        return names.unwrapped(one.argument) instanceof Edn.Vec pair
+    private boolean swapsLists(Recorded operation) {
+        return names.unwrapped(operation.argument) instanceof Edn.Vec pair
                 && pair.items().stream().anyMatch(Edn.Vec.class::isInstance);
     }
 
@@ -217,27 +217,27 @@ public final class Translation {
      * of them.
      */
     public void translate() {
-        for (Recorded one : recorded) {
-            if (one.function == Function.TRANSACTION
-                    && one.argument instanceof Edn.Vec all
+        for (Recorded operation : recorded) {
+            if (operation.function == Function.TRANSACTION
+                    && operation.argument instanceof Edn.Vec all
                     && all.items().size() > 1) {
                 findings.add(all, several(all.items().size()));
                 return;
             }
         }
-        for (Recorded one : recorded) {
+        for (Recorded call : recorded) {
             if (findings.full()) {
                 return;
             }
             try {
-                if (!type.knows(one.function)) {
-                    throw one.place.wrong(type.refusal(one.function));
+                if (!type.knows(call.function)) {
+                    throw call.place.wrong(type.refusal(call.function));
                 }
-                OperationPayload said = OperationPayload.of(one, names);
-                if (one.function == Function.DRAIN) {
-                    drained(one, said);
+                OperationPayload said = OperationPayload.of(call, names);
+                if (call.function == Function.DRAIN) {
+                    drained(call, said);
                 } else {
-                    add(one, command(one, said), said);
+                    add(call, command(call, said), said);
                 }
             } catch (MalformedException e) {
                 findings.add(e);
@@ -268,9 +268,9 @@ public final class Translation {
     }
 
     /** Adds one removal for each item that was removed together, and a last one that finds nothing. */
-    private void drained(Recorded one, OperationPayload said) throws MalformedException {
+    private void drained(Recorded operation, OperationPayload said) throws MalformedException {
         if (type != ObjectType.UNORDERED_QUEUE) {
-            throw one.place.wrong(
+            throw operation.place.wrong(
                     "a :drain in a history that has other objects than queues; expected only "
                             + ":enqueue, :dequeue and :drain");
         }
@@ -280,63 +280,63 @@ public final class Translation {
                 ? List.of()
                 : Values.each(result, "a list of what came out", item -> item);
         for (Edn item : items) {
-            add(one, take, one.outcome, Values.queued(item));
+            add(operation, take, operation.outcome, Values.queued(item));
         }
-        add(one, take, one.outcome, Value.NIL);
+        add(operation, take, operation.outcome, Value.NIL);
     }
 
-    private void add(Recorded one, Command command, OperationPayload said)
+    private void add(Recorded operation, Command command, OperationPayload said)
             throws MalformedException {
-        if (foundNothing(one)) {
-            add(one, command, Outcome.OK, Value.NIL);
+        if (foundNothing(operation)) {
+            add(operation, command, Outcome.OK, Value.NIL);
             return;
         }
-        boolean locks = one.function == Function.ACQUIRE || one.function == Function.RELEASE;
-        if (locks && one.outcome == Outcome.OK && OperationPayload.denied(said.result())) {
-            add(one, command, Outcome.FAIL, Value.NIL);
+        boolean locks = operation.function == Function.ACQUIRE || operation.function == Function.RELEASE;
+        if (locks && operation.outcome == Outcome.OK && OperationPayload.denied(said.result())) {
+            add(operation, command, Outcome.FAIL, Value.NIL);
             return;
         }
-        boolean refused = refused(one, said);
+        boolean refused = refused(operation, said);
         add(
-                one,
+                operation,
                 command,
-                refused ? Outcome.OK : one.outcome,
-                refused ? Value.of(false) : value(one, said, command));
+                refused ? Outcome.OK : operation.outcome,
+                refused ? Value.of(false) : value(operation, said, command));
     }
 
-    private void add(Recorded one, Command command, Outcome outcome, Value value) {
+    private void add(Recorded operation, Command command, Outcome outcome, Value value) {
         operations.add(new Operation(
                 operations.size(),
-                party(one.client instanceof Edn.Str name ? name.string() : one.process.text()),
-                one.process.number(),
+                party(operation.client instanceof Edn.Str name ? name.string() : operation.process.text()),
+                operation.process.number(),
                 command,
-                one.invokedNanos,
-                one.returnedNanos,
+                operation.invokedNanos,
+                operation.returnedNanos,
                 outcome,
                 value,
-                version(one),
+                version(operation),
                 Version.NONE,
-                one.node == null ? null : party(one.node)));
-        lines.add(one.place.line());
+                operation.node == null ? null : party(operation.node)));
+        lines.add(operation.place.line());
     }
 
-    /** These errors are answers: the queue is empty, or the object has no value. */
-    private static boolean foundNothing(Recorded one) {
-        return one.function == Function.DEQUEUE
-                ? ":empty".equals(one.error)
-                : one.function == Function.READ
-                        && one.outcome == Outcome.FAIL
-                        && one.error != null
-                        && NO_SUCH_KEY.matcher(one.error).find();
+    /** Whether the error is really an answer: the queue is empty, or the object has no value. */
+    private static boolean foundNothing(Recorded operation) {
+        return operation.function == Function.DEQUEUE
+                ? ":empty".equals(operation.error)
+                : operation.function == Function.READ
+                        && operation.outcome == Outcome.FAIL
+                        && operation.error != null
+                        && NO_SUCH_KEY.matcher(operation.error).find();
     }
 
     private NodeId party(String name) {
         return parties.computeIfAbsent(name, NodeId::new);
     }
 
-    private static Version version(Recorded one) {
+    private static Version version(Recorded operation) {
         Version version =
-                one.version instanceof Edn.Str said ? JsonHistory.version(said.string()) : null;
+                operation.version instanceof Edn.Str said ? JsonHistory.version(said.string()) : null;
         return version == null ? Version.NONE : version;
     }
 
@@ -344,33 +344,33 @@ public final class Translation {
      * Whether the condition was not met, which is an answer. A failure alone only means that
      * nothing happened.
      */
-    private static boolean refused(Recorded one, OperationPayload said) {
-        if (!one.function.conditional() || one.outcome == Outcome.INFO) {
+    private static boolean refused(Recorded operation, OperationPayload said) {
+        if (!operation.function.conditional() || operation.outcome == Outcome.INFO) {
             return false;
         }
-        if (one.outcome == Outcome.OK) {
+        if (operation.outcome == Outcome.OK) {
             return OperationPayload.denied(said.result())
                     && !OperationPayload.denied(said.argument());
         }
-        return (one.returned != null && one.returned.text().equals("false"))
-                || (one.error != null && DIFFERED.matcher(one.error).find());
+        return (operation.returned != null && operation.returned.text().equals("false"))
+                || (operation.error != null && DIFFERED.matcher(operation.error).find());
     }
 
-    private Command command(Recorded one, OperationPayload said) throws MalformedException {
+    private Command command(Recorded operation, OperationPayload said) throws MalformedException {
         String key = said.key();
         Edn argument = said.argument();
         return switch (said.function()) {
             case READ -> reads.computeIfAbsent(key, Command.Read::new);
             case WRITE ->
                 new Command.Write(
-                        key, ofTexts ? Values.list(argument) : Values.of(argument), token(one));
+                        key, ofTexts ? Values.list(argument) : Values.of(argument), token(operation));
             case CAS -> Values.swap(key, argument);
             case ADD ->
                 sets
                         ? new Command.Insert(key, Values.of(argument))
-                        : added(key, Values.number(argument), one);
-            case INCREMENT -> added(key, step(argument), one);
-            case DECREMENT -> added(key, -step(argument), one);
+                        : added(key, Values.number(argument), operation);
+            case INCREMENT -> added(key, step(argument), operation);
+            case DECREMENT -> added(key, -step(argument), operation);
             case INSERT -> new Command.Insert(key, Values.of(argument));
             case REMOVE -> new Command.Remove(key, Values.of(argument));
             case APPEND ->
@@ -383,21 +383,21 @@ public final class Translation {
             case DEQUEUE -> type.dequeue(key);
             case GENERATE ->
                 new Command.PutIfAbsent(
-                        said.result() == null ? NONE : said.result().text(), one.process.number());
+                        said.result() == null ? NONE : said.result().text(), operation.process.number());
             case DRAIN, TRANSACTION -> throw new AssertionError("said before");
         };
     }
 
     /** An addition to a counter, whose sum must stay a 64-bit number, whichever additions took effect. */
-    private Command added(String key, long number, Recorded one) throws MalformedException {
+    private Command added(String key, long number, Recorded operation) throws MalformedException {
         long size = number == Long.MIN_VALUE ? Long.MAX_VALUE : Math.abs(number);
         long before = counted.getOrDefault(key, 0L);
         if (before > Long.MAX_VALUE - size) {
-            throw one.place.wrong(
+            throw operation.place.wrong(
                     "with this addition a sum may leave the range of 64-bit numbers; expected smaller numbers");
         }
         counted.put(key, before + size);
-        return new Command.Add(key, number, one.returned != null);
+        return new Command.Add(key, number, operation.returned != null);
     }
 
     private static Value queued(Edn item) throws MalformedException {
@@ -405,31 +405,31 @@ public final class Translation {
         return Values.queued(item);
     }
 
-    private static long token(Recorded one) throws MalformedException {
-        return one.token == null ? Command.Write.NO_TOKEN : Values.number(one.token);
+    private static long token(Recorded operation) throws MalformedException {
+        return operation.token == null ? Command.Write.NO_TOKEN : Values.number(operation.token);
     }
 
     private static long step(Edn argument) throws MalformedException {
         return argument instanceof Edn.Nil ? 1 : Values.number(argument);
     }
 
-    private Value value(Recorded one, OperationPayload said, Command command)
+    private Value value(Recorded operation, OperationPayload said, Command command)
             throws MalformedException {
-        if (one.outcome != Outcome.OK) {
+        if (operation.outcome != Outcome.OK) {
             return Value.NIL;
         }
         if (command.conditional()) {
             return Value.of(true);
         }
         if (command instanceof Command.Add) {
-            return one.returned == null ? Value.NIL : Values.of(one.returned);
+            return operation.returned == null ? Value.NIL : Values.of(operation.returned);
         }
         Edn result = said.result();
         if (result == null || !command.answers()) {
             return Value.NIL;
         }
         if (command instanceof Command.Acquire) {
-            return locks.granted(one, names);
+            return locks.granted(operation, names);
         }
         return command instanceof Command.Read ? read(result) : Values.queued(result);
     }

@@ -57,7 +57,7 @@ final class Increments {
 
     private void tries(@Nullable Edn key, int number) {
         if (key instanceof Edn.Fields) { // a result without an invocation
-            each(key, (one, _) -> tried.merge(one, number, Integer::sum));
+            each(key, (counter, _) -> tried.merge(counter, number, Integer::sum));
         } else if (key != null) {
             tried.merge(micro.keyOf(key), number, Integer::sum);
         }

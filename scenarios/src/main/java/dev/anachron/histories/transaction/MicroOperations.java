@@ -54,20 +54,22 @@ final class MicroOperations {
             return; // named when it ends
         }
         for (Edn item : all.items()) {
-            List<Edn> one = items(item);
-            Kind kind = TransactionSyntax.kind(one.get(0).name());
-            if (kind == Kind.WRITE && asked == Workload.LIST_APPEND) {
-                throw Edn.expected(
-                        one.get(0),
-                        ":append, since --model " + Workload.LIST_APPEND.text() + " was given");
-            } else if (kind == Kind.WRITE) {
-                shapes.writes(keyOf(one.get(1)), one.get(1), one.get(0));
-            } else if (kind == Kind.APPEND && registers) {
-                throw Edn.expected(
-                        one.get(0),
-                        ":w, since --model " + Workload.REGISTERS.text() + " was given");
+            List<Edn> parts = items(item);
+            Kind kind = TransactionSyntax.kind(parts.get(0).name());
+            if (kind == Kind.WRITE) {
+                if (asked == Workload.LIST_APPEND) {
+                    throw Edn.expected(
+                            parts.get(0),
+                            ":append, since --model " + Workload.LIST_APPEND.text() + " was given");
+                }
+                shapes.writes(keyOf(parts.get(1)), parts.get(1), parts.get(0));
             } else if (kind == Kind.APPEND) {
-                shapes.appends(keyOf(one.get(1)), one.get(1), one.get(0));
+                if (registers) {
+                    throw Edn.expected(
+                            parts.get(0),
+                            ":w, since --model " + Workload.REGISTERS.text() + " was given");
+                }
+                shapes.appends(keyOf(parts.get(1)), parts.get(1), parts.get(0));
             }
         }
     }
@@ -89,26 +91,26 @@ final class MicroOperations {
         }
         for (int i = 0; i < asked.size(); i++) {
             List<Edn> begun = items(asked.get(i));
-            List<Edn> one = items(answered.get(i));
+            List<Edn> parts = items(answered.get(i));
             Kind kind =
                     begun.isEmpty() ? null : TransactionSyntax.kind(begun.get(0).name());
             if (kind == null || begun.size() < (kind.writes() ? 3 : 2) || begun.size() > 3) {
                 throw Edn.expected(asked.get(i), EXPECTED);
             }
-            if (one.size() > 3) {
+            if (parts.size() > 3) {
                 throw Edn.expected(answered.get(i), EXPECTED);
             }
-            agree(begun, one, answered.get(i));
-            if (one.size() < 3 && ended != null) {
+            agree(begun, parts, answered.get(i));
+            if (parts.size() < 3 && ended != null) {
                 throw Edn.expected(
                         answered.get(i), "[:r key value] with the value that was read, or nil");
             }
-            Edn value = one.size() < 3 ? null : one.get(2);
+            Edn value = parts.size() < 3 ? null : parts.get(2);
             if (ids != null && value != null && (kind.writes() || ended != null)) {
                 lists |= kind == Kind.APPEND;
-                ids.add(i, kind, keyOf(one.get(1)), value);
+                ids.add(i, kind, keyOf(parts.get(1)), value);
             } else {
-                add(kind, one.get(1), value, ended != null);
+                add(kind, parts.get(1), value, ended != null);
             }
         }
     }
@@ -134,10 +136,10 @@ final class MicroOperations {
         }
     }
 
-    private static boolean same(Edn one, Edn other) {
-        return (one instanceof Edn.Num number && other instanceof Edn.Num another)
+    private static boolean same(Edn first, Edn second) {
+        return (first instanceof Edn.Num number && second instanceof Edn.Num another)
                 ? number.number() == another.number()
-                : one.canonical().equals(other.canonical());
+                : first.canonical().equals(second.canonical());
     }
 
     private void add(Kind kind, Edn name, @Nullable Edn value, boolean answered)

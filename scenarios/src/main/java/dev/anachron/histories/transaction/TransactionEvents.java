@@ -1,5 +1,6 @@
 package dev.anachron.histories.transaction;
 
+import java.util.Comparator;
 import dev.anachron.check.txn.Transactions;
 import dev.anachron.check.txn.TransactionsBuilder;
 import dev.anachron.histories.KnownOrder;
@@ -130,10 +131,10 @@ public final class TransactionEvents implements Events {
             returns.forEach(Runnable::run);
         }
         List<Open> left = new ArrayList<>(open.values());
-        left.sort((one, other) -> Integer.compare(one.transaction, other.transaction));
-        for (Open one : left) {
-            builder.operationsOf(one.transaction);
-            add(one.began, null);
+        left.sort(Comparator.comparingInt(running -> running.transaction));
+        for (Open running : left) {
+            builder.operationsOf(running.transaction);
+            add(running.began, null);
         }
         return builder.build();
     }
@@ -227,32 +228,32 @@ public final class TransactionEvents implements Events {
     }
 
     private void ended(Client client, Outcome outcome, Event event) {
-        Open one = open.remove(client.number());
-        if (one == null && missed) {
+        Open running = open.remove(client.number());
+        if (running == null && missed) {
             return;
         }
-        if (one == null) {
+        if (running == null) {
             findings.add(event.place(), client.endsNothing(event));
             return;
         }
-        String begun = one.began.functionName();
+        String begun = running.began.functionName();
         if (event.function() != null && !event.functionName().equals(begun)) {
             findings.add(
                     event.function(),
                     client.endsAnother(
-                            event.functionName(), begun, one.began.place().line()));
+                            event.functionName(), begun, running.began.place().line()));
         }
-        records.ended(one.transaction, outcome, event, place);
+        records.ended(running.transaction, outcome, event, place);
         if (timed) {
-            returned(one, outcome, event);
+            returned(running, outcome, event);
         } else {
-            returns.add(() -> returned(one, outcome, event));
+            returns.add(() -> returned(running, outcome, event));
         }
     }
 
-    private void returned(Open one, Outcome outcome, Event event) {
-        builder.returned(one.transaction, outcome);
-        add(withLateValues(one.began, event), outcome == Outcome.OK ? event : null);
+    private void returned(Open running, Outcome outcome, Event event) {
+        builder.returned(running.transaction, outcome);
+        add(withLateValues(running.began, event), outcome == Outcome.OK ? event : null);
     }
 
     private Event withLateValues(Event began, Event ended) {

@@ -21,11 +21,11 @@ import java.util.stream.Stream;
  * A setting that an exercise allows readers to change.
  *
  * @param path as in {@code --set}
- * @param values its values in words: {@code none, async, blocking}, {@code a whole number}
+ * @param values the possible values in words: {@code none, async, blocking}, {@code a whole number}
  * @param meaning one sentence
  */
 public record AllowedSetting(String path, String values, String meaning) {
-    /** Those that the exercise allows. */
+    /** The settings that the exercise allows. */
     public static List<AllowedSetting> of(Exercise exercise, Setup setup) {
         return byPath(setup).entrySet().stream()
                 .filter(entry -> exercise.allows(entry.getKey()))

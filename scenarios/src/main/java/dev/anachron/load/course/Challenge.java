@@ -59,7 +59,7 @@ public record Challenge(
     public boolean isBeaten(List<String> chosen) {
         return beaten.stream()
                 .map(combinations()::get)
-                .anyMatch(one -> Set.copyOf(one).equals(Set.copyOf(chosen)));
+                .anyMatch(solution -> Set.copyOf(solution).equals(Set.copyOf(chosen)));
     }
 
     public Challenge withBeaten(List<Integer> numbers) {

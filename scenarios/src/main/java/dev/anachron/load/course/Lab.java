@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A lab of a course: scenarios with points, which students do not see.
  *
- * @param name its name
+ * @param name the lab's name
  * @param secret determines the seeds, together with the student's name
  * @param tasks the tasks, each of which builds on the ones before
  */

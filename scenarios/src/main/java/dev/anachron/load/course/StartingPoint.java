@@ -26,7 +26,7 @@ public final class StartingPoint {
     /**
      * The text of that scenario.
      *
-     * @param variant its name; empty for the scenario as written
+     * @param variant the variant's name; empty for the scenario as written
      * @throws InvalidScenarioException when the scenario cannot be loaded, or has no such variant
      */
     public static String of(Source source, String variant) throws InvalidScenarioException {

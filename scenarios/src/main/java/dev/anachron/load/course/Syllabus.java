@@ -41,13 +41,13 @@ public record Syllabus(
     /**
      * A lesson about one scenario.
      *
-     * @param scenario its name
+     * @param scenario the name of the lesson's scenario
      * @param part the part of the course that begins with this lesson; empty if it belongs to the one before
      * @param teaches what readers know afterwards
      * @param start the variant in which the exercises begin; empty for the scenario as written
      * @param exercises for readers who have seen it
      * @param questions for an exam or an interview
-     * @param steps its {@link LessonScript}; null if the lesson is the scenario's own questions
+     * @param steps the lesson's {@link LessonScript}; null if the lesson is the scenario's own questions
      */
     public record Lesson(
             String scenario,

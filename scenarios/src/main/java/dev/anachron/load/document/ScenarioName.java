@@ -40,9 +40,9 @@ public final class ScenarioName {
         StringBuilder spelt = new StringBuilder();
         boolean lostLetters = false;
         for (int i = 0; i < written.length(); i++) {
-            char one = written.charAt(i);
-            String spelling = spelling(one);
-            lostLetters |= spelling.equals("-") && Character.isLetterOrDigit(one);
+            char character = written.charAt(i);
+            String spelling = spelling(character);
+            lostLetters |= spelling.equals("-") && Character.isLetterOrDigit(character);
             spelt.append(spelling);
         }
         String name = trimmed(spelt.toString().replaceAll("[^A-Za-z0-9._]+", "-"));

@@ -202,8 +202,8 @@ public final class ScenarioReader {
     /**
      * A variant as written.
      *
-     * @param name its name
-     * @param tree its changes by path; null for the scenario as written
+     * @param name the variant's name
+     * @param tree the variant's changes by path; null for the scenario as written
      */
     public record Plan(String name, @Nullable Entry tree) {
         public boolean isBase() {

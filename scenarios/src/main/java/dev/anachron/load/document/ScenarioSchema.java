@@ -96,8 +96,8 @@ public final class ScenarioSchema {
 
     List<Key> settingsOf(String protocol) {
         return catalogues.protocols().stream()
-                .filter(one -> one.name().equals(protocol))
-                .flatMap(one -> SettingsReader.keys(one.settings()).stream())
+                .filter(candidate -> candidate.name().equals(protocol))
+                .flatMap(candidate -> SettingsReader.keys(candidate.settings()).stream())
                 .toList();
     }
 
@@ -158,7 +158,7 @@ public final class ScenarioSchema {
             measures.add(new Key(measure.name(), measure.summary()));
         }
         JsonObject schema = JsonSchema.of(Syntax.keys(others, measures));
-        // These names have any duration or client in them: fresh-at.25ms, latency.write.max@ben.
+        // The name of a measure may contain any duration or client: fresh-at.25ms, latency.write.max@ben.
         JsonObject patterns = schema.putObject("patternProperties");
         patterns.putObject("^fresh-at\\.\\d|@");
         patterns.putObject("^latency\\.(read|write)\\.(answered|sent|offered)\\.|^ok-fraction");

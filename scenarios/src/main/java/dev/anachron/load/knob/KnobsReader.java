@@ -205,8 +205,8 @@ public final class KnobsReader {
     private @Nullable Tree valueAt(@Nullable Tree written, String path) {
         SourcePosition place = written == null ? root.place() : written.place();
         Tree common = null;
-        for (String one : AllClients.expanded(root, path)) {
-            Tree value = singleValueAt(place, one);
+        for (String expanded : AllClients.expanded(root, path)) {
+            Tree value = singleValueAt(place, expanded);
             if (value == null) {
                 return null;
             }

@@ -163,7 +163,7 @@ public final class MaelstromScenario {
             case ECHO -> "{ register: { reads: 0% } }";
             case UNIQUE_IDS -> "unique-ids";
             case BROADCAST, G_SET -> "{ cart: { reads: 50%, removals: 0% } }";
-            // Its generator drops the negative half of the additions.
+            // Maelstrom's generator drops the negative half of the additions.
             case G_COUNTER -> "{ counter: { reads: 67%, sums: false, deltas: 0..4 } }";
             case PN_COUNTER -> "{ counter: { sums: false, deltas: -5..4 } }";
             case LIN_KV -> "{ register: { keys: " + keys.count() + ", cas: 67% } }";

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * A file with more values than a scenario can hold, reduced to the means of equal slices of its sorted values. That keeps the
  * mean, and each percentile to a hundredth of a percent.
  *
- * @param notices those from reading the file
+ * @param notices the notices from reading the file
  */
 record LargeFile(Version version, int count, List<Long> nanos, Problems notices) {
     /** A command loads its scenario many times, and reading a million values takes seconds. */
@@ -78,7 +78,7 @@ record LargeFile(Version version, int count, List<Long> nanos, Problems notices)
         return new Tree.Items(
                 place,
                 nanos.stream()
-                        .<Tree>map(nano -> new Tree.Scalar(place, nano + "ns"))
+                        .<Tree>map(duration -> new Tree.Scalar(place, duration + "ns"))
                         .toList());
     }
 }

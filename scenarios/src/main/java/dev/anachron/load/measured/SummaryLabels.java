@@ -20,7 +20,7 @@ final class SummaryLabels {
 
     /** A label such as {@code Max} may be the name of a host, so it counts only below all measurements. */
     static boolean matches(String label, boolean belowMeasurements) {
-        if (label.chars().allMatch(one -> Character.isDigit(one) || one == '.')) {
+        if (label.chars().allMatch(character -> Character.isDigit(character) || character == '.')) {
             return false;
         }
         String plain =

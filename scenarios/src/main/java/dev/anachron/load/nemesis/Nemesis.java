@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * draws its faults from the seed before the run begins; then they are like any others.
  *
  * @param fromNanos the beginning of the havoc
- * @param havocNanos its duration
+ * @param havocNanos the duration of the havoc
  * @param kinds the permitted kinds by name, each with the ranges of its settings
  * @param every the time from one strike to the next
  * @param atOnce the greatest number of strikes at the same time

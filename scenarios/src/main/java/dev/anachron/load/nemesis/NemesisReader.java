@@ -97,7 +97,7 @@ public final class NemesisReader {
      * The nemesis; null if there is a problem.
      *
      * @param durationNanos the duration of the run
-     * @param shards its shards, if the swarm does not choose the number of nodes
+     * @param shards the cluster's shards, if the swarm does not choose the number of nodes
      */
     public static @Nullable Nemesis read(
             Tree tree, long durationNanos, Shards shards, Problems problems) {

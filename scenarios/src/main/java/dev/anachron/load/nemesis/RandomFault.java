@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param when the event for which it waits; null to strike at once
  * @param until the event that ends it early; null for none
- * @param forNanos its duration; {@code SimTime.NEVER} for none
+ * @param forNanos the fault's duration; {@code SimTime.NEVER} for none
  * @param argument the value of the kind's key, as {@link Trees#of} takes it
  */
 public record RandomFault(

@@ -60,7 +60,7 @@ public enum RandomFaultKind {
         this.settings = List.of(settings);
     }
 
-    /** Its key in {@code faults}. */
+    /** The key of this kind in {@code faults}. */
     public String text() {
         return text;
     }

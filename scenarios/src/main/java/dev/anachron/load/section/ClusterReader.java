@@ -341,11 +341,11 @@ public final class ClusterReader {
             int nodes = shard.nodes().size();
             String size = (shards.divided() ? "a shard of " : "a cluster of ")
                     + Counts.of(nodes, "node") + " for protocol '" + protocol.name() + "'; ";
-            for (Objection one : protocol.objections(cluster.deployment(shard), new Demand.Run())) {
+            for (Objection objection : protocol.objections(cluster.deployment(shard), new Demand.Run())) {
                 all.add(
-                        one.setting().equals(Objection.NODES)
-                                ? new Objection(Objection.NODES, size + one.expected())
-                                : one);
+                        objection.setting().equals(Objection.NODES)
+                                ? new Objection(Objection.NODES, size + objection.expected())
+                                : objection);
             }
         }
         return Collections.unmodifiableList(all);

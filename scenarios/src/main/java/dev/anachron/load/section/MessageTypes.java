@@ -79,7 +79,7 @@ public final class MessageTypes {
                 .toList();
     }
 
-    /** Those of all these variants. */
+    /** The types of messages between the nodes of all these variants. */
     public static List<String> ofNodes(List<Scenario.Variant> variants) {
         return variants.stream()
                 .flatMap(variant -> ofNodes(variant.setup().cluster().protocol()).stream())

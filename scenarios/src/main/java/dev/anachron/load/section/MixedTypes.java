@@ -52,7 +52,7 @@ final class MixedTypes {
 
     private final Map<String, List<Step>> steps = new LinkedHashMap<>();
 
-    /** @param place that of the object's key */
+    /** @param place where the object's key is written */
     void add(Command command, SourcePosition place) {
         Type.of(command.getClass())
                 .ifPresent(type -> steps.computeIfAbsent(command.key(), key -> new ArrayList<>())

@@ -26,7 +26,7 @@ public record Parties(
         boolean certain,
         SortedMap<String, List<String>> regions,
         Shards shards) {
-    /** The same parties with their regions. */
+    /** A copy that knows the regions of the parties. */
     public Parties in(SortedMap<String, List<String>> places) {
         return new Parties(nodes, clients, groups, certain, places, shards);
     }

@@ -66,7 +66,7 @@ public final class SetupValues {
             "guarantee",
             "when-behind");
 
-    /** These decide it, too, if the node that a client asks may answer by itself. */
+    /** Further keys that decide what a read returns, if the node that a client asks may answer by itself. */
     private static final List<String> OF_WEAK_READS = List.of("sees", "other-regions", "routing");
 
     private static final List<Setting.Kind> TIMINGS = List.of(
@@ -110,9 +110,9 @@ public final class SetupValues {
         part(cluster, "disk").entries().forEach(entry -> all.add(Rank.STATED, "", "disk ", entry));
         part(whole, "disk").entries().forEach(entry -> all.add(Rank.DEFAULT, "", "disk ", entry));
         all.add(Rank.DEFAULT, "", "disk sync", "always");
-        for (Entry one : part(cluster, "clocks").entries()) {
-            String node = one.key().equals("all") ? "all nodes" : one.key();
-            all.add(Rank.STATED, node, "clock", all.text(one.value(), false));
+        for (Entry field : part(cluster, "clocks").entries()) {
+            String node = field.key().equals("all") ? "all nodes" : field.key();
+            all.add(Rank.STATED, node, "clock", all.text(field.value(), false));
         }
         all.others("", cluster);
         all.others("", part(written, "network"));
@@ -234,22 +234,22 @@ public final class SetupValues {
                 .filter(setting -> !acting.contains(setting))
                 .map(Setting::name)
                 .toList();
-        for (Entry one : written.entries()) {
-            if (skipsJointConsensus(one)) {
-                add(Rank.STATED, "", one.key(), "all at once");
-            } else if (!idle.contains(one.key()) || !versions.isEmpty()) {
-                addWritten(one, versions);
+        for (Entry field : written.entries()) {
+            if (skipsJointConsensus(field)) {
+                add(Rank.STATED, "", field.key(), "all at once");
+            } else if (!idle.contains(field.key()) || !versions.isEmpty()) {
+                addWritten(field, versions);
             }
         }
         resolved.entries().stream()
                 .filter(entry -> !idle.contains(entry.key()) && effects.mayHaveEffect(entry))
                 .forEach(entry -> addDefault(entry.key(), text(entry.value(), false)));
-        for (Setting one : acting) {
+        for (Setting setting : acting) {
             addDefault(
-                    one.name(),
-                    DefaultTimeouts.text(one, setup.cluster().settings()).replace("..", "–"));
-            if (one.kind() == Setting.Kind.NAMES) {
-                add(Rank.ABSENT, "", one.name(), "none");
+                    setting.name(),
+                    DefaultTimeouts.text(setting, setup.cluster().settings()).replace("..", "–"));
+            if (setting.kind() == Setting.Kind.NAMES) {
+                add(Rank.ABSENT, "", setting.name(), "none");
             }
         }
     }
@@ -280,8 +280,8 @@ public final class SetupValues {
         return !hasSystem
                 && topic("", setting.key()) == Topic.TIMING
                 && setup.cluster().protocol().settings().stream()
-                        .anyMatch(one -> one.name().equals(setting.key())
-                                && one.fallback().equals(Tree.textOf(setting.value())))
+                        .anyMatch(candidate -> candidate.name().equals(setting.key())
+                                && candidate.fallback().equals(Tree.textOf(setting.value())))
                 && new DefaultTimeouts(setup.cluster(), setup.network().topology())
                                 .amongNodesNanos()
                         <= ONE_ROOM_NANOS;
@@ -337,9 +337,9 @@ public final class SetupValues {
     }
 
     private void others(String party, Mapping written) {
-        for (Entry one : written.entries()) {
-            if (!SAID_OTHERWISE.contains(one.key())) {
-                add(STATED.contains(one.key()) ? Rank.STATED : Rank.BACKGROUND, party, "", one);
+        for (Entry entry : written.entries()) {
+            if (!SAID_OTHERWISE.contains(entry.key())) {
+                add(STATED.contains(entry.key()) ? Rank.STATED : Rank.BACKGROUND, party, "", entry);
             }
         }
     }

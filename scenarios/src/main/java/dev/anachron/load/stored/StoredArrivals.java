@@ -51,12 +51,12 @@ final class StoredArrivals {
         });
     }
 
-    private Entry change(Entry one) {
-        List<String> path = Changes.split(one.key());
+    private Entry change(Entry entry) {
+        List<String> path = Changes.split(entry.key());
         if (!path.getFirst().equals("clients")) {
-            return one;
+            return entry;
         }
-        return valued(one, each(one.value(), value -> {
+        return valued(entry, each(entry.value(), value -> {
             if (path.size() <= 2) {
                 return value instanceof Mapping client ? client(client) : value;
             }
@@ -109,15 +109,15 @@ final class StoredArrivals {
                 : change.apply(tree);
     }
 
-    private static Entry inside(Entry one, UnaryOperator<Entry> change) {
-        return one.value() instanceof Mapping map ? valued(one, entries(map, change)) : one;
+    private static Entry inside(Entry entry, UnaryOperator<Entry> change) {
+        return entry.value() instanceof Mapping map ? valued(entry, entries(map, change)) : entry;
     }
 
     private static Mapping entries(Mapping map, UnaryOperator<Entry> change) {
         return new Mapping(map.place(), map.entries().stream().map(change).toList());
     }
 
-    private static Entry valued(Entry one, Tree value) {
-        return new Entry(one.place(), one.key(), value);
+    private static Entry valued(Entry entry, Tree value) {
+        return new Entry(entry.place(), entry.key(), value);
     }
 }

@@ -98,7 +98,7 @@ public final class StoredScenario {
                 : TreeWriter.write(today);
     }
 
-    /** Without the mistakes that format 1 accepted. */
+    /** The scenario without the mistakes that format 1 accepted. */
     private static Mapping corrected(Source source, Mapping stored, Problems notices) {
         if (stored.find("sweep") == null && problems(source, stored).isEmpty()) {
             return stored;

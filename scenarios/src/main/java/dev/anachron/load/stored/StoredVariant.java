@@ -81,17 +81,17 @@ record StoredVariant(Mapping tree, long seed, Problems notices) {
         Mapping cluster = section(tree, CLUSTER);
         Mapping stored = section(cluster, SETTINGS);
         Mapping settings = stored;
-        for (Entry one : stored.entries()) {
-            if (one.key().equals(ELECTION_TIMEOUT) && stored.find(SYNC_LIMIT) == null) {
-                changes.notice(one.place(), "'" + one.key() + "' is read as '" + SYNC_LIMIT + "'");
+        for (Entry entry : stored.entries()) {
+            if (entry.key().equals(ELECTION_TIMEOUT) && stored.find(SYNC_LIMIT) == null) {
+                changes.notice(entry.place(), "'" + entry.key() + "' is read as '" + SYNC_LIMIT + "'");
                 settings = with(
-                        settings.without(one.key()),
+                        settings.without(entry.key()),
                         SYNC_LIMIT,
-                        new Scalar(one.value().place(), least(Tree.textOf(one.value()))));
+                        new Scalar(entry.value().place(), least(Tree.textOf(entry.value()))));
             } else if (List.of(ELECTION_TIMEOUT, "check-quorum", "pre-vote", "session-wait")
-                    .contains(one.key())) {
-                changes.notice(one.place(), "'" + one.key() + "' has no effect, and is left out");
-                settings = settings.without(one.key());
+                    .contains(entry.key())) {
+                changes.notice(entry.place(), "'" + entry.key() + "' has no effect, and is left out");
+                settings = settings.without(entry.key());
             }
         }
         return settings.equals(stored)
@@ -186,15 +186,15 @@ record StoredVariant(Mapping tree, long seed, Problems notices) {
     /** A promise that does not apply to logs could be expected of them, and got a verdict without meaning. */
     private StoredVariant withoutForeignPromises(Collection<Problem> problems) {
         Mapping expect = section(tree, "expect");
-        for (Entry one : expect.entries()) {
-            if (isRefused(one.place(), problems)
+        for (Entry entry : expect.entries()) {
+            if (isRefused(entry.place(), problems)
                     && Checkers.all().stream()
                             .anyMatch(checker ->
-                                    checker.name().equals(PromiseNouns.name(one.key())))) {
+                                    checker.name().equals(PromiseNouns.name(entry.key())))) {
                 notices.notice(
-                        one.place(),
-                        "'" + one.key() + "' does not apply to this data, and is left out");
-                expect = expect.without(one.key());
+                        entry.place(),
+                        "'" + entry.key() + "' does not apply to this data, and is left out");
+                expect = expect.without(entry.key());
             }
         }
         return changed("expect", expect);
@@ -237,17 +237,17 @@ record StoredVariant(Mapping tree, long seed, Problems notices) {
     /** A bound of 99 on a share meant 9,900 %. */
     private StoredVariant withPercents(Collection<Problem> problems) {
         Mapping expect = section(tree, "expect");
-        for (Entry one : expect.entries()) {
-            String text = Tree.textOf(one.value());
+        for (Entry entry : expect.entries()) {
+            String text = Tree.textOf(entry.value());
             Matcher bound = NUMBER.matcher(text);
-            if (isRefused(one.value(), problems) && bound.find()) {
+            if (isRefused(entry.value(), problems) && bound.find()) {
                 String percent =
                         new BigDecimal(bound.group()).movePointRight(2).toPlainString() + "%";
-                notices.notice(one.value().place(), bound.group() + " is read as " + percent);
+                notices.notice(entry.value().place(), bound.group() + " is read as " + percent);
                 expect = with(
                         expect,
-                        one.key(),
-                        new Scalar(one.value().place(), bound.replaceFirst(percent)));
+                        entry.key(),
+                        new Scalar(entry.value().place(), bound.replaceFirst(percent)));
             }
         }
         return changed("expect", expect);

@@ -24,15 +24,15 @@ record StoredVariation(Mapping stored, Mapping today) {
         Mapping sweep = StoredVariant.section(today, "sweep");
         List<Entry> old = Tree.entriesOf(sweep.value("vary"));
         List<Entry> all = new ArrayList<>();
-        for (Entry one : old) {
-            rewritings(one).stream()
-                    .filter(other -> givesSameRuns(one, other))
+        for (Entry entry : old) {
+            rewritings(entry).stream()
+                    .filter(other -> givesSameRuns(entry, other))
                     .findFirst()
                     .ifPresentOrElse(
                             all::add,
                             () -> notices.notice(
-                                    one.place(),
-                                    "the sweep can no longer vary " + one.key()
+                                    entry.place(),
+                                    "the sweep can no longer vary " + entry.key()
                                             + ", and leaves it out"));
         }
         return all.equals(old)
@@ -43,31 +43,31 @@ record StoredVariation(Mapping stored, Mapping today) {
                         StoredScenario.with(sweep, "vary", new Mapping(sweep.place(), all)));
     }
 
-    private static List<Entry> rewritings(Entry one) {
+    private static List<Entry> rewritings(Entry entry) {
         List<Entry> all = new ArrayList<>(List.of(
-                one,
+                entry,
                 rewritten(
-                        one,
-                        one.key().replace(StoredVariant.ELECTION_TIMEOUT, StoredVariant.SYNC_LIMIT),
+                        entry,
+                        entry.key().replace(StoredVariant.ELECTION_TIMEOUT, StoredVariant.SYNC_LIMIT),
                         StoredVariant::least),
-                rewritten(one, one.key(), level -> level.replace("strong", "session"))));
-        List<String> path = Changes.split(one.key());
+                rewritten(entry, entry.key(), level -> level.replace("strong", "session"))));
+        List<String> path = Changes.split(entry.key());
         if (path.size() > 1 && path.get(0).equals("faults") && path.get(1).matches("\\d{1,4}")) {
             for (int number = Integer.parseInt(path.get(1)) - 1; number > 0; number--) {
                 all.add(rewritten(
-                        one,
-                        one.key().replaceFirst("\\d+", Integer.toString(number)),
+                        entry,
+                        entry.key().replaceFirst("\\d+", Integer.toString(number)),
                         text -> text));
             }
         }
         return all;
     }
 
-    private static Entry rewritten(Entry one, String path, UnaryOperator<String> change) {
+    private static Entry rewritten(Entry entry, String path, UnaryOperator<String> change) {
         return new Entry(
-                one.place(),
+                entry.place(),
                 path,
-                one.value() instanceof Tree.Items values
+                entry.value() instanceof Tree.Items values
                         ? new Tree.Items(
                                 values.place(),
                                 values.items().stream()
@@ -77,7 +77,7 @@ record StoredVariation(Mapping stored, Mapping today) {
                                                         change.apply(Tree.textOf(value)))
                                                 : value)
                                         .toList())
-                        : one.value());
+                        : entry.value());
     }
 
     private boolean givesSameRuns(Entry old, Entry rewritten) {

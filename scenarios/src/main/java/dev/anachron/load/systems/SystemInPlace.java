@@ -258,11 +258,11 @@ public final class SystemInPlace {
         String reads = profile.usual(ConsistencyKeys.READS);
         String writes = profile.usual(ConsistencyKeys.WRITES);
         SourcePosition at = given == null ? place : given.place();
-        if (given instanceof Scalar one) {
-            reads = offered(one, ConsistencyKeys.READS);
-            writes = profile.level(Tree.textOf(one), ConsistencyKeys.WRITES) == null
+        if (given instanceof Scalar single) {
+            reads = offered(single, ConsistencyKeys.READS);
+            writes = profile.level(Tree.textOf(single), ConsistencyKeys.WRITES) == null
                     ? writes
-                    : Tree.textOf(one);
+                    : Tree.textOf(single);
         } else if (given instanceof Mapping both) {
             Tree ofReads = both.value(ConsistencyKeys.READS);
             Tree ofWrites = both.value(ConsistencyKeys.WRITES);

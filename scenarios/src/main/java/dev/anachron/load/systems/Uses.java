@@ -59,8 +59,8 @@ final class Uses {
 
     /**
      * @param written the scenario with the name of its system
-     * @param resolved the same with the profile and the drawn faults in place
-     * @param setup what was read from it without a problem
+     * @param resolved the scenario with the profile and the drawn faults in place
+     * @param setup what was read from the scenario without a problem
      */
     Uses(SystemProfile profile, Mapping written, Mapping resolved, Setup setup) {
         this.profile = profile;
@@ -212,7 +212,7 @@ final class Uses {
         }
     }
 
-    /** Only of a scenario's single fault is it known that the first node of each shard still leads. */
+    /** The first node of each shard is known to lead at a fault only if the scenario has no other fault. */
     private boolean strikesOneFollower(Entry fault) {
         List<Tree> sides = Fields.items(fault.value());
         boolean splits = fault.key().equals("partition") && sides.size() == 2;
@@ -282,8 +282,8 @@ final class Uses {
     }
 
     private void measures(Mapping scenario) {
-        for (Entry one : Tree.entriesOf(scenario.value("expect"))) {
-            add("measures", SelectedMeasure.wholeOf(one.key()), one.place());
+        for (Entry entry : Tree.entriesOf(scenario.value("expect"))) {
+            add("measures", SelectedMeasure.wholeOf(entry.key()), entry.place());
         }
         Tree about = scenario.value("about");
         if (about != null) {

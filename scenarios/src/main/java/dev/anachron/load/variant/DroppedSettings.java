@@ -69,8 +69,8 @@ public final class DroppedSettings {
                 continue;
             }
             Set<String> lost = new LinkedHashSet<>();
-            for (String one : AllClients.expanded(root, change.key())) {
-                collect(root, variant, Changes.split(one), "", lost);
+            for (String expanded : AllClients.expanded(root, change.key())) {
+                collect(root, variant, Changes.split(expanded), "", lost);
             }
             if (!lost.isEmpty()) {
                 problems.notice(

@@ -136,9 +136,9 @@ public final class Parameters {
     private Entry choice(String name, List<Entry> wanted) {
         List<Entry> choices = Tree.entriesOf(offered.get(name));
         Entry choice = choices.getFirst();
-        for (Entry one : wanted) {
-            if (one.key().equals(name)) {
-                choice = find(one, choices);
+        for (Entry entry : wanted) {
+            if (entry.key().equals(name)) {
+                choice = find(entry, choices);
             }
         }
         return choice;

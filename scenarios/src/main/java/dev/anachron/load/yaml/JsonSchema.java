@@ -31,24 +31,23 @@ public final class JsonSchema {
 
     public static JsonObject of(Syntax syntax) {
         JsonObject schema = new JsonObject();
-        if (syntax instanceof Syntax.Single single) {
-            single(schema, single);
-        } else if (syntax instanceof Syntax.Keys map) {
-            keys(schema, map.keys());
-        } else if (syntax instanceof Syntax.MapOf map) {
-            typed(schema, "object").set("additionalProperties", of(map.value()));
-        } else if (syntax instanceof Syntax.ListOf list) {
-            typed(schema, "array").set("items", of(list.item()));
-        } else if (syntax instanceof Syntax.Either either) {
-            JsonArray forms = schema.putArray("anyOf");
-            either.forms().forEach(form -> forms.add(of(form)));
-        } else if (syntax instanceof Defined defined) {
-            schema.putArray("allOf").add(reference(defined));
+        switch (syntax) {
+            case Syntax.Any _ -> {}
+            case Syntax.Single single -> single(schema, single);
+            case Syntax.Keys(List<Key> keys) -> keys(schema, keys);
+            case Syntax.MapOf(Syntax value) ->
+                typed(schema, "object").set("additionalProperties", of(value));
+            case Syntax.ListOf(Syntax item) -> typed(schema, "array").set("items", of(item));
+            case Syntax.Either(List<Syntax> forms) -> {
+                JsonArray anyOf = schema.putArray("anyOf");
+                forms.forEach(form -> anyOf.add(of(form)));
+            }
+            case Defined defined -> schema.putArray("allOf").add(reference(defined));
         }
         return schema;
     }
 
-    /** The name of its definition. */
+    /** The name under which the schema defines a syntax. */
     public static String name(Defined defined) {
         return defined.name().toLowerCase(Locale.ROOT);
     }

@@ -57,7 +57,7 @@ record KeyPath(Role role, String key, String section) {
         VALUE
     }
 
-    /** These keys and a further one, or a path such as {@code script.1.note}. */
+    /** This path, extended by a key or by a path such as {@code script.1.note}. */
     KeyPath below(String path) {
         KeyPath keys = this;
         int begin = 0;

@@ -48,10 +48,10 @@ public final class Problems {
     public void advise(Function<Mistake, Optional<String>> advice) {
         Set<Problem> before = all();
         found.clear();
-        for (Problem one : before) {
+        for (Problem problem : before) {
             add(
-                    one.place(),
-                    Optional.ofNullable(mistakes.get(one)).flatMap(advice).orElse(one.text()));
+                    problem.place(),
+                    Optional.ofNullable(mistakes.get(problem)).flatMap(advice).orElse(problem.text()));
         }
     }
 

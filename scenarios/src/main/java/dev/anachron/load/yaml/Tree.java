@@ -41,7 +41,7 @@ public sealed interface Tree {
             return "a list";
         }
 
-        /** The same list with another item at this index, from 0. */
+        /** A copy of the list with another item at this index, from 0. */
         public Items with(int index, Tree item) {
             List<Tree> changed = new ArrayList<>(items);
             changed.set(index, item);
@@ -76,7 +76,7 @@ public sealed interface Tree {
         }
 
         /**
-         * The same map with this entry. It replaces the one with its key, or follows all others.
+         * A copy of the map with this entry, which replaces the entry of the same key or else comes last.
          */
         public Mapping with(Entry entry) {
             List<Entry> changed = new ArrayList<>(entries);

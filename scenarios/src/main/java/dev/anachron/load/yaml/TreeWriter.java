@@ -46,21 +46,19 @@ public final class TreeWriter {
 
     /** The tree on one line, for lists of changes: {@code { drift: -20% }}. */
     public static String flow(Tree tree) {
-        if (tree instanceof Tree.Mapping mapping) {
-            return mapping.entries().isEmpty()
-                    ? "{}"
-                    : mapping.entries().stream()
-                            .map(entry -> quoted(entry.key()) + ": " + flow(entry.value()))
-                            .collect(Collectors.joining(", ", "{ ", " }"));
-        }
-        if (tree instanceof Tree.Items list) {
-            return list.items().stream()
+        return switch (tree) {
+            case Tree.Mapping mapping when mapping.entries().isEmpty() -> "{}";
+            case Tree.Mapping mapping -> mapping.entries().stream()
+                    .map(entry -> quoted(entry.key()) + ": " + flow(entry.value()))
+                    .collect(Collectors.joining(", ", "{ ", " }"));
+            case Tree.Items list -> list.items().stream()
                     .map(TreeWriter::flow)
                     .collect(Collectors.joining(", ", "[", "]"));
-        }
-        Tree.Scalar scalar = (Tree.Scalar) tree;
-        String text = scalar.text();
-        return text == null ? "null" : scalar.quotedNumber() ? inQuotes(text) : quoted(text);
+            case Tree.Scalar scalar -> {
+                String text = scalar.text();
+                yield text == null ? "null" : scalar.quotedNumber() ? inQuotes(text) : quoted(text);
+            }
+        };
     }
 
     private void mapping(Tree.Mapping mapping, int indent) {
@@ -71,16 +69,18 @@ public final class TreeWriter {
     }
 
     private void behindKey(Tree value, int indent) {
-        if (value instanceof Tree.Scalar scalar && asBlock(scalar.text())) {
-            block(String.valueOf(scalar.text()), indent + 2);
-        } else if (onOneLine(value, indent)) {
-            out.append(' ').append(flow(value)).append('\n');
-        } else if (value instanceof Tree.Mapping map) {
-            out.append('\n');
-            mapping(map, indent + 2);
-        } else if (value instanceof Tree.Items list) {
-            out.append('\n');
-            items(list.items(), indent + 2);
+        switch (value) {
+            case Tree.Scalar scalar when asBlock(scalar.text()) ->
+                block(String.valueOf(scalar.text()), indent + 2);
+            case Tree.Mapping map when !onOneLine(map, indent) -> {
+                out.append('\n');
+                mapping(map, indent + 2);
+            }
+            case Tree.Items list when !onOneLine(list, indent) -> {
+                out.append('\n');
+                items(list.items(), indent + 2);
+            }
+            default -> out.append(' ').append(flow(value)).append('\n');
         }
     }
 

@@ -128,9 +128,9 @@ final class UnquotedText {
     private static int closing(String text, int from) {
         int open = 0;
         for (int i = from; i < text.length(); i++) {
-            char one = text.charAt(i);
-            open += one == '[' || one == '{' ? 1 : 0;
-            if ((one == ']' || one == '}') && open-- == 0) {
+            char character = text.charAt(i);
+            open += character == '[' || character == '{' ? 1 : 0;
+            if ((character == ']' || character == '}') && open-- == 0) {
                 return i;
             }
         }
@@ -138,6 +138,6 @@ final class UnquotedText {
     }
 
     private static long count(String text, char wanted) {
-        return text.chars().filter(one -> one == wanted).count();
+        return text.chars().filter(character -> character == wanted).count();
     }
 }

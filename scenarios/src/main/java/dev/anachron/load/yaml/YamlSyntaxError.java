@@ -228,9 +228,9 @@ record YamlSyntaxError(int line, int column, String text) {
         private int openBracket(int line, int before) {
             int closed = 0;
             for (int column = Math.min(before - 1, at(line).length()); column > 0; column--) {
-                char one = at(line).charAt(column - 1);
-                closed += one == ']' || one == '}' ? 1 : 0;
-                if ((one == '[' || one == '{') && closed-- == 0) {
+                char character = at(line).charAt(column - 1);
+                closed += character == ']' || character == '}' ? 1 : 0;
+                if ((character == '[' || character == '{') && closed-- == 0) {
                     return column;
                 }
             }
