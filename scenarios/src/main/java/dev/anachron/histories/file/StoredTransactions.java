@@ -36,7 +36,7 @@ public final class StoredTransactions {
             String beginning = new String(in.readNBytes(BEGINNING), StandardCharsets.ISO_8859_1);
             return beginning.startsWith("{\"id\":")
                     && beginning.lines().findFirst().orElse("").contains(MARK);
-        } catch (IOException | MalformedException e) {
+        } catch (IOException e) {
             return false; // the reader of other formats reports the problem
         }
     }
