@@ -1,16 +1,16 @@
 package dev.anachron.browser;
 
-import dev.anachron.load.ScenarioText;
-import dev.anachron.load.ScenarioKnobs;
-import dev.anachron.load.SweepLoader;
 import dev.anachron.codec.json.JsonArray;
 import dev.anachron.codec.json.JsonObject;
 import dev.anachron.engine.Simulation;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Loaded;
 import dev.anachron.load.Overrides;
+import dev.anachron.load.ScenarioKnobs;
 import dev.anachron.load.ScenarioLoader;
+import dev.anachron.load.ScenarioText;
 import dev.anachron.load.Source;
+import dev.anachron.load.SweepLoader;
 import dev.anachron.load.course.SyllabusReader;
 import dev.anachron.load.knob.Knob;
 import dev.anachron.load.stored.StoredScenario;

@@ -1,8 +1,9 @@
 package dev.anachron.load;
 
-import dev.anachron.load.yaml.Tree.Mapping;
-import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.document.ScenarioReader;
+import dev.anachron.load.yaml.Problems;
+import dev.anachron.load.yaml.Tree.Mapping;
+
 import java.util.List;
 
 /**

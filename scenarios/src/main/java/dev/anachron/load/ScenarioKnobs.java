@@ -11,6 +11,7 @@ import dev.anachron.load.variant.VariantContent;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.scenario.Setup;
+
 import java.util.ArrayList;
 import java.util.List;
 

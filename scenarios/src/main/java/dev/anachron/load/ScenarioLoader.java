@@ -171,7 +171,8 @@ public final class ScenarioLoader {
         if (top.find(ScenarioReader.WRITTEN_FOR) != null) {
             return WrittenFor.read(top);
         }
-        if ((overrides.sets().isEmpty() && overrides.seed() == null) || !ScenarioTree.hasText(top.mapping())) {
+        if ((overrides.sets().isEmpty() && overrides.seed() == null)
+                || !ScenarioTree.hasText(top.mapping())) {
             return null;
         }
         // The choices of parameters are the author's own.

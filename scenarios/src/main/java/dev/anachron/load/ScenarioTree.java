@@ -19,6 +19,7 @@ import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.load.yaml.Trees;
 import dev.anachron.text.SourcePosition;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,7 +52,8 @@ public final class ScenarioTree {
     public static Map<String, Mapping> ofVariants(Source source, Overrides overrides)
             throws InvalidScenarioException {
         Problems problems = new Problems();
-        Mapping root = new ScenarioTree(source, overrides).changed(parsed(source, problems), problems);
+        Mapping root =
+                new ScenarioTree(source, overrides).changed(parsed(source, problems), problems);
         ScenarioReader head = new ScenarioReader(ScenarioReader.top(root, problems));
         Map<String, Mapping> trees = new LinkedHashMap<>();
         for (Plan plan : head.selected(head.plans(), overrides.variants())) {
@@ -60,8 +62,7 @@ public final class ScenarioTree {
         return trees;
     }
 
-    static Mapping parsed(Source source, Problems problems)
-            throws InvalidScenarioException {
+    static Mapping parsed(Source source, Problems problems) throws InvalidScenarioException {
         return source.keys("a scenario, with keys such as duration: and cluster:", problems);
     }
 

@@ -1,7 +1,7 @@
 package dev.anachron.load;
 
-import dev.anachron.load.experiment.SweepSection;
 import dev.anachron.load.document.ScenarioReader.Plan;
+import dev.anachron.load.experiment.SweepSection;
 import dev.anachron.load.variant.Ineffective;
 import dev.anachron.load.variant.SetOption;
 import dev.anachron.load.yaml.AllClients;
@@ -72,10 +72,11 @@ public final class SweepLoader {
                 for (Tree.Entry section : plan.changes()) {
                     String target = AllClients.narrowed(path, section.key());
                     Repeated repetition = new Repeated(plan.name(), path, target);
-                    boolean own = plan.changes().stream()
-                                    .anyMatch(change -> isIn(change.key(), target))
-                            || combinations.getFirst().stream()
-                                    .anyMatch(set -> isIn(SetOption.path(set), repetition.within()));
+                    boolean own =
+                            plan.changes().stream().anyMatch(change -> isIn(change.key(), target))
+                                    || combinations.getFirst().stream()
+                                            .anyMatch(set ->
+                                                    isIn(SetOption.path(set), repetition.within()));
                     if (!own && isIn(target, section.key()) && !repeated.contains(repetition)) {
                         repeatIfValid(repetition, place, combinations);
                     }
@@ -99,10 +100,12 @@ public final class SweepLoader {
             aboutVariants.add(place + ": notice: variant '" + repetition.variant()
                     + (repetition.target().startsWith("clients.+.")
                             ? "' adds a client; the sweep varies " + repetition.path()
-                            : "' replaces the section of " + repetition.path() + "; the sweep varies it")
+                            : "' replaces the section of " + repetition.path()
+                                    + "; the sweep varies it")
                     + " there, too");
         } catch (InvalidScenarioException e) {
-            repeated.remove(repetition); // another protocol may lack the setting; loading gives a notice
+            repeated.remove(
+                    repetition); // another protocol may lack the setting; loading gives a notice
         }
     }
 

@@ -111,22 +111,29 @@ final class VariantsReader {
                 noteChanged(plan, tree, story);
             }
             ResolvedNemesis resolved = content.resolved();
-            variants.all().add(new Variant(
+            variants.all()
+                    .add(new Variant(
+                            plan.name(),
+                            changed ? "" : story,
+                            changes(root, plan),
+                            setup,
+                            anotherSeed
+                                    ? AnotherSeed.expectations(content.expectations())
+                                    : content.expectations(),
+                            content.published(),
+                            resolved.drawn(),
+                            changed ? List.of() : content.captions(),
+                            own.isEmpty()
+                                    ? SetupValues.of(
+                                            SystemInPlace.withoutIgnored(tree),
+                                            resolved.tree(),
+                                            setup)
+                                    : List.of()));
+            addYamls(
                     plan.name(),
-                    changed ? "" : story,
-                    changes(root, plan),
-                    setup,
-                    anotherSeed
-                            ? AnotherSeed.expectations(content.expectations())
-                            : content.expectations(),
-                    content.published(),
-                    resolved.drawn(),
-                    changed ? List.of() : content.captions(),
-                    own.isEmpty()
-                            ? SetupValues.of(
-                                    SystemInPlace.withoutIgnored(tree), resolved.tree(), setup)
-                            : List.of()));
-            addYamls(plan.name(), tree, resolved.tree(), changed && !content.captions().isEmpty());
+                    tree,
+                    resolved.tree(),
+                    changed && !content.captions().isEmpty());
         }
         KeyAdvice.give(root, List.of(), catalogues, problems);
         List<Problem> all = found.all();

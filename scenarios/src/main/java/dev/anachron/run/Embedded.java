@@ -1,12 +1,12 @@
 package dev.anachron.run;
 
-import dev.anachron.load.ScenarioText;
-import dev.anachron.load.ScenarioKnobs;
 import dev.anachron.codec.json.JsonArray;
 import dev.anachron.codec.json.JsonObject;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Overrides;
+import dev.anachron.load.ScenarioKnobs;
 import dev.anachron.load.ScenarioLoader;
+import dev.anachron.load.ScenarioText;
 import dev.anachron.load.Source;
 import dev.anachron.load.course.AllowedSetting;
 import dev.anachron.load.course.Exercise;

@@ -2,11 +2,11 @@ package dev.anachron.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anachron.load.ScenarioText;
 import dev.anachron.load.Heading;
 import dev.anachron.load.Loaded;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
+import dev.anachron.load.ScenarioText;
 import dev.anachron.load.Source;
 import dev.anachron.scenario.Setup;
 import java.io.IOException;
@@ -71,8 +71,7 @@ class EverydayInputTest {
         assertThat(loaded.scenario().name()).isEqualTo(name);
         assertThat(Heading.of(source).name()).isEqualTo(name);
         for (String copy : List.of(loaded.resolvedYaml(), ScenarioText.forEditing(source))) {
-            assertThat(Heading.of(new Source("scenario.yaml", copy)).name())
-                    .isEqualTo(name);
+            assertThat(Heading.of(new Source("scenario.yaml", copy)).name()).isEqualTo(name);
         }
     }
 
@@ -81,8 +80,7 @@ class EverydayInputTest {
         List<String> names = new ArrayList<>();
         for (String name :
                 List.of("练习 3", "Задача 3", "练习", "..", "x".repeat(101), "x".repeat(102))) {
-            names.add(Heading.of(new Source("s.yaml", "name: " + name))
-                    .name());
+            names.add(Heading.of(new Source("s.yaml", "name: " + name)).name());
         }
         assertThat(names).doesNotHaveDuplicates().allMatch(name -> name.matches("\\w[\\w-]{0,79}"));
     }

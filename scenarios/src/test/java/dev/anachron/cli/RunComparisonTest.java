@@ -2,12 +2,12 @@ package dev.anachron.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anachron.load.Heading;
 import dev.anachron.answer.Answer;
 import dev.anachron.answer.Room;
 import dev.anachron.answer.RunTable;
 import dev.anachron.answer.Table;
 import dev.anachron.engine.Simulation;
+import dev.anachron.load.Heading;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
@@ -98,8 +98,7 @@ class RunComparisonTest {
         String broken = SCENARIO.replace("Who waits for", "|\n  Who waits\n  for");
         String question = "Who waits for the slow replica?";
         assertThat(report(broken).title()).isEqualTo(question);
-        assertThat(Heading.of(new Source("own", broken)).question())
-                .isEqualTo(question);
+        assertThat(Heading.of(new Source("own", broken)).question()).isEqualTo(question);
     }
 
     @Test

@@ -2,10 +2,10 @@ package dev.anachron.library;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anachron.load.ScenarioKnobs;
 import dev.anachron.engine.Simulation;
 import dev.anachron.load.Loaded;
 import dev.anachron.load.Overrides;
+import dev.anachron.load.ScenarioKnobs;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.load.knob.Knob;

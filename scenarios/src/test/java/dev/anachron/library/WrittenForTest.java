@@ -2,8 +2,8 @@ package dev.anachron.library;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anachron.load.ScenarioText;
 import dev.anachron.Golden;
+import dev.anachron.load.ScenarioText;
 import dev.anachron.load.Source;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,11 +2,11 @@ package dev.anachron.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anachron.load.ScenarioKnobs;
 import dev.anachron.browser.Request;
 import dev.anachron.browser.Workbench;
 import dev.anachron.engine.Simulation;
 import dev.anachron.load.Overrides;
+import dev.anachron.load.ScenarioKnobs;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.load.knob.Knob;

@@ -2,7 +2,6 @@ package dev.anachron.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anachron.load.ScenarioText;
 import dev.anachron.answer.Answer;
 import dev.anachron.answer.VariantHeadline;
 import dev.anachron.browser.Request;
@@ -12,6 +11,7 @@ import dev.anachron.library.Library;
 import dev.anachron.load.Loaded;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
+import dev.anachron.load.ScenarioText;
 import dev.anachron.load.Source;
 import dev.anachron.report.Report;
 import dev.anachron.scenario.Scenario;

@@ -1,6 +1,5 @@
 package dev.anachron.cli.option;
 
-import dev.anachron.load.ScenarioTree;
 import dev.anachron.cli.terminal.Headline;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.library.Library;
@@ -9,6 +8,7 @@ import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Loaded;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
+import dev.anachron.load.ScenarioTree;
 import dev.anachron.load.Source;
 import dev.anachron.load.document.ScenarioName;
 import dev.anachron.load.section.ToldReader;

@@ -1,6 +1,5 @@
 package dev.anachron.cli.run;
 
-import dev.anachron.load.SweepLoader;
 import dev.anachron.cli.option.ChartArguments;
 import dev.anachron.cli.option.ScenarioArguments;
 import dev.anachron.cli.terminal.Browser;
@@ -12,6 +11,7 @@ import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Loaded;
 import dev.anachron.load.Source;
+import dev.anachron.load.SweepLoader;
 import dev.anachron.picture.render.Pictures;
 import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.report.Judged;

@@ -1,6 +1,5 @@
 package dev.anachron.cli.scenario;
 
-import dev.anachron.load.SweepLoader;
 import dev.anachron.cli.terminal.Exit;
 import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.library.Library;
@@ -10,6 +9,7 @@ import dev.anachron.load.InvalidScenarioException.Topics;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
+import dev.anachron.load.SweepLoader;
 import dev.anachron.search.sweep.Experiment;
 import java.io.PrintWriter;
 import java.util.ArrayList;

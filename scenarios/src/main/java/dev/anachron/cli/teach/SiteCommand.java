@@ -1,6 +1,5 @@
 package dev.anachron.cli.teach;
 
-import dev.anachron.load.SweepLoader;
 import dev.anachron.base.Counts;
 import dev.anachron.cli.terminal.Exit;
 import dev.anachron.cli.terminal.ProgressLine;
@@ -12,6 +11,7 @@ import dev.anachron.load.Loaded;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
+import dev.anachron.load.SweepLoader;
 import dev.anachron.load.course.Challenge;
 import dev.anachron.load.course.LessonScript;
 import dev.anachron.load.course.Syllabus;

@@ -105,7 +105,10 @@ public final class Completion implements Events {
     private void end(Event event) {
         List<Event> fitting = open.size() == 1
                 ? open
-                : open.stream().filter(candidate -> fits(candidate, event)).limit(2).toList();
+                : open.stream()
+                        .filter(candidate -> fits(candidate, event))
+                        .limit(2)
+                        .toList();
         if (fitting.size() == 1) {
             Event invocation = fitting.get(0);
             open.remove(invocation);

@@ -129,8 +129,8 @@ public final class FieldNames {
         if (all.contains(name) || name.equals("keys")) {
             return NONE;
         }
-        String nearest =
-                Nearest.of(name, all.stream().filter(candidate -> candidate.length() > 1).toList());
+        String nearest = Nearest.of(
+                name, all.stream().filter(candidate -> candidate.length() > 1).toList());
         return name.equals("F") ? "f" : nearest == null ? NONE : nearest;
     }
 

@@ -79,7 +79,8 @@ public final class LateValues {
                 .collect(Collectors.toSet());
         boolean late = false;
         for (Recorded operation : operations) {
-            if (operation.key == null || (operation.key instanceof Edn.Nil && operation.answeredKey != null)) {
+            if (operation.key == null
+                    || (operation.key instanceof Edn.Nil && operation.answeredKey != null)) {
                 operation.key = operation.answeredKey;
             }
             // Logs have the error, such as :timed-out, in the place of the value.

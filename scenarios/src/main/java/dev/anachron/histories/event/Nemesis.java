@@ -38,9 +38,11 @@ public final class Nemesis {
                     && (operation.saysBegin() || operation.words().contains("stop"));
             FaultType type = server ? FaultType.CRASH : operation.type();
             if (!(server ? operation.saysBegin() : operation.saysEnd())) {
-                boolean lasts =
-                        operation.saysBegin() || type != FaultType.OTHER || isEnded(operation, operations);
-                Open fault = new Open(faults.size(), operation, type, operation.value().nodes());
+                boolean lasts = operation.saysBegin()
+                        || type != FaultType.OTHER
+                        || isEnded(operation, operations);
+                Open fault = new Open(
+                        faults.size(), operation, type, operation.value().nodes());
                 faults.add(report(fault, lasts ? SimTime.NEVER : operation.toNanos()));
                 if (lasts) {
                     open.add(fault);
@@ -50,7 +52,8 @@ public final class Nemesis {
             List<Open> meant = meant(operation, type, open);
             if (meant.isEmpty() && operation.words().contains("restart")) {
                 faults.add(report(
-                        new Open(faults.size(), operation, FaultType.RESTART, Set.of()), operation.toNanos()));
+                        new Open(faults.size(), operation, FaultType.RESTART, Set.of()),
+                        operation.toNanos()));
             }
             for (Open fault : ended(operation, meant)) {
                 faults.set(fault.number(), report(fault, operation.toNanos()));
@@ -101,11 +104,13 @@ public final class Nemesis {
         for (NemesisOperation action : operations) {
             String subject = action.subject();
             if (action.type() == FaultType.CRASH && !action.saysBegin() && !action.saysEnd()) {
-                down.add(String.join(" ", action.words().subList(1, action.words().size())));
+                down.add(String.join(
+                        " ", action.words().subList(1, action.words().size())));
                 if (!bareStop) {
                     servers.add("");
                 }
-            } else if (action.words().contains("stop") && !action.value().nodes().isEmpty()) {
+            } else if (action.words().contains("stop")
+                    && !action.value().nodes().isEmpty()) {
                 down.add(subject);
             } else if (action.saysBegin()
                     && !subject.isEmpty()

@@ -69,7 +69,10 @@ public final class StoredTransactions {
                     int line = read.line(transaction);
                     Operation operation = operations.operation(line - 1);
                     return new TransactionRecords.Call(
-                            operation.invokedNanos(), operation.returnedNanos(), operation.servedBy(), line);
+                            operation.invokedNanos(),
+                            operation.returnedNanos(),
+                            operation.servedBy(),
+                            line);
                 }));
     }
 }

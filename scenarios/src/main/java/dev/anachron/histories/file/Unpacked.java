@@ -39,10 +39,16 @@ final class Unpacked {
     static String beginning(InputStream in) throws IOException, MalformedException {
         // People take these two files for histories, and "save it as UTF-8" would mislead them.
         if (begins(in, "PK".getBytes(StandardCharsets.US_ASCII))) {
-            throw new MalformedException(1, 1, "this is a zip archive, or a workbook; unpack it first (unzip), or save its table as text");
+            throw new MalformedException(
+                    1,
+                    1,
+                    "this is a zip archive, or a workbook; unpack it first (unzip), or save its table as text");
         }
         if (begins(in, "JEPSEN".getBytes(StandardCharsets.US_ASCII))) {
-            throw new MalformedException(1, 1, "this is Jepsen's own copy of a test; check the history.edn that lies beside it");
+            throw new MalformedException(
+                    1,
+                    1,
+                    "this is Jepsen's own copy of a test; check the history.edn that lies beside it");
         }
         in.mark(READ_AHEAD);
         String beginning = new Characters(in).beginning(HEAD);

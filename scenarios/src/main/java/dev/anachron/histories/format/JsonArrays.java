@@ -76,8 +76,12 @@ final class JsonArrays {
 
     private Operation settled(Operation operation) {
         Shape shape = shapes.get(operation.command().key());
-        if (operation.command() instanceof Command.Append append && collections.contains(append.key())) {
-            return with(operation, new Command.Append(append.key(), element(append.item())), operation.value());
+        if (operation.command() instanceof Command.Append append
+                && collections.contains(append.key())) {
+            return with(
+                    operation,
+                    new Command.Append(append.key(), element(append.item())),
+                    operation.value());
         }
         if (!(operation.value() instanceof Value.Listing listing)) {
             return operation;

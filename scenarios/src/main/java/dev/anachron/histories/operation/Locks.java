@@ -91,7 +91,9 @@ record Locks(boolean leased, boolean owned) {
             Long own = last.put(operation.process, token);
             byConnection &= own == null ? token == 1 : token > own;
             Long earlier = before == null ? null : token(before, names);
-            if (before != null && earlier != null && before.returnedNanos < operation.invokedNanos) {
+            if (before != null
+                    && earlier != null
+                    && before.returnedNanos < operation.invokedNanos) {
                 back |= earlier >= token;
             }
             before = operation;

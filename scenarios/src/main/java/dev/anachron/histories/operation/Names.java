@@ -94,7 +94,9 @@ record Names(boolean keyed, boolean tupled, boolean quoted, boolean versioned) {
                     ? micro.items().get(1)
                     : null;
         }
-        return tupled && operation.argument instanceof Edn.Vec pair && !pair.items().isEmpty()
+        return tupled
+                        && operation.argument instanceof Edn.Vec pair
+                        && !pair.items().isEmpty()
                 ? pair.items().get(0)
                 : null;
     }

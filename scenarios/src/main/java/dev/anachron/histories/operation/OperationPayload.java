@@ -32,10 +32,16 @@ record OperationPayload(
         Edn result = operation.outcome == Outcome.OK ? operation.result : null;
         if (operation.key != null) {
             agree(operation, operation.key, operation.answeredKey);
-            return agreed(operation, names.of(operation.key), operation.function, operation.argument, result);
+            return agreed(
+                    operation,
+                    names.of(operation.key),
+                    operation.function,
+                    operation.argument,
+                    result);
         }
         if (names.keyed()) {
-            throw operation.place.wrong("this has no :key, which other operations have; expected one");
+            throw operation.place.wrong(
+                    "this has no :key, which other operations have; expected one");
         }
         if (operation.function == Function.CAS
                 && operation.argument instanceof Edn.Vec flat
@@ -131,15 +137,17 @@ record OperationPayload(
 
     private static void agree(Recorded operation, Edn began, @Nullable Edn ended, String expected)
             throws MalformedException {
-        if (operation.outcome == Outcome.OK && ended != null && !ended.text().equals(began.text())) {
-            throw ended.wrong(
-                    "process " + operation.process.name() + " ends its :" + operation.function.text() + " with "
-                            + Edn.shortened(ended) + ", but began it with " + Edn.shortened(began)
-                            + " in line " + operation.place.line()
-                            + (composed(ended).equals(composed(began))
-                                    ? ". They look alike, but only one has its accent as a separate character"
-                                    : "")
-                            + "; expected " + expected);
+        if (operation.outcome == Outcome.OK
+                && ended != null
+                && !ended.text().equals(began.text())) {
+            throw ended.wrong("process " + operation.process.name() + " ends its :"
+                    + operation.function.text() + " with "
+                    + Edn.shortened(ended) + ", but began it with " + Edn.shortened(began)
+                    + " in line " + operation.place.line()
+                    + (composed(ended).equals(composed(began))
+                            ? ". They look alike, but only one has its accent as a separate character"
+                            : "")
+                    + "; expected " + expected);
         }
     }
 

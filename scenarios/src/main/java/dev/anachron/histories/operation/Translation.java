@@ -291,7 +291,8 @@ public final class Translation {
             add(operation, command, Outcome.OK, Value.NIL);
             return;
         }
-        boolean locks = operation.function == Function.ACQUIRE || operation.function == Function.RELEASE;
+        boolean locks =
+                operation.function == Function.ACQUIRE || operation.function == Function.RELEASE;
         if (locks && operation.outcome == Outcome.OK && OperationPayload.denied(said.result())) {
             add(operation, command, Outcome.FAIL, Value.NIL);
             return;
@@ -307,7 +308,10 @@ public final class Translation {
     private void add(Recorded operation, Command command, Outcome outcome, Value value) {
         operations.add(new Operation(
                 operations.size(),
-                party(operation.client instanceof Edn.Str name ? name.string() : operation.process.text()),
+                party(
+                        operation.client instanceof Edn.Str name
+                                ? name.string()
+                                : operation.process.text()),
                 operation.process.number(),
                 command,
                 operation.invokedNanos,
@@ -335,8 +339,9 @@ public final class Translation {
     }
 
     private static Version version(Recorded operation) {
-        Version version =
-                operation.version instanceof Edn.Str said ? JsonHistory.version(said.string()) : null;
+        Version version = operation.version instanceof Edn.Str said
+                ? JsonHistory.version(said.string())
+                : null;
         return version == null ? Version.NONE : version;
     }
 
@@ -363,7 +368,9 @@ public final class Translation {
             case READ -> reads.computeIfAbsent(key, Command.Read::new);
             case WRITE ->
                 new Command.Write(
-                        key, ofTexts ? Values.list(argument) : Values.of(argument), token(operation));
+                        key,
+                        ofTexts ? Values.list(argument) : Values.of(argument),
+                        token(operation));
             case CAS -> Values.swap(key, argument);
             case ADD ->
                 sets
@@ -383,7 +390,8 @@ public final class Translation {
             case DEQUEUE -> type.dequeue(key);
             case GENERATE ->
                 new Command.PutIfAbsent(
-                        said.result() == null ? NONE : said.result().text(), operation.process.number());
+                        said.result() == null ? NONE : said.result().text(),
+                        operation.process.number());
             case DRAIN, TRANSACTION -> throw new AssertionError("said before");
         };
     }

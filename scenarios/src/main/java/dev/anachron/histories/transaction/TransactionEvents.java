@@ -1,6 +1,5 @@
 package dev.anachron.histories.transaction;
 
-import java.util.Comparator;
 import dev.anachron.check.txn.Transactions;
 import dev.anachron.check.txn.TransactionsBuilder;
 import dev.anachron.histories.KnownOrder;
@@ -21,6 +20,7 @@ import dev.anachron.histories.event.TransactionSyntax;
 import dev.anachron.history.Outcome;
 import dev.anachron.text.MalformedException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

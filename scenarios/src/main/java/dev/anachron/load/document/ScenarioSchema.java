@@ -158,7 +158,8 @@ public final class ScenarioSchema {
             measures.add(new Key(measure.name(), measure.summary()));
         }
         JsonObject schema = JsonSchema.of(Syntax.keys(others, measures));
-        // The name of a measure may contain any duration or client: fresh-at.25ms, latency.write.max@ben.
+        // The name of a measure may contain any duration or client: fresh-at.25ms,
+        // latency.write.max@ben.
         JsonObject patterns = schema.putObject("patternProperties");
         patterns.putObject("^fresh-at\\.\\d|@");
         patterns.putObject("^latency\\.(read|write)\\.(answered|sent|offered)\\.|^ok-fraction");

@@ -341,7 +341,8 @@ public final class ClusterReader {
             int nodes = shard.nodes().size();
             String size = (shards.divided() ? "a shard of " : "a cluster of ")
                     + Counts.of(nodes, "node") + " for protocol '" + protocol.name() + "'; ";
-            for (Objection objection : protocol.objections(cluster.deployment(shard), new Demand.Run())) {
+            for (Objection objection :
+                    protocol.objections(cluster.deployment(shard), new Demand.Run())) {
                 all.add(
                         objection.setting().equals(Objection.NODES)
                                 ? new Objection(Objection.NODES, size + objection.expected())

@@ -83,14 +83,16 @@ record StoredVariant(Mapping tree, long seed, Problems notices) {
         Mapping settings = stored;
         for (Entry entry : stored.entries()) {
             if (entry.key().equals(ELECTION_TIMEOUT) && stored.find(SYNC_LIMIT) == null) {
-                changes.notice(entry.place(), "'" + entry.key() + "' is read as '" + SYNC_LIMIT + "'");
+                changes.notice(
+                        entry.place(), "'" + entry.key() + "' is read as '" + SYNC_LIMIT + "'");
                 settings = with(
                         settings.without(entry.key()),
                         SYNC_LIMIT,
                         new Scalar(entry.value().place(), least(Tree.textOf(entry.value()))));
             } else if (List.of(ELECTION_TIMEOUT, "check-quorum", "pre-vote", "session-wait")
                     .contains(entry.key())) {
-                changes.notice(entry.place(), "'" + entry.key() + "' has no effect, and is left out");
+                changes.notice(
+                        entry.place(), "'" + entry.key() + "' has no effect, and is left out");
                 settings = settings.without(entry.key());
             }
         }

@@ -48,7 +48,8 @@ record StoredVariation(Mapping stored, Mapping today) {
                 entry,
                 rewritten(
                         entry,
-                        entry.key().replace(StoredVariant.ELECTION_TIMEOUT, StoredVariant.SYNC_LIMIT),
+                        entry.key()
+                                .replace(StoredVariant.ELECTION_TIMEOUT, StoredVariant.SYNC_LIMIT),
                         StoredVariant::least),
                 rewritten(entry, entry.key(), level -> level.replace("strong", "session"))));
         List<String> path = Changes.split(entry.key());

@@ -77,7 +77,8 @@ public final class OmittedFaults {
             return scenario;
         }
         List<Tree> plain = faults.items().stream()
-                .map(item -> item instanceof Mapping fault ? fault.without(FaultsReader.OMITTED) : item)
+                .map(item ->
+                        item instanceof Mapping fault ? fault.without(FaultsReader.OMITTED) : item)
                 .toList();
         return scenario.with(new Entry(faults.place(), FAULTS, new Items(faults.place(), plain)));
     }

@@ -128,7 +128,8 @@ public record WrittenFor(List<String> fingerprints) {
     }
 
     private static String fingerprint(Mapping variant, List<String> keys) {
-        // The variant's name counts, since a change may turn one variant into another that has other text.
+        // The variant's name counts, since a change may turn one variant into another that has
+        // other text.
         Tree name = variant.value("base");
         StringBuilder text = new StringBuilder(name == null ? "" : TreeWriter.flow(name));
         Mapping asWritten = OmittedFaults.unnoted(variant);

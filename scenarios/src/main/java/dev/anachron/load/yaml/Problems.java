@@ -51,7 +51,9 @@ public final class Problems {
         for (Problem problem : before) {
             add(
                     problem.place(),
-                    Optional.ofNullable(mistakes.get(problem)).flatMap(advice).orElse(problem.text()));
+                    Optional.ofNullable(mistakes.get(problem))
+                            .flatMap(advice)
+                            .orElse(problem.text()));
         }
     }
 

@@ -48,12 +48,14 @@ public final class TreeWriter {
     public static String flow(Tree tree) {
         return switch (tree) {
             case Tree.Mapping mapping when mapping.entries().isEmpty() -> "{}";
-            case Tree.Mapping mapping -> mapping.entries().stream()
-                    .map(entry -> quoted(entry.key()) + ": " + flow(entry.value()))
-                    .collect(Collectors.joining(", ", "{ ", " }"));
-            case Tree.Items list -> list.items().stream()
-                    .map(TreeWriter::flow)
-                    .collect(Collectors.joining(", ", "[", "]"));
+            case Tree.Mapping mapping ->
+                mapping.entries().stream()
+                        .map(entry -> quoted(entry.key()) + ": " + flow(entry.value()))
+                        .collect(Collectors.joining(", ", "{ ", " }"));
+            case Tree.Items list ->
+                list.items().stream()
+                        .map(TreeWriter::flow)
+                        .collect(Collectors.joining(", ", "[", "]"));
             case Tree.Scalar scalar -> {
                 String text = scalar.text();
                 yield text == null ? "null" : scalar.quotedNumber() ? inQuotes(text) : quoted(text);
@@ -70,13 +72,15 @@ public final class TreeWriter {
 
     private void behindKey(Tree value, int indent) {
         switch (value) {
-            case Tree.Scalar scalar when asBlock(scalar.text()) ->
-                block(String.valueOf(scalar.text()), indent + 2);
-            case Tree.Mapping map when !onOneLine(map, indent) -> {
+            case Tree.Scalar scalar
+            when asBlock(scalar.text()) -> block(String.valueOf(scalar.text()), indent + 2);
+            case Tree.Mapping map
+            when !onOneLine(map, indent) -> {
                 out.append('\n');
                 mapping(map, indent + 2);
             }
-            case Tree.Items list when !onOneLine(list, indent) -> {
+            case Tree.Items list
+            when !onOneLine(list, indent) -> {
                 out.append('\n');
                 items(list.items(), indent + 2);
             }

@@ -1,10 +1,10 @@
 package dev.anachron.search.sweep;
 
-import dev.anachron.load.SweepLoader;
-import dev.anachron.load.Heading;
 import dev.anachron.answer.SweepLabels;
+import dev.anachron.load.Heading;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Source;
+import dev.anachron.load.SweepLoader;
 import dev.anachron.load.experiment.Amount;
 import dev.anachron.load.experiment.SweepSection;
 import dev.anachron.load.yaml.Malformed;

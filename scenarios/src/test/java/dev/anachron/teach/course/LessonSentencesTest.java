@@ -3,7 +3,6 @@ package dev.anachron.teach.course;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import dev.anachron.load.ScenarioKnobs;
 import dev.anachron.Sample;
 import dev.anachron.answer.Answer;
 import dev.anachron.check.Checkers;
@@ -12,6 +11,7 @@ import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.engine.Simulation;
 import dev.anachron.library.Library;
 import dev.anachron.load.Overrides;
+import dev.anachron.load.ScenarioKnobs;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.load.course.Syllabus;
