@@ -57,6 +57,8 @@
     <picocli.version>4.7.7</picocli.version>
     <!-- From 3.3 on it uses VarHandle, which the compiler for web browsers lacks. -->
     <jackson.version>3.2.4</jackson.version>
+    <!-- Jackson brings 3.0.1, which fails if an emoji lies across the end of its buffer. -->
+    <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <jfreechart.version>1.5.6</jfreechart.version>
     <pngencoder.version>0.15.0</pngencoder.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
@@ -173,6 +175,11 @@
         <version>${jackson.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.snakeyaml</groupId>
+        <artifactId>snakeyaml-engine</artifactId>
+        <version>${snakeyaml-engine.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jfree</groupId>

@@ -3,6 +3,7 @@ package dev.anachron.load.yaml;
 import dev.anachron.load.yaml.KeyPath.Role;
 import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.text.SourcePosition;
+import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -116,8 +117,8 @@ public final class TreeParser {
         if (!readable(source, fixed, problems)) {
             return new Attempt(null, false, problems);
         }
-        try (JsonParser parser = FACTORY.createParser(
-                ObjectReadContext.empty(), new WholeCharacters(source.text()))) {
+        try (JsonParser parser =
+                FACTORY.createParser(ObjectReadContext.empty(), new StringReader(source.text()))) {
             TreeParser reader = new TreeParser(source, fixed, problems, (YAMLParser) parser);
             Tree tree = reader.document(keys);
             return new Attempt(problems.isEmpty() ? tree : null, reader.damaged, problems);
