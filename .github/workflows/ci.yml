@@ -31,8 +31,8 @@ jobs:
           apt-get update
           apt-get install -y ca-certificates curl fontconfig gcc git procps python3
           git config --system --add safe.directory '*'
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
@@ -42,10 +42,10 @@ jobs:
           cd "$RUNNER_TEMP"
           curl -fsS "https://archive.apache.org/dist/maven/maven-3/$MAVEN/binaries/apache-maven-$MAVEN-bin.tar.gz" | tar xz
           echo "$RUNNER_TEMP/apache-maven-$MAVEN/bin" >> "$GITHUB_PATH"
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
       # Firefox refuses to run as root in another user's home, which GitHub sets.
@@ -60,8 +60,8 @@ jobs:
           - { os: windows-latest, launcher: .\anachron }
     runs-on: ${{ matrix.os }}
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25

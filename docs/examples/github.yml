@@ -13,7 +13,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
         with: { submodules: true }
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with: { distribution: temurin, java-version: 25 }
       - name: Install Maven
         run: curl -fsS "$MAVEN_ARCHIVE" | tar xz -C /tmp
@@ -33,7 +33,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
         with: { submodules: true }
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with: { distribution: temurin, java-version: 25 }
       - name: Install Maven
         run: curl -fsS "$MAVEN_ARCHIVE" | tar xz -C /tmp

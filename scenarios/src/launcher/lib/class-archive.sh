@@ -3,12 +3,14 @@
 find_archive() {
     archive= record=
     # Java refuses to start if its user says something else about archives.
-    case "${ANACHRON_JAVA_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-}" in
+    case $user_options in
         *-Xshare* | *SharedArchive* | *ClassList* | *-XX:AOT*) return ;;
     esac
     [ -n "${XDG_CACHE_HOME:-}${HOME:-}" ] || return 0
     cache=${XDG_CACHE_HOME:-$HOME/.cache}/anachron
-    place=$java_version-$(printf '%s' "$java_home $jar" | cksum | tr ' ' -).aot
+    # Java rejects the archive of a jar or a Java that was replaced, even by an older file. So sizes and dates are in its name.
+    edition=$(LC_ALL=C TZ=UTC0 ls -lLn "$jar" "$java_home/lib/modules" 2>/dev/null | cksum)
+    place=$java_version-$(printf '%s' "$java_home $jar" | cksum | tr ' ' -)-${edition%% *}.aot
     archive=$cache/classes-$place
     if [ "${1:-}" = check ]; then best=$cache/checks-$place; else best=$archive; fi
     if [ "$best" -nt "$jar" ]; then
@@ -24,7 +26,7 @@ find_archive() {
 avoid_profiles() {
     profiles=
     [ -n "$archive" ] && [ "$archive" = "$cache/classes-$place" ] || return 0
-    level="$tune ${ANACHRON_JAVA_OPTS:-} "
+    level="$tune ${ANACHRON_JAVA_OPTS:-} ${_JAVA_OPTIONS:-} " # only these two override our options
     case ${level##*-XX:TieredStopAtLevel=} in
         1\ *) return 0 ;;
     esac
@@ -43,6 +45,11 @@ write_archive() {
     scratch=$record.new
     find "$scratch" -prune -mmin +10 -exec rm -rf {} + # of one that was ended before it was done
     mkdir "$scratch" || return                         # another one is being written
+    if [ "$record" -nt "$jar" ]; then                  # another command has written it meanwhile
+        rmdir "$scratch"
+        return
+    fi
+    rm -f "${record%-*}"-*.aot # the archives of earlier editions in this place
     set -- run dethroned-leader --out "$scratch/result"
     if [ "$record" != "$cache/classes-$place" ]; then
         learn -jar "$jar" "$@" --no-report

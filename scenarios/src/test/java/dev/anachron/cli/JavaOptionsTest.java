@@ -26,9 +26,15 @@ class JavaOptionsTest {
     /** Gives the archive of a run the name that the script looks for. */
     private static final String PREPARE = """
             chmod +x java/bin/java
-            sum=$(printf '%s' "$ANACHRON_JAVA_HOME $(pwd -P)/lib/anachron.jar" | cksum | tr ' ' -)
-            touch "cache/anachron/classes-$1-$sum.aot"
-            mkdir "cache/anachron/checks-$1-$sum.aot.new" # so that a check writes none
+            (
+                jar=$(pwd -P)/lib/anachron.jar
+                . lib/find-java.sh
+                . lib/class-archive.sh
+                find_java ''
+                find_archive
+                touch "$cache/classes-$place"
+                mkdir "$cache/checks-$place.new" # so that a check writes none
+            )
             """;
 
     @TempDir
@@ -96,6 +102,38 @@ class JavaOptionsTest {
                 .containsExactly("-XX:+UseG1GC");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"})
+    void optionsInJavasOwnVariablesAreRespected(String variable) throws IOException {
+        String script = variable + "='-Xshare:off -XX:+UseG1GC' exec sh bin/anachron $2";
+        assertThat(printed(started("25", "run", "", script)))
+                .contains("-jar")
+                .noneMatch(option -> option.endsWith("GC") || option.startsWith("-XX:AOTCache"));
+    }
+
+    /** All packages have the same date, so a new jar is older than the archive of its predecessor. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "touch -r lib/anachron.jar date; echo new >lib/anachron.jar; touch -r date lib/anachron.jar",
+                "touch -t 200001010000 lib/anachron.jar",
+                "mkdir java/lib; echo new >java/lib/modules"
+            })
+    void anArchiveThatJavaWouldRejectIsRenewed(String replacement) throws Exception {
+        String script = """
+                echo 'for word; do case $word in -XX:AOTCache=*.new/*) : >"${word#*=}" ;; esac; done' >>java/bin/java
+                ls cache/anachron/classes-* >stale
+                %s
+                exec sh bin/anachron $2
+                """.formatted(replacement);
+        assertThat(printed(started("25", "run", "", script)))
+                .contains("-jar")
+                .noneMatch(option -> option.startsWith("-XX:AOTCache"));
+        BackgroundProcesses.await(folder);
+        assertThat(folder.resolve(Files.readString(folder.resolve("stale")).strip())).doesNotExist();
+        assertThat(folder.resolve("cache/anachron")).isDirectoryContaining("glob:**/classes-*.aot");
+    }
+
     /** The writer of an archive waits for Java's end, which such a caller notices only after the end of the output. */
     @Test
     void aCallerCanReadTheWholeOutputOfTheFirstCheck() throws Exception {
@@ -116,7 +154,10 @@ class JavaOptionsTest {
     }
 
     private List<String> options(String java, String command, String own) throws IOException {
-        Process script = started(java, command, own, "exec sh bin/anachron $2");
+        return printed(started(java, command, own, "exec sh bin/anachron $2"));
+    }
+
+    private static List<String> printed(Process script) throws IOException {
         return new String(script.getInputStream().readAllBytes(), UTF_8).lines().toList();
     }
 

@@ -24,8 +24,9 @@ import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 
 /**
- * Starts the processes of one submission without the teacher's rights: in bubblewrap, or else, for root, as another user. They
- * write only to one folder. All shared files lie directly in it, so no process can turn the way to them into a link.
+ * Starts the processes of one submission without the teacher's rights: in bubblewrap, or else, for root, as another user. In
+ * bubblewrap, only one folder is writable. All shared files lie directly in that folder, so no process can turn the way to them
+ * into a link.
  */
 public final class Confinement implements Launcher {
     private static final List<String> SYSTEM =
@@ -33,7 +34,10 @@ public final class Confinement implements Launcher {
     private static final String SYSTEM_PATH = "/usr/local/bin:/usr/bin:/bin";
     private static final String BUBBLEWRAP =
             "bwrap --unshare-all --die-with-parent --new-session --cap-drop ALL"
-                    + " --proc /proc --remount-ro /proc --dev /dev --tmpfs /tmp";
+                    + " --proc /proc --remount-ro /proc --dev /dev --remount-ro /dev --dir /tmp";
+
+    /** Must follow all mounts, since bubblewrap creates their folders in the root. */
+    private static final List<String> READ_ONLY_ROOT = List.of("--remount-ro", "/");
 
     /** The place of the code in bubblewrap, so that its messages are the same each time. */
     private static final String CODE = "/submission";
@@ -49,6 +53,7 @@ public final class Confinement implements Launcher {
     private final Path home = Files.createTempDirectory("anachron-confined").toRealPath();
     private final Path code = Files.createDirectory(home.resolve("code"));
     private final Path nodes = Files.createDirectory(home.resolve("nodes"));
+    private final FolderQuota quota = new FolderQuota(nodes);
     private final Set<Path> readable = new CopyOnWriteArraySet<>();
     private volatile String searchPath = SYSTEM_PATH;
 
@@ -62,7 +67,7 @@ public final class Confinement implements Launcher {
     }
 
     /**
-     * One whose processes provably cannot enter these folders.
+     * A confinement whose processes provably cannot enter these folders.
      *
      * @throws IOException with the remedy, if this machine has none
      */
@@ -92,7 +97,7 @@ public final class Confinement implements Launcher {
 
     private static List<String> bubblewrap() {
         List<String> words = new ArrayList<>(List.of(BUBBLEWRAP.split(" ")));
-        SYSTEM.forEach(one -> Collections.addAll(words, "--ro-bind-try", one, one));
+        SYSTEM.forEach(path -> Collections.addAll(words, "--ro-bind-try", path, path));
         return words;
     }
 
@@ -182,6 +187,7 @@ public final class Confinement implements Launcher {
             }
             Collections.addAll(words, "--ro-bind", code.toString(), CODE);
             Collections.addAll(words, "--bind", nodes.toString(), nodes.toString());
+            words.addAll(READ_ONLY_ROOT);
         }
         // Folder and variables apply only inside, since both can lead to the program's files.
         File folder = builder.directory();
@@ -193,7 +199,9 @@ public final class Confinement implements Launcher {
         builder.command().forEach(word -> words.add(inside(word)));
         builder.command(words).directory(home.toFile()).environment().clear();
         try {
-            return CompletableFuture.supplyAsync(() -> started(builder), PARENT).join();
+            Process process = CompletableFuture.supplyAsync(() -> started(builder), PARENT).join();
+            quota.watch(process, builder.redirectError());
+            return process;
         } catch (CompletionException e) {
             throw new IOException(e.getMessage(), e);
         }

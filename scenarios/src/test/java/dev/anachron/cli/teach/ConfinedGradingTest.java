@@ -68,6 +68,30 @@ class ConfinedGradingTest {
     }
 
     @Test
+    void onlyTheSubmissionsFolderIsWritable() throws Exception {
+        script("notes.sh", """
+                #!/bin/sh
+                for place in "$HOME" /tmp /dev/shm /dev /submission ""; do
+                    if touch "$place/notes.txt" 2>/dev/null; then saved="$saved $place/"; fi
+                done
+                echo "saved in$saved only" | sed "s,$HOME,home," >&2
+                """);
+        assertThat(grade(1, "--with=notes.sh", "--student=a")).contains("saved in home/ only");
+    }
+
+    @Test
+    void aSubmissionWithTooManyBytesInFilesIsEnded() throws Exception {
+        write("large.py", """
+                for name in "ab":
+                    with open(name, "wb") as file:
+                        file.truncate(300 << 20)
+                while True:
+                    pass
+                """);
+        assertThat(grade(1, "--with=large.py", "--student=a")).contains("files exceed 500 MB");
+    }
+
+    @Test
     void trustedCodeHasTheTeachersRights() throws Exception {
         grade(0, "--submissions=class", "--trusted");
         assertThat(folder.resolve("out/grades.csv"))
