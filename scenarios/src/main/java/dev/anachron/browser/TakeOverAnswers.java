@@ -101,12 +101,12 @@ final class TakeOverAnswers {
         for (SettingChoice choice : exercise == null
                 ? SettingChoice.all(scenario)
                 : SettingChoice.of(scenario, exercise.challenge())) {
-            JsonObject one = choices.addObject()
+            JsonObject choiceJson = choices.addObject()
                     .put("path", choice.path())
                     .put("value", choice.value())
                     .put("meaning", choice.meaning())
                     .put("main", choice.main());
-            choice.values().forEach(one.putArray("values")::add);
+            choice.values().forEach(choiceJson.putArray("values")::add);
         }
         return answer.set("film", film(scenario, run, 0, most));
     }

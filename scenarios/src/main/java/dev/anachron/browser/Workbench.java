@@ -119,10 +119,10 @@ public final class Workbench {
         attempt.outside().forEach(outside::add);
         JsonArray goals = told.putArray("goals");
         for (Goal goal : attempt.goals()) {
-            JsonObject one = goals.addObject();
-            one.put("met", goal.met());
-            one.put("result", goal.result());
-            one.put("meaning", goal.meaning());
+            JsonObject goalJson = goals.addObject();
+            goalJson.put("met", goal.met());
+            goalJson.put("result", goal.result());
+            goalJson.put("meaning", goal.meaning());
         }
         return told.pretty();
     }
@@ -130,7 +130,7 @@ public final class Workbench {
     /**
      * Answers a reader who takes over a run, as JSON.
      *
-     * @param question its name, its argument, and the text of the exercise or nothing
+     * @param question the name of the question, its argument, and the text of the exercise or nothing
      */
     public String takeOver(Request request, List<String> question) {
         events = 0;
@@ -174,18 +174,18 @@ public final class Workbench {
                         + Shell.quoted(request.name()));
             }
             for (String notice : notices) {
-                JsonObject one = problems.addObject();
-                one.put("line", 0);
-                one.put("column", 0);
-                one.put("message", notice);
-                one.put("notice", true);
+                JsonObject noticeJson = problems.addObject();
+                noticeJson.put("line", 0);
+                noticeJson.put("column", 0);
+                noticeJson.put("message", notice);
+                noticeJson.put("notice", true);
             }
         } catch (InvalidScenarioException e) {
             for (Problem problem : e.problems()) {
-                JsonObject one = problems.addObject();
-                one.put("line", problem.line());
-                one.put("column", problem.column());
-                one.put("message", problem.text());
+                JsonObject problemJson = problems.addObject();
+                problemJson.put("line", problem.line());
+                problemJson.put("column", problem.column());
+                problemJson.put("message", problem.text());
             }
         }
         return problems.pretty();

@@ -88,44 +88,45 @@ final class Failures implements IParameterExceptionHandler, IExecutionExceptionH
     @Override
     public int handleExecutionException(Exception e, CommandLine command, ParseResult parsed) {
         PrintWriter err = command.getErr();
-        if (e instanceof InvalidScenarioException invalid) {
-            ExampleSheet.printSamples(List.of(invalid.topics()), err);
-            invalid.problems().forEach(err::println);
-            return Exit.USAGE;
+        switch (e) {
+            case InvalidScenarioException invalid -> {
+                ExampleSheet.printSamples(List.of(invalid.topics()), err);
+                invalid.problems().forEach(err::println);
+            }
+            case IllFormedHistoryException illFormed ->
+                illFormed
+                        .problems()
+                        .forEach(problem ->
+                                err.println(ControlCharacters.escaped(problem.toString())));
+            case UnknownScenarioException _,
+                    UnreadableFileException _,
+                    CannotWriteException _,
+                    EngineException _,
+                    RealServersException _,
+                    NothingBrokenException _,
+                    UnexplorableException _,
+                    UnhuntableException _,
+                    NotExportableException _,
+                    DamagedResultException _ -> err.println("anachron: " + e.getMessage());
+            case SimulationException _
+            when hasNoLineToShow(e) ->
+                err.println("anachron: the simulation cannot go on: " + e.getMessage());
+            case UncheckedIOException trace ->
+                err.println("anachron: cannot keep the trace: " + trace.getMessage());
+            default -> {
+                return ownFault(e, err);
+            }
         }
-        if (e instanceof IllFormedHistoryException illFormed) {
-            illFormed
-                    .problems()
-                    .forEach(problem -> err.println(ControlCharacters.escaped(problem.toString())));
-            return Exit.USAGE;
-        }
-        if (e instanceof UnknownScenarioException
-                || e instanceof UnreadableFileException
-                || e instanceof CannotWriteException
-                || e instanceof EngineException
-                || e instanceof RealServersException
-                || e instanceof NothingBrokenException
-                || e instanceof UnexplorableException
-                || e instanceof UnhuntableException
-                || e instanceof NotExportableException
-                || e instanceof DamagedResultException) {
-            err.println("anachron: " + e.getMessage());
-            return Exit.USAGE;
-        }
-        if (e instanceof SimulationException
-                && (e.getCause() == null
-                        || e.getCause() instanceof MisbehavedProgramException
-                        || (e.getCause() instanceof UnsimulatedCallException
-                                && lineAtFault(e) == null)
-                        || e.getCause().getStackTrace().length == 0)) { // Java omits it in hot code
-            err.println("anachron: the simulation cannot go on: " + e.getMessage());
-            return Exit.USAGE;
-        }
-        if (e instanceof UncheckedIOException trace) {
-            err.println("anachron: cannot keep the trace: " + trace.getMessage());
-            return Exit.USAGE;
-        }
-        return ownFault(e, err);
+        return Exit.USAGE;
+    }
+
+    /** Whether the message of a failed simulation says all, since no stack trace would lead to the faulty code. */
+    private static boolean hasNoLineToShow(Exception e) {
+        Throwable cause = e.getCause();
+        return cause == null
+                || cause instanceof MisbehavedProgramException
+                || (cause instanceof UnsimulatedCallException && lineAtFault(e) == null)
+                || cause.getStackTrace().length == 0; // Java omits it in hot code
     }
 
     /** The message for an error in a user's protocol; null if there was none. */

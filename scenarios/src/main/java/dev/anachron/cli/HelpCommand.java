@@ -19,13 +19,13 @@ final class HelpCommand extends Subcommand {
     @Override
     public Integer call() {
         CommandLine all = spec.parent().commandLine();
-        CommandLine one = command == null ? all : all.getSubcommands().get(command);
-        if (one == null) {
+        CommandLine asked = command == null ? all : all.getSubcommands().get(command);
+        if (asked == null) {
             List<String> names = List.copyOf(all.getSubcommands().keySet());
             throw usage("unknown command '" + command + "'"
                     + Nearest.expectation(String.valueOf(command), names));
         }
-        one.usage(spec.commandLine().getOut());
+        asked.usage(spec.commandLine().getOut());
         return Exit.OK;
     }
 }

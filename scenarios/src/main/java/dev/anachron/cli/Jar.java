@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The main class of {@code java -jar anachron.jar}. With Java's default options a run takes twice
@@ -30,6 +31,9 @@ public final class Jar {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(JavaOptions.of(List.of(args)));
+        if (userChoseCollector()) {
+            command.removeIf(option -> option.matches("-XX:[+-]Use\\w+GC"));
+        }
         command.addAll(List.of("-jar", jar.get()));
         command.addAll(List.of(args));
         Process java;
@@ -56,6 +60,14 @@ public final class Jar {
                 .arguments()
                 .filter(given -> given.length > 1 && given[0].equals("-jar"))
                 .map(given -> given[1]);
+    }
+
+    /** The second Java inherits these variables, and refuses to start with two collectors. */
+    private static boolean userChoseCollector() {
+        return Stream.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")
+                .map(variable -> System.getenv().getOrDefault(variable, ""))
+                .anyMatch(options ->
+                        options.matches("(?s).*-XX:\\+Use(G1|Z|Shenandoah|Serial|Parallel)GC.*"));
     }
 
     /** Passes a signal on to the command, which may still print how to continue. */

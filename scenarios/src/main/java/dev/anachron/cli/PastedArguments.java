@@ -103,7 +103,10 @@ final class PastedArguments {
         if (close < 0 || ownText) {
             return false;
         }
-        rest.substring(0, close).chars().filter(one -> one == 0).forEach(one -> waiting.remove());
+        rest.substring(0, close)
+                .chars()
+                .filter(character -> character == 0)
+                .forEach(character -> waiting.remove());
         String after = rest.substring(close + 1, rest.indexOf(0, close));
         if (!after.isEmpty()) {
             waiting.push(after);

@@ -35,11 +35,12 @@ public final class ShellFiles {
         List<String> names = new Library().names();
         for (CommandLine command : all.getSubcommands().values()) {
             CommandSpec spec = command.getCommandSpec();
-            for (PositionalParamSpec one : List.copyOf(spec.positionalParameters())) {
-                if (one.paramLabel().equals(SCENARIO)) {
-                    spec.remove(one)
-                            .addPositional(
-                                    one.toBuilder().completionCandidates(names).build());
+            for (PositionalParamSpec parameter : List.copyOf(spec.positionalParameters())) {
+                if (parameter.paramLabel().equals(SCENARIO)) {
+                    spec.remove(parameter)
+                            .addPositional(parameter.toBuilder()
+                                    .completionCandidates(names)
+                                    .build());
                 }
             }
         }
@@ -65,9 +66,9 @@ public final class ShellFiles {
                 .append(".BR \"anachron run dethroned-leader\" .\n")
                 .append(".SH COMMANDS\n");
         verbatim(all, page);
-        for (Map.Entry<String, CommandLine> one : all.getSubcommands().entrySet()) {
-            page.append(".SS ").append(one.getKey()).append('\n');
-            verbatim(one.getValue(), page);
+        for (Map.Entry<String, CommandLine> subcommand : all.getSubcommands().entrySet()) {
+            page.append(".SS ").append(subcommand.getKey()).append('\n');
+            verbatim(subcommand.getValue(), page);
         }
         return page.append(
                         ".SH ENVIRONMENT\n.TP\n.B ANACHRON_JAVA_HOME\nThe Java to use, instead of the newest one found.\n")

@@ -88,23 +88,18 @@ final class FieldCopy {
 
     /** An object of Java is shared, unless it holds one of the library. */
     private Object container(Object object) throws ReflectiveOperationException {
-        if (object instanceof Optional<?> optional) {
-            return Optional.ofNullable(copy(optional.orElse(null)));
-        } else if (object instanceof AtomicReference<?> reference) {
-            return new AtomicReference<>(copy(reference.get()));
-        } else if (object instanceof Map.Entry<?, ?> entry) {
-            return new AbstractMap.SimpleEntry<>(copy(entry.getKey()), copy(entry.getValue()));
-        } else if (object instanceof Map<?, ?> map) {
-            return map(map);
-        } else if (object instanceof Collection<?> items) {
-            return collection(items);
-        } else if (object instanceof Throwable
-                || object instanceof Future<?>
-                || object instanceof Reference<?>) {
-            throw new NoSuchFieldException(
-                    "Java hides what a " + object.getClass().getName() + " holds");
-        }
-        return object;
+        return switch (object) {
+            case Optional<?> optional -> Optional.ofNullable(copy(optional.orElse(null)));
+            case AtomicReference<?> reference -> new AtomicReference<>(copy(reference.get()));
+            case Map.Entry<?, ?> entry ->
+                new AbstractMap.SimpleEntry<>(copy(entry.getKey()), copy(entry.getValue()));
+            case Map<?, ?> map -> map(map);
+            case Collection<?> items -> collection(items);
+            case Throwable _, Future<?> _, Reference<?> _ ->
+                throw new NoSuchFieldException(
+                        "Java hides what a " + object.getClass().getName() + " holds");
+            default -> object;
+        };
     }
 
     @SuppressWarnings({"unchecked", "rawtypes"}) // the copies have the types of the originals
@@ -202,14 +197,14 @@ final class FieldCopy {
     }
 
     private Object fields(Object object, Class<?> type) throws ReflectiveOperationException {
-        for (Class<?> one = type; one != null; one = one.getSuperclass()) {
-            if (FieldText.isOfJava(one)
-                    && Stream.of(one.getDeclaredFields())
+        for (Class<?> ancestor = type; ancestor != null; ancestor = ancestor.getSuperclass()) {
+            if (FieldText.isOfJava(ancestor)
+                    && Stream.of(ancestor.getDeclaredFields())
                             .anyMatch(field ->
                                     (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT))
                                             == 0)) {
                 throw new NoSuchFieldException("Java hides the fields that " + type.getName()
-                        + " has from " + one.getName());
+                        + " has from " + ancestor.getName());
             }
         }
         Object copy = blank(type);
@@ -238,13 +233,15 @@ final class FieldCopy {
 
     private static Map<String, Field> fieldsOf(Class<?> type) {
         Map<String, Field> fields = new TreeMap<>();
-        for (Class<?> one = type; !FieldText.isOfJava(one); one = one.getSuperclass()) {
-            for (Field field : one.getDeclaredFields()) {
+        for (Class<?> ancestor = type;
+                !FieldText.isOfJava(ancestor);
+                ancestor = ancestor.getSuperclass()) {
+            for (Field field : ancestor.getDeclaredFields()) {
                 if (!Modifier.isStatic(field.getModifiers()) && field.trySetAccessible()) {
                     // A hidden field keeps apart from the one that hides it.
                     fields.put(
                             fields.containsKey(field.getName())
-                                    ? one.getName() + "." + field.getName()
+                                    ? ancestor.getName() + "." + field.getName()
                                     : field.getName(),
                             field);
                 }

@@ -50,8 +50,9 @@ public final class FieldText {
     private final ClassValue<List<Field>> fields = new ClassValue<>() {
         @Override
         protected List<Field> computeValue(Class<?> type) {
-            return Stream.<Class<?>>iterate(type, one -> !isOfJava(one), Class::getSuperclass)
-                    .flatMap(one -> Stream.of(one.getDeclaredFields()))
+            return Stream.<Class<?>>iterate(
+                            type, ancestor -> !isOfJava(ancestor), Class::getSuperclass)
+                    .flatMap(ancestor -> Stream.of(ancestor.getDeclaredFields()))
                     .filter(field -> !field.isSynthetic()
                             && !Modifier.isStatic(field.getModifiers())
                             && !Modifier.isTransient(field.getModifiers())
@@ -124,63 +125,66 @@ public final class FieldText {
     }
 
     private String text(@Nullable Object object, int depth) {
-        if (object == null) {
-            return "null";
-        } else if (object instanceof Described described) {
-            return StoredText.of(described);
-        } else if (object instanceof Enum<?> constant) {
-            return constant.name();
-        } else if (depth > HASHED_DEPTH) {
-            return "…";
-        } else if (hasOwnFields(object)) {
+        return switch (object) {
+            case null -> "null";
+            case Described described -> StoredText.of(described);
+            case Enum<?> constant -> constant.name();
+            default -> depth > HASHED_DEPTH ? "…" : contents(object, depth);
+        };
+    }
+
+    private String contents(Object object, int depth) {
+        if (hasOwnFields(object)) {
             String inner = fields(object, depth + 1);
             return type(object) + "{" + (depth > DEPTH ? checksum(inner) : inner) + "}";
-        } else if (object instanceof Set<?> set) {
-            return list(set.stream().map(item -> text(item, depth + 1)).sorted());
-        } else if (object instanceof Collection<?> items) {
-            return list(items.stream().map(item -> text(item, depth + 1)));
-        } else if (object instanceof Map<?, ?> map) {
-            return list(map.entrySet().stream()
-                    .map(entry -> text(entry.getKey(), depth + 1) + "="
-                            + text(entry.getValue(), depth + 1))
-                    .sorted());
-        } else if (object instanceof byte[] bytes) {
-            return checksum(ByteBuffer.wrap(bytes));
-        } else if (object.getClass().isArray()) {
-            int length = Array.getLength(object);
-            return list(IntStream.range(0, length)
-                    .mapToObj(i -> text(Array.get(object, i), depth + 1)));
-        } else if (object instanceof Optional<?> optional) {
-            return text(optional.orElse(null), depth);
         }
-        return plain(object);
+        return switch (object) {
+            case Set<?> set ->
+                list(set.stream().map(item -> text(item, depth + 1)).sorted());
+            case Collection<?> items -> list(items.stream().map(item -> text(item, depth + 1)));
+            case Map<?, ?> map ->
+                list(map.entrySet().stream()
+                        .map(entry -> text(entry.getKey(), depth + 1) + "="
+                                + text(entry.getValue(), depth + 1))
+                        .sorted());
+            case byte[] bytes -> checksum(ByteBuffer.wrap(bytes));
+            case Optional<?> optional -> text(optional.orElse(null), depth);
+            default ->
+                object.getClass().isArray()
+                        ? list(IntStream.range(0, Array.getLength(object))
+                                .mapToObj(i -> text(Array.get(object, i), depth + 1)))
+                        : plain(object);
+        };
     }
 
     private String plain(Object object) {
-        if (object instanceof ByteBuffer buffer) {
-            return checksum(buffer.duplicate());
-        } else if (object instanceof Double || object instanceof Float) {
-            // Plain digits, at most 16: 1 and 0.3, not 1.0 and 0.30000000000000004.
-            double number = ((Number) object).doubleValue();
-            return Double.isFinite(number)
-                    ? new BigDecimal(number)
-                            .round(MathContext.DECIMAL64)
-                            .stripTrailingZeros()
-                            .toPlainString()
-                    : object.toString();
-        } else if (object instanceof OptionalInt optional) {
-            return optional.isPresent() ? Integer.toString(optional.getAsInt()) : "null";
-        } else if (object instanceof OptionalLong optional) {
-            return optional.isPresent() ? Long.toString(optional.getAsLong()) : "null";
-        }
-        boolean isValue = object instanceof CharSequence
-                || object instanceof Number
-                || object instanceof Boolean
-                || object instanceof Character
-                || object instanceof UUID
-                || object instanceof TemporalAccessor
-                || object instanceof TemporalAmount;
-        return isValue ? object.toString() : type(object);
+        return switch (object) {
+            case ByteBuffer buffer -> checksum(buffer.duplicate());
+            case Double number -> digits(number);
+            case Float number -> digits(number.doubleValue());
+            case OptionalInt optional ->
+                optional.isPresent() ? Integer.toString(optional.getAsInt()) : "null";
+            case OptionalLong optional ->
+                optional.isPresent() ? Long.toString(optional.getAsLong()) : "null";
+            case CharSequence _,
+                    Number _,
+                    Boolean _,
+                    Character _,
+                    UUID _,
+                    TemporalAccessor _,
+                    TemporalAmount _ -> object.toString();
+            default -> type(object);
+        };
+    }
+
+    /** Plain digits, at most 16: 1 and 0.3, not 1.0 and 0.30000000000000004. */
+    private static String digits(double number) {
+        return Double.isFinite(number)
+                ? new BigDecimal(number)
+                        .round(MathContext.DECIMAL64)
+                        .stripTrailingZeros()
+                        .toPlainString()
+                : Double.toString(number);
     }
 
     private static String checksum(ByteBuffer bytes) {

@@ -125,12 +125,12 @@ public abstract class HostedNode implements Node {
     @Override
     public final void onMessage(NodeId from, Message message, Outbox outbox) {
         handle(outbox, () -> {
-            if (message instanceof Foreign foreign) {
-                receive(from, foreign.objectFor(getClass().getClassLoader()));
-            } else if (message instanceof Request request) {
-                serve(request);
-            } else if (message instanceof Administer instruction) {
-                administer(instruction);
+            switch (message) {
+                case Foreign foreign ->
+                    receive(from, foreign.objectFor(getClass().getClassLoader()));
+                case Request request -> serve(request);
+                case Administer instruction -> administer(instruction);
+                default -> {}
             }
         });
     }

@@ -59,7 +59,7 @@ public final class Registers {
         }
     }
 
-    /** It names the node, so that the applied entries differ even if all nodes make the same mistake. */
+    /** An operation that was applied without being in the log. The node is included so that applied entries differ even if all nodes make the same mistake. */
     private record NotInLog(Described operation, NodeId node) implements Described {
         @Override
         public void describe(Description to) {
@@ -126,9 +126,9 @@ public final class Registers {
         applyUpTo(log.lastApplied());
     }
 
-    private boolean execute(Applied one) {
+    private boolean execute(Applied entry) {
         return store.apply(
-                one.entry, one.change.client(), one.change.serial(), one.change.command());
+                entry.entry, entry.change.client(), entry.change.serial(), entry.change.command());
     }
 
     /** The answer from the present state; null for a change that is not the client's latest applied one. */
@@ -154,8 +154,8 @@ public final class Registers {
     public void install(Object snapshot) {
         Snapshot taken = (Snapshot) snapshot;
         Deque<Applied> changes = new ArrayDeque<>();
-        for (Applied one = taken.latest(); one != null; one = one.earlier) {
-            changes.push(one);
+        for (Applied entry = taken.latest(); entry != null; entry = entry.earlier) {
+            changes.push(entry);
         }
         store = new SessionStore();
         changes.forEach(this::execute);

@@ -152,6 +152,6 @@ public final class Trial {
     private boolean isSystem() {
         return own == null
                 && SystemProfile.NAMES.contains(protocol)
-                && Protocols.ALL.stream().noneMatch(one -> one.name().equals(protocol));
+                && Protocols.ALL.stream().noneMatch(builtIn -> builtIn.name().equals(protocol));
     }
 }

@@ -153,7 +153,7 @@ final class TrialRunner {
                     new Runs.Maker("", "a test")));
             Judged judged = report.variants().getFirst();
             Finding finding = judged.findings().stream()
-                    .filter(one -> one.checker().equals(promise))
+                    .filter(candidate -> candidate.checker().equals(promise))
                     .findFirst()
                     .orElseThrow();
             Path folder = folder().resolve(loaded.scenario().name()).resolve(Long.toString(seed));

@@ -91,23 +91,22 @@ final class AllowedCode {
 
     private void check(MethodNode method, int firstLine) {
         int line = firstLine;
-        for (AbstractInsnNode one : method.instructions) {
-            if (one instanceof LineNumberNode number) {
-                line = number.line;
-            } else if (one instanceof MethodInsnNode call) {
-                use(line, call.owner, call.name, call.desc);
-            } else if (one instanceof FieldInsnNode field) {
-                use(line, field.owner, field.name, "");
-            } else if (one instanceof LdcInsnNode constant
-                    && constant.cst instanceof Type literal
-                    && literal.getSort() == Type.OBJECT) {
-                useType(line, literal.getInternalName());
-            } else if (one instanceof InvokeDynamicInsnNode dynamic) {
-                for (Object argument : dynamic.bsmArgs) {
-                    if (argument instanceof Handle handle) {
-                        use(line, handle.getOwner(), handle.getName(), handle.getDesc());
+        for (AbstractInsnNode instruction : method.instructions) {
+            switch (instruction) {
+                case LineNumberNode number -> line = number.line;
+                case MethodInsnNode call -> use(line, call.owner, call.name, call.desc);
+                case FieldInsnNode field -> use(line, field.owner, field.name, "");
+                case LdcInsnNode constant
+                when constant.cst instanceof Type literal && literal.getSort() == Type.OBJECT ->
+                    useType(line, literal.getInternalName());
+                case InvokeDynamicInsnNode dynamic -> {
+                    for (Object argument : dynamic.bsmArgs) {
+                        if (argument instanceof Handle handle) {
+                            use(line, handle.getOwner(), handle.getName(), handle.getDesc());
+                        }
                     }
                 }
+                default -> {}
             }
         }
     }

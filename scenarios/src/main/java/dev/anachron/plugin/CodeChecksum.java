@@ -27,7 +27,7 @@ public final class CodeChecksum {
 
     private CodeChecksum() {}
 
-    /** That of the code in use; empty without any. */
+    /** The checksum of the user's own code; empty if none is in use. */
     public static String inUse() throws IOException {
         CodeChecksum all = new CodeChecksum();
         for (Path place : OwnProtocols.codeInUse()) {

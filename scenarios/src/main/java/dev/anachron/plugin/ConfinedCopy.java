@@ -52,7 +52,7 @@ final class ConfinedCopy {
         return new ProgramProtocol(copy.with(arguments), confinement);
     }
 
-    /** That of a single file can be the class. */
+    /** The folder of a submission. For a single file, this folder may hold the work of the whole class. */
     private static Path folderOf(Path place) {
         return Files.isDirectory(place) ? place : place.toAbsolutePath().resolveSibling("");
     }

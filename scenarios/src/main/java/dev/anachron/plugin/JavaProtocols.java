@@ -113,7 +113,7 @@ final class JavaProtocols implements AutoCloseable {
         return releases;
     }
 
-    /** That of the first library; empty if its name has none. */
+    /** The release in the file name of the first library; empty if that name has none. */
     private static String onlyRelease(List<CodeLocation> libraries) {
         CodeLocation.Versioned name =
                 libraries.isEmpty() ? null : libraries.getFirst().versioned();

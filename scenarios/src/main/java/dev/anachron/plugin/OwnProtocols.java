@@ -112,7 +112,7 @@ public final class OwnProtocols implements AutoCloseable {
         return from(places, arguments, new Safeguards.None());
     }
 
-    /** The same for code that may be a student's. */
+    /** Loads protocols with safeguards, since their code may be a student's. */
     public static OwnProtocols from(
             List<Path> places, List<String> arguments, Safeguards safeguards)
             throws UnusableProtocolException {
@@ -212,13 +212,14 @@ public final class OwnProtocols implements AutoCloseable {
     }
 
     private void loadClasses() throws UnusableProtocolException {
-        for (ProtocolFinder.Found one : classes.load(found, asserts)) {
+        for (ProtocolFinder.Found loadedClass : classes.load(found, asserts)) {
             try {
-                Protocols.add(one.protocol());
+                Protocols.add(loadedClass.protocol());
             } catch (IllegalArgumentException e) {
-                throw new UnusableProtocolException(one.place(), String.valueOf(e.getMessage()));
+                throw new UnusableProtocolException(
+                        loadedClass.place(), String.valueOf(e.getMessage()));
             }
-            added.add(one.protocol());
+            added.add(loadedClass.protocol());
         }
     }
 

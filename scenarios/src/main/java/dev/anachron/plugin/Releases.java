@@ -111,8 +111,8 @@ final class Releases implements Protocol {
     }
 
     @Override
-    public List<Objection> incompatibilities(Settings one, Settings other) {
-        return first.incompatibilities(one, other);
+    public List<Objection> incompatibilities(Settings settings, Settings other) {
+        return first.incompatibilities(settings, other);
     }
 
     @Override

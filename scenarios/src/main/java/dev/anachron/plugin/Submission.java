@@ -22,7 +22,7 @@ final class Submission {
 
     private Submission() {}
 
-    /** Its plain files. Links could lead to the lab or to another student, so they are left out, and refused if they would be read as code. */
+    /** The plain files of a submission. Links could lead to the lab or to another student, so they are left out, and refused if they would be read as code. */
     static List<Path> files(Path place) throws UnusableProtocolException {
         try (Stream<Path> all = Files.walk(place)) {
             List<Path> files = new ArrayList<>();

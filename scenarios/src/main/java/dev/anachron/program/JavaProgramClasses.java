@@ -92,20 +92,23 @@ public final class JavaProgramClasses implements Sandbox.Opened {
 
     /** Keeps a program from ending Anachron, from hanging it, and from printing among its output. */
     private static void rewrite(InsnList code) {
-        for (AbstractInsnNode one : code.toArray()) {
-            if (one instanceof JumpInsnNode jump && code.indexOf(jump.label) < code.indexOf(jump)) {
-                code.insertBefore(
-                        one, new MethodInsnNode(Opcodes.INVOKESTATIC, GUEST, "loops", "()V"));
-            } else if (one instanceof MethodInsnNode call
-                    && call.owner.equals("java/lang/System")
-                    && call.name.equals("exit")) {
-                call.owner = GUEST;
-            } else if (one instanceof FieldInsnNode field
-                    && field.owner.equals("java/lang/System")
-                    && !field.name.equals("in")) {
-                code.set(
-                        one,
-                        new MethodInsnNode(Opcodes.INVOKESTATIC, GUEST, "log", "()" + field.desc));
+        for (AbstractInsnNode instruction : code.toArray()) {
+            switch (instruction) {
+                case JumpInsnNode jump
+                when code.indexOf(jump.label) < code.indexOf(jump) ->
+                    code.insertBefore(
+                            instruction,
+                            new MethodInsnNode(Opcodes.INVOKESTATIC, GUEST, "loops", "()V"));
+                case MethodInsnNode call
+                when call.owner.equals("java/lang/System") && call.name.equals("exit") ->
+                    call.owner = GUEST;
+                case FieldInsnNode field
+                when field.owner.equals("java/lang/System") && !field.name.equals("in") ->
+                    code.set(
+                            instruction,
+                            new MethodInsnNode(
+                                    Opcodes.INVOKESTATIC, GUEST, "log", "()" + field.desc));
+                default -> {}
             }
         }
     }

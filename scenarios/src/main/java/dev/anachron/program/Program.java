@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A program that the user named on the command line.
  *
- * @param file its file
+ * @param file the file that the user named
  * @param command the command that starts it; empty for WebAssembly, which runs in a sandbox, and for sources in Go
  * @param arguments the user's further words for that command
  */
@@ -185,7 +185,7 @@ public record Program(Path file, List<String> command, List<String> arguments) {
     }
 
     /**
-     * Its content, ready to run in a sandbox; null if it is to be a process.
+     * The program's code, ready to run in a sandbox; null if the program runs as a process.
      *
      * @throws MisbehavedProgramException if no sandbox can run it
      */

@@ -161,18 +161,19 @@ final class ProgramNode implements Node {
     /** Maelstrom has no instructions of operators, so they are ignored. */
     @Override
     public void onMessage(NodeId from, Message message, Outbox out) {
-        if (message instanceof Request request && !ready) {
-            early.add(request);
-        } else if (message instanceof Request request) {
-            handle(out, () -> ask(request, out));
-        } else if (message instanceof ProgramMessage sent) {
-            facts.begins(sent.clock());
-            handle(
-                    out,
-                    () -> tell(
-                            Objects.requireNonNullElse(sent.source(), from.name()),
-                            sent.body(),
-                            out));
+        switch (message) {
+            case Request request when !ready -> early.add(request);
+            case Request request -> handle(out, () -> ask(request, out));
+            case ProgramMessage sent -> {
+                facts.begins(sent.clock());
+                handle(
+                        out,
+                        () -> tell(
+                                Objects.requireNonNullElse(sent.source(), from.name()),
+                                sent.body(),
+                                out));
+            }
+            default -> {}
         }
     }
 
@@ -188,23 +189,23 @@ final class ProgramNode implements Node {
 
     @Override
     public void onTimer(Timer timer, Outbox out) {
-        if (timer instanceof Served answer) {
-            handle(out, () -> tell(answer.service(), answer.body(), out));
-        } else if (timer instanceof HandshakePoll
-                && !handshake.isOver()
-                && !handshake.isTopologyDue()) {
-            handshake.checkTime();
-            continueHandshake(HANDSHAKE_POLL_NANOS, out);
-        } else if (timer instanceof HandshakePoll) {
-            handle(out, () -> continueHandshake(HANDSHAKE_POLL_NANOS, out));
-        } else {
-            // If a fault fires the timer early, the program's wait ends only with a jump of its
-            // clocks.
-            aheadNanos += run.realTime() == null
-                    ? Math.max(0, wakesAtNanos - context.clock().nowNanos())
-                    : 0;
-            wakesAtNanos = Long.MAX_VALUE;
-            handle(out, () -> program().wake());
+        switch (timer) {
+            case Served answer -> handle(out, () -> tell(answer.service(), answer.body(), out));
+            case HandshakePoll _
+            when !handshake.isOver() && !handshake.isTopologyDue() -> {
+                handshake.checkTime();
+                continueHandshake(HANDSHAKE_POLL_NANOS, out);
+            }
+            case HandshakePoll _ -> handle(out, () -> continueHandshake(HANDSHAKE_POLL_NANOS, out));
+            default -> {
+                // If a fault fires the timer early, the program's wait ends only with a jump of its
+                // clocks.
+                aheadNanos += run.realTime() == null
+                        ? Math.max(0, wakesAtNanos - context.clock().nowNanos())
+                        : 0;
+                wakesAtNanos = Long.MAX_VALUE;
+                handle(out, () -> program().wake());
+            }
         }
     }
 

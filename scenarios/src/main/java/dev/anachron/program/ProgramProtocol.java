@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * start one.
  */
 public final class ProgramProtocol implements Protocol {
-    /** Its name in scenarios. */
+    /** The protocol's name in scenarios. */
     public static final String NAME = "program";
 
     static final String WORKLOAD = "workload";

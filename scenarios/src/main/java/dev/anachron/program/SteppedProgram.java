@@ -32,7 +32,7 @@ final class SteppedProgram {
 
     /**
      * @param folder the node's working directory
-     * @param files its private folder
+     * @param files the node's private folder
      */
     Guest start(long seed, Path folder, Path files) throws IOException {
         SteppedProcess process = idle.poll();

@@ -13,7 +13,7 @@ import java.util.TimeZone;
 public final class ClockCalls {
     private ClockCalls() {}
 
-    /** It asks the node at each call, so a static field may keep it. */
+    /** A clock that asks the current node at each call, so that a static field may keep it. */
     private static final class NodeClock extends Clock {
         private final ZoneId zone;
 

@@ -37,13 +37,13 @@ public final class Environment {
         @Nullable
         Environment environment;
 
-        /** One for each {@link #isolate} that has not ended. */
+        /** An entry for each call of {@link #isolate} that has not ended. */
         final Deque<Suspended> suspended = new ArrayDeque<>();
     }
 
     private record Suspended(@Nullable Environment environment) {}
 
-    /** Its time stands still, and its numbers depend on no run. */
+    /** A machine whose time stands still, and whose random numbers depend on no run. */
     private record Fixed(SplittableRandom random) implements Machine {
         @Override
         public Instant now() {

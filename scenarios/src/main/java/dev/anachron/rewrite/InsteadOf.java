@@ -12,6 +12,6 @@ import java.lang.annotation.Target;
     /** The type of that method. If the method is not static, the receiver is the first parameter here. */
     Class<?> value();
 
-    /** Its name, where that of this method must differ. */
+    /** The name of the replaced method, if the annotated method must have another name. */
     String method() default "";
 }

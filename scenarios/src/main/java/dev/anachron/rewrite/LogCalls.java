@@ -102,7 +102,9 @@ public final class LogCalls {
     /** The first text is the pattern; a marker may stand before it. */
     private static String filled(Object[] arguments) {
         List<Object> all = Stream.of(arguments)
-                .flatMap(one -> one instanceof Object[] rest ? Arrays.stream(rest) : Stream.of(one))
+                .flatMap(argument -> argument instanceof Object[] rest
+                        ? Arrays.stream(rest)
+                        : Stream.of(argument))
                 .toList();
         int next = all.size() > 1 && !(all.get(0) instanceof String) && all.get(1) instanceof String
                 ? 1

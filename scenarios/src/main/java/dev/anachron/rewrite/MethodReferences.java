@@ -24,7 +24,7 @@ final class MethodReferences extends ClassVisitor {
     private final boolean isInterface;
     private boolean deserializes;
 
-    /** @param line its place in the source, for stack traces; 0 if unknown */
+    /** @param line the reference's line in the source, for stack traces; 0 if unknown */
     private record Reference(Handle target, Handle lambda, int line) {}
 
     MethodReferences(ClassVisitor next, String owner, int access) {

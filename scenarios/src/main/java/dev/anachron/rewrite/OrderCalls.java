@@ -90,9 +90,9 @@ public final class OrderCalls {
     @InsteadOf(Collectors.class)
     public static <T, K, V> Collector<T, ?, Map<K, V>> toMap(
             Function<T, K> key, Function<T, V> value) {
-        return toMap(key, value, (one, other) -> {
+        return toMap(key, value, (first, other) -> {
             throw new IllegalStateException(
-                    "Duplicate key (attempted merging values " + one + " and " + other + ")");
+                    "Duplicate key (attempted merging values " + first + " and " + other + ")");
         });
     }
 

@@ -63,12 +63,12 @@ final class Substitutes {
             String name,
             String descriptor,
             BiPredicate<String, Class<?>> isSubtype) {
-        for (Substitute one : METHODS.getOrDefault(name + descriptor, List.of())) {
-            if (one.isStatic() == isStatic
+        for (Substitute candidate : METHODS.getOrDefault(name + descriptor, List.of())) {
+            if (candidate.isStatic() == isStatic
                     && (isStatic
-                            ? owner.equals(name(one.type()))
-                            : isSubtype.test(owner, one.type()))) {
-                return one.handle();
+                            ? owner.equals(name(candidate.type()))
+                            : isSubtype.test(owner, candidate.type()))) {
+                return candidate.handle();
             }
         }
         return null;
@@ -103,14 +103,14 @@ final class Substitutes {
     private static Method replaced(Method method, InsteadOf mark) {
         String name = mark.method().isEmpty() ? method.getName() : mark.method();
         Class<?>[] parameters = method.getParameterTypes();
-        for (Method one : mark.value().getMethods()) {
-            int receiver = Modifier.isStatic(one.getModifiers()) ? 0 : 1;
-            if (one.getName().equals(name)
-                    && one.getParameterCount() + receiver == parameters.length
+        for (Method declared : mark.value().getMethods()) {
+            int receiver = Modifier.isStatic(declared.getModifiers()) ? 0 : 1;
+            if (declared.getName().equals(name)
+                    && declared.getParameterCount() + receiver == parameters.length
                     && Arrays.equals(
-                            one.getParameterTypes(),
+                            declared.getParameterTypes(),
                             Arrays.copyOfRange(parameters, receiver, parameters.length))) {
-                return one;
+                return declared;
             }
         }
         throw new IllegalStateException(method + " replaces nothing");

@@ -148,18 +148,18 @@ public final class Embedded {
     private static JsonArray exercises(List<Exercise> exercises, Setup setup) {
         JsonArray all = new JsonArray();
         for (Exercise exercise : exercises) {
-            JsonObject one = all.addObject();
-            one.put("task", exercise.task());
-            one.put("hint", exercise.hint());
-            exercise.change().forEach(one.putArray("change")::add);
-            JsonArray settings = one.putArray("settings");
+            JsonObject json = all.addObject();
+            json.put("task", exercise.task());
+            json.put("hint", exercise.hint());
+            exercise.change().forEach(json.putArray("change")::add);
+            JsonArray settings = json.putArray("settings");
             for (AllowedSetting allowed : AllowedSetting.of(exercise, setup)) {
                 JsonObject setting = settings.addObject();
                 setting.put("path", allowed.path());
                 setting.put("values", allowed.values());
                 setting.put("meaning", allowed.meaning());
             }
-            one.put("text", SyllabusReader.text(exercise));
+            json.put("text", SyllabusReader.text(exercise));
         }
         return all;
     }
@@ -168,10 +168,10 @@ public final class Embedded {
     private static JsonArray questions(Lesson lesson) {
         JsonArray all = new JsonArray();
         for (Question question : lesson.questions()) {
-            JsonObject one = all.addObject();
-            one.put("ask", question.ask());
-            one.put("answer", question.answer());
-            one.put("proven", question.scenario().equals(lesson.scenario()));
+            JsonObject json = all.addObject();
+            json.put("ask", question.ask());
+            json.put("answer", question.answer());
+            json.put("proven", question.scenario().equals(lesson.scenario()));
         }
         return all;
     }
@@ -186,13 +186,13 @@ public final class Embedded {
     public static JsonArray knobs(List<Knob> knobs) {
         JsonArray all = new JsonArray();
         for (Knob knob : knobs) {
-            JsonObject one = all.addObject();
-            one.put("path", knob.path());
-            one.put("label", knob.label());
-            one.put("unit", knob.unit());
-            one.put("value", knob.value());
-            knob.values().forEach(one.putArray("values")::add);
-            one.put("scale", knob.scale());
+            JsonObject json = all.addObject();
+            json.put("path", knob.path());
+            json.put("label", knob.label());
+            json.put("unit", knob.unit());
+            json.put("value", knob.value());
+            knob.values().forEach(json.putArray("values")::add);
+            json.put("scale", knob.scale());
         }
         return all;
     }

@@ -75,7 +75,8 @@ public final class FileReport {
     public static FileReport of(ReadTransactions read, List<String> notes) {
         Transactions all = read.transactions();
         List<Operation> operations = IntStream.range(0, all.size())
-                .mapToObj(one -> operation(all, one, read.records().call(one)))
+                .mapToObj(transaction ->
+                        operation(all, transaction, read.records().call(transaction)))
                 .toList();
         return new FileReport(
                 new History(operations),
@@ -90,18 +91,18 @@ public final class FileReport {
     }
 
     private static Operation operation(
-            Transactions all, int one, TransactionRecords.@Nullable Call recorded) {
+            Transactions all, int transaction, TransactionRecords.@Nullable Call recorded) {
         TransactionRecords.Call call =
                 recorded == null ? new TransactionRecords.Call(0, 0, null, 0) : recorded;
         return new Operation(
-                one,
-                new NodeId(all.client(one)),
-                recorded == null ? Operation.BEFORE_ALL : all.session(one),
+                transaction,
+                new NodeId(all.client(transaction)),
+                recorded == null ? Operation.BEFORE_ALL : all.session(transaction),
                 TRANSACTION,
                 call.invokedNanos(),
                 call.returnedNanos(),
-                all.outcome(one),
-                new Value.Actions(IntStream.range(all.first(one), all.end(one))
+                all.outcome(transaction),
+                new Value.Actions(IntStream.range(all.first(transaction), all.end(transaction))
                         .filter(step -> all.value(step) != Transactions.UNKNOWN)
                         .mapToObj(step -> action(all, step))
                         .toList()),
@@ -126,13 +127,13 @@ public final class FileReport {
         return new Action(kind, all.keys().text(all.key(step)), value, 0, "unknown");
     }
 
-    private static String words(ReadTransactions read, Operation one) {
+    private static String words(ReadTransactions read, Operation operation) {
         Transactions all = read.transactions();
-        String done = IntStream.range(all.first(one.id()), all.end(one.id()))
+        String done = IntStream.range(all.first(operation.id()), all.end(operation.id()))
                 .mapToObj(all::text)
                 .collect(Collectors.joining(", "));
-        return (done.isEmpty() ? read.records().words(one.id()).orElse("transaction") : done)
-                + (one.ok() ? "" : " (" + one.outcome().text() + ")");
+        return (done.isEmpty() ? read.records().words(operation.id()).orElse("transaction") : done)
+                + (operation.ok() ? "" : " (" + operation.outcome().text() + ")");
     }
 
     /** The report with the verdicts that {@code check} has printed. */

@@ -52,7 +52,7 @@ public final class HistoryJudgement {
                 .toList();
     }
 
-    /** Those with these names; all for none. */
+    /** The checkers with these names, or all checkers if the list is empty. */
     private static List<Checker> checkers(List<String> levels) {
         return Checkers.GENERAL.stream()
                 .filter(checker -> !checker.needsTrace())
@@ -168,7 +168,7 @@ public final class HistoryJudgement {
     /**
      * The verdict on the promise of a store that only converges.
      *
-     * @param kept its checker; null if there is no such promise for these objects
+     * @param kept the checker of that promise; null if there is no such promise for these objects
      */
     public static Finding kept(History history, @Nullable NothingLost kept) {
         return kept == null

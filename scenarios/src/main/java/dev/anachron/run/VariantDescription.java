@@ -26,25 +26,25 @@ public final class VariantDescription {
     }
 
     /** Empty for the scenario as written, if nothing sets it apart. */
-    public static String of(Variant one, List<Variant> all, Predicate<String> fits) {
-        String own = own(one, all, fits);
+    public static String of(Variant variant, List<Variant> all, Predicate<String> fits) {
+        String own = own(variant, all, fits);
         boolean distinct = !own.isEmpty()
                 && all.stream()
-                        .takeWhile(other -> !other.name().equals(one.name()))
+                        .takeWhile(other -> !other.name().equals(variant.name()))
                         .noneMatch(earlier -> own(earlier, all, fits).equals(own));
-        return ControlCharacters.escaped(distinct ? own : String.join("; ", one.changes()));
+        return ControlCharacters.escaped(distinct ? own : String.join("; ", variant.changes()));
     }
 
-    private static String own(Variant one, List<Variant> all, Predicate<String> fits) {
+    private static String own(Variant variant, List<Variant> all, Predicate<String> fits) {
         return FaultLine.joined(
-                SetUpLine.inLegend(one, all).text(fits), FaultLine.inLegend(one, all));
+                SetUpLine.inLegend(variant, all).text(fits), FaultLine.inLegend(variant, all));
     }
 
-    /** Its own settings, unless its changes to the first variant say them. */
-    public static String besidesChanges(Variant one, List<Variant> all) {
-        boolean said = !one.changes().isEmpty() && all.getFirst().changes().isEmpty();
+    /** The settings that set a variant apart; empty if its list of changes to the first variant already names them. */
+    public static String besidesChanges(Variant variant, List<Variant> all) {
+        boolean said = !variant.changes().isEmpty() && all.getFirst().changes().isEmpty();
         return said
                 ? ""
-                : ControlCharacters.escaped(SetUpLine.inLegend(one, all).text());
+                : ControlCharacters.escaped(SetUpLine.inLegend(variant, all).text());
     }
 }

@@ -130,7 +130,8 @@ class JavaOptionsTest {
                 .contains("-jar")
                 .noneMatch(option -> option.startsWith("-XX:AOTCache"));
         BackgroundProcesses.await(folder);
-        assertThat(folder.resolve(Files.readString(folder.resolve("stale")).strip())).doesNotExist();
+        assertThat(folder.resolve(Files.readString(folder.resolve("stale")).strip()))
+                .doesNotExist();
         assertThat(folder.resolve("cache/anachron")).isDirectoryContaining("glob:**/classes-*.aot");
     }
 

@@ -18,7 +18,7 @@ import java.util.List;
 
 /**
  * A minimal protocol for benchmarks: a node that receives a ball sends a new one to another node.
- * It measures the path of a message through outbox, network, queue and fingerprint. It has no
+ * The game measures the path of a message through outbox, network, queue and fingerprint. The protocol has no
  * operations for clients, so it is not in the catalogue.
  */
 public final class BallGame implements Protocol {

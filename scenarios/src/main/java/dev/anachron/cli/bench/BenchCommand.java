@@ -157,17 +157,17 @@ public final class BenchCommand extends Subcommand {
             return document.line();
         }
 
-        private static void fill(JsonObject one, Measured measured) {
-            one.put("name", measured.benchmark().name());
-            one.put("seed", measured.benchmark().seed());
-            one.put("traceHash", measured.run().trace().hash());
-            one.put("events", measured.run().events());
-            one.put("messages", measured.run().messages().sent());
-            one.put("operations", measured.operations());
-            one.put("eventsPerSecond", Math.round(measured.eventsPerSecond()));
-            one.put("messagesPerSecond", Math.round(measured.messagesPerSecond()));
-            one.put("operationsPerSecond", Math.round(measured.operationsPerSecond()));
-            one.put("plainQueues", Digits.rounded(measured.plainQueues(), 3));
+        private static void fill(JsonObject json, Measured measured) {
+            json.put("name", measured.benchmark().name());
+            json.put("seed", measured.benchmark().seed());
+            json.put("traceHash", measured.run().trace().hash());
+            json.put("events", measured.run().events());
+            json.put("messages", measured.run().messages().sent());
+            json.put("operations", measured.operations());
+            json.put("eventsPerSecond", Math.round(measured.eventsPerSecond()));
+            json.put("messagesPerSecond", Math.round(measured.messagesPerSecond()));
+            json.put("operationsPerSecond", Math.round(measured.operationsPerSecond()));
+            json.put("plainQueues", Digits.rounded(measured.plainQueues(), 3));
         }
     }
 }

@@ -15,7 +15,7 @@ import java.util.List;
 /**
  * A scenario for measurements that never changes.
  *
- * @param name its name in one word
+ * @param name a single word
  * @param what a short description
  * @param seed the seed, which with the set-up gives the same run everywhere
  */

@@ -380,7 +380,7 @@ public final class CheckCommand extends Subcommand {
                         .toList());
         return new HistoryFile.As(
                 Stream.of(Format.values())
-                        .filter(one -> one.text().equals(format))
+                        .filter(candidate -> candidate.text().equals(format))
                         .findFirst()
                         .orElseThrow(),
                 Stream.of(ObjectType.values())

@@ -9,6 +9,7 @@ import dev.anachron.history.Outcome;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -51,9 +52,9 @@ final class FailedChanges {
     private static List<Operation> ofCounter(Operation seer, List<Operation> additions) {
         long least = 0;
         long most = 0;
-        for (Operation one : additions) {
-            long delta = failed(one) ? 0 : Operations.delta(one);
-            boolean certain = one.precedes(seer) || one.equals(seer);
+        for (Operation addition : additions) {
+            long delta = failed(addition) ? 0 : Operations.delta(addition);
+            boolean certain = addition.precedes(seer) || addition.equals(seer);
             least += certain ? delta : Math.min(0, delta);
             most += certain ? delta : Math.max(0, delta);
         }
@@ -77,14 +78,11 @@ final class FailedChanges {
 
     /** The value or the item that a command writes; nil for others. */
     static Value made(Command command) {
-        if (command instanceof Command.Write write) {
-            return write.value();
-        } else if (command instanceof Command.CompareAndSet swap) {
-            return swap.value();
-        } else if (command instanceof Command.PutIfAbsent put) {
-            return put.value();
-        }
-        Value item = Operations.addedItem(command);
-        return item == null ? Value.NIL : item;
+        return switch (command) {
+            case Command.Write write -> write.value();
+            case Command.CompareAndSet swap -> swap.value();
+            case Command.PutIfAbsent put -> put.value();
+            default -> Objects.requireNonNullElse(Operations.addedItem(command), Value.NIL);
+        };
     }
 }

@@ -19,7 +19,7 @@ record FileWords(ObjectType type, boolean columns) implements OperationWords {
         return new FileWords(read.type(), read.format() == Format.LANES);
     }
 
-    /** The same history, whose proofs will have the words of its file. */
+    /** Returns a copy of a history whose proofs will use the words of its file. */
     static ReadHistory appliedTo(ReadHistory read) {
         History history = read.history();
         return read.with(new History(history.operations(), history.circumstances(), of(read)));

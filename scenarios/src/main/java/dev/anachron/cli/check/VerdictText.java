@@ -175,14 +175,15 @@ final class VerdictText {
                 + (overall.names().size() <= LISTED
                         ? Enumerations.all(PromiseNouns.of(overall.names()))
                         : listed(overall.names()));
-        boolean one = overall.names().size() == 1;
+        boolean single = overall.names().size() == 1;
         return switch (overall.status()) {
             case VALID ->
                 terminal.good("Valid")
                         + names
-                        + (one ? " holds" : " hold")
+                        + (single ? " holds" : " hold")
                         + (overall.tested() ? "." : ", untested.");
-            case INVALID -> terminal.bad("Invalid") + names + (one ? " is" : " are") + " violated.";
+            case INVALID ->
+                terminal.bad("Invalid") + names + (single ? " is" : " are") + " violated.";
             case UNKNOWN -> terminal.doubtful("Undecided") + names + " may hold or not.";
         };
     }
@@ -285,12 +286,12 @@ final class VerdictText {
     /** Counts the transactions of the file: those that were added have no line. */
     private static String size(Transactions transactions) {
         int[] told = IntStream.range(0, transactions.size())
-                .filter(one -> transactions.line(one) > 0)
+                .filter(transaction -> transactions.line(transaction) > 0)
                 .toArray();
         long processes =
                 IntStream.of(told).map(transactions::session).distinct().count();
         ToLongFunction<Outcome> count = outcome -> IntStream.of(told)
-                .filter(one -> transactions.outcome(one) == outcome)
+                .filter(transaction -> transactions.outcome(transaction) == outcome)
                 .count();
         return Counts.grouped(told.length, "transaction")
                 + size(processes, transactions.keys().size() - 1, count);

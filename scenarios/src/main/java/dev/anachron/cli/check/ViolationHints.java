@@ -105,9 +105,9 @@ final class ViolationHints {
         }
         Map<String, Finding> findings = new HashMap<>();
         Map<String, Verdict> verdicts = new HashMap<>();
-        for (Finding one : allModels.get()) {
-            findings.put(one.checker(), one);
-            verdicts.put(one.checker(), one.verdict());
+        for (Finding ofModel : allModels.get()) {
+            findings.put(ofModel.checker(), ofModel);
+            verdicts.put(ofModel.checker(), ofModel.verdict());
         }
         return Lattice.MAP
                 .allBrokenBelow(verdicts, model)
@@ -121,22 +121,22 @@ final class ViolationHints {
     /** Whether these operations alone violate the model. */
     private boolean isProof(String model, List<Operation> shown) {
         List<Operation> alone = new ArrayList<>();
-        for (Operation one : shown.stream()
+        for (Operation original : shown.stream()
                 .distinct()
                 .sorted(Comparator.comparingInt(Operation::id))
                 .toList()) {
             alone.add(new Operation(
                     alone.size(),
-                    one.client(),
-                    one.process(),
-                    one.command(),
-                    one.invokedNanos(),
-                    one.returnedNanos(),
-                    one.outcome(),
-                    one.value(),
-                    one.version(),
-                    one.position(),
-                    one.servedBy()));
+                    original.client(),
+                    original.process(),
+                    original.command(),
+                    original.invokedNanos(),
+                    original.returnedNanos(),
+                    original.outcome(),
+                    original.value(),
+                    original.version(),
+                    original.position(),
+                    original.servedBy()));
         }
         History excerpt = read.history().with(alone);
         return alone.isEmpty()

@@ -180,9 +180,9 @@ public final class MaelstromCommand extends Subcommand {
         }
     }
 
-    private Loaded load(TestOptions test, long one, long readyNanos) {
+    private Loaded load(TestOptions test, long testSeed, long readyNanos) {
         try {
-            return EditableScenario.of(new MaelstromScenario(test, one, readyNanos).yaml())
+            return EditableScenario.of(new MaelstromScenario(test, testSeed, readyNanos).yaml())
                     .load();
         } catch (InvalidScenarioException e) {
             throw usage(e.problems().stream()
@@ -192,9 +192,9 @@ public final class MaelstromCommand extends Subcommand {
         }
     }
 
-    private int run(TestOptions test, long one, long readyNanos)
+    private int run(TestOptions test, long testSeed, long readyNanos)
             throws CannotWriteException, IOException, InvalidScenarioException {
-        Loaded loaded = load(test, one, readyNanos);
+        Loaded loaded = load(test, testSeed, readyNanos);
         ProgramProtocol program = (ProgramProtocol)
                 loaded.scenario().variants().getFirst().setup().cluster().protocol();
         String name = loaded.scenario().name();
@@ -213,7 +213,7 @@ public final class MaelstromCommand extends Subcommand {
             if (readyNanos == 0 && program.readyNanos() > SimTime.MILLI) {
                 return run(
                         test,
-                        one,
+                        testSeed,
                         program.readyNanos()); // now with clients that wait for the slow start
             }
             // The causes need further runs, which a valid one can do without.

@@ -17,8 +17,8 @@ final class OutcomeText {
     private OutcomeText() {}
 
     /** {@code Other events, but linearizable is still violated.} */
-    static String sentence(Regression.Compared one) {
-        FailureStatus failure = one.failure();
+    static String sentence(Regression.VariantComparison compared) {
+        FailureStatus failure = compared.failure();
         List<String> clauses = new ArrayList<>();
         failure.still().stream().limit(1).forEach(name -> clauses.add(name + " is still violated"));
         clause(failure.gone(), "no longer violated").ifPresent(clauses::add);
@@ -31,18 +31,19 @@ final class OutcomeText {
         if (nothingFailed) {
             clauses.add("still no promise is violated");
         }
-        one.verdicts().stream()
+        compared.changedVerdicts().stream()
                 .filter(verdict -> sameOutcome)
                 .map(OutcomeText::change)
                 .forEach(clauses::add);
         // The failure may have been an outage, and equal events with other numbers mean a corrected
         // measure.
-        one.numbers().stream()
-                .filter(number -> nothingFailed || one.run())
+        compared.changedNumbers().stream()
+                .filter(number -> nothingFailed || compared.sameEvents())
                 .map(OutcomeText::change)
                 .forEach(clauses::add);
-        return (one.run() ? "The same events" : "Other events")
-                + (one.run() == sameOutcome ? ", and " : ", but ") + String.join("; ", clauses)
+        return (compared.sameEvents() ? "The same events" : "Other events")
+                + (compared.sameEvents() == sameOutcome ? ", and " : ", but ")
+                + String.join("; ", clauses)
                 + ".";
     }
 
@@ -53,18 +54,18 @@ final class OutcomeText {
                 : Optional.of(subject + (names.size() == 1 ? " is " : " are ") + state);
     }
 
-    static String change(Regression.Changed changed) {
-        return changed.checker() + " " + Judgement.word(changed.then()) + " → "
+    static String change(Regression.Change changed) {
+        return changed.subject() + " " + Judgement.word(changed.then()) + " → "
                 + Judgement.word(changed.now());
     }
 
     /** The line with the command that looks for a failure that is gone. */
-    static Optional<String> search(Regression.Compared one, Path folder) {
+    static Optional<String> search(Regression.VariantComparison compared, Path folder) {
         String scenario = folder.resolve(ResultFiles.SCENARIO).toString();
-        return one.run() || one.failure().gone().isEmpty()
+        return compared.sameEvents() || compared.failure().gone().isEmpty()
                 ? Optional.empty()
                 : Optional.of("  To look for it with other seeds: "
-                        + sweep(scenario, one.variant(), List.of()));
+                        + sweep(scenario, compared.variant(), List.of()));
     }
 
     static String sweep(String scenario, String variant, List<String> sets) {

@@ -51,12 +51,12 @@ public final class ReplayCommand extends Subcommand {
                             .withSetUp(!details, List.of()),
                     UnaryOperator.identity(),
                     Shell.found(stored.folder()));
-            List<Regression.Compared> compared = Regression.of(stored, report.variants());
+            List<Regression.VariantComparison> compared = Regression.of(stored, report.variants());
             if (!stored.version().equals(Version.text())
-                    || !compared.stream().allMatch(Regression.Compared::same)) {
+                    || !compared.stream().allMatch(Regression.VariantComparison::passes)) {
                 line("");
-                compared.forEach(
-                        one -> new TestText(terminal(), details).outcome("", one, stored.folder()));
+                compared.forEach(comparison ->
+                        new TestText(terminal(), details).outcome("", comparison, stored.folder()));
             }
             if (details) {
                 new LongTranscript(terminal(), report).print();
@@ -69,7 +69,7 @@ public final class ReplayCommand extends Subcommand {
                         stored.variant(judged.variant().name()),
                         judged.run().trace().hash());
             }
-            boolean same = compared.stream().allMatch(Regression.Compared::run);
+            boolean same = compared.stream().allMatch(Regression.VariantComparison::sameEvents);
             line(
                     same
                             ? "All events were the same as in the stored run."

@@ -65,12 +65,12 @@ public final class ReportCommand extends Subcommand {
         for (Path result : results) {
             stored.add(ResultSearch.read(result, "report"));
         }
-        Path page = stored.size() == 1 ? one(stored.getFirst()) : several(stored);
+        Path page = stored.size() == 1 ? single(stored.getFirst()) : several(stored);
         SideBySide.present(page, open, terminal());
         return Exit.OK;
     }
 
-    private Path one(StoredResult stored) throws Exception {
+    private Path single(StoredResult stored) throws Exception {
         ReportJson.Stored page =
                 WorkLine.during(terminal(), "writing the page", () -> written(stored));
         if (out == null) {

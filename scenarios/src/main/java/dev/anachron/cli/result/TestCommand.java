@@ -11,7 +11,7 @@ import dev.anachron.result.JUnitXml;
 import dev.anachron.result.KeptTest;
 import dev.anachron.result.WholeFile;
 import dev.anachron.run.replay.Regression;
-import dev.anachron.run.replay.Regression.Compared;
+import dev.anachron.run.replay.Regression.VariantComparison;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ public final class TestCommand extends Subcommand {
     /**
      * The result of a test.
      *
-     * @param name its path within the folder of all tests
+     * @param name the test's path within the folder of all tests
      * @param version the version of Anachron that wrote the test
      * @param compared the comparisons by variant; empty if it could not be run
      * @param broken the reason why it could not be run; empty if it was
@@ -57,10 +57,10 @@ public final class TestCommand extends Subcommand {
             String name,
             Path folder,
             String version,
-            List<Compared> compared,
+            List<VariantComparison> compared,
             List<String> broken) {
         boolean same() {
-            return broken.isEmpty() && compared.stream().allMatch(Compared::same);
+            return broken.isEmpty() && compared.stream().allMatch(VariantComparison::passes);
         }
 
         boolean isVacuous() {

@@ -9,8 +9,8 @@ import dev.anachron.result.JUnitXml.Test;
 import dev.anachron.result.TraceLine;
 import dev.anachron.run.Shell;
 import dev.anachron.run.Version;
-import dev.anachron.run.replay.Regression.Changed;
-import dev.anachron.run.replay.Regression.Compared;
+import dev.anachron.run.replay.Regression.Change;
+import dev.anachron.run.replay.Regression.VariantComparison;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -39,12 +39,12 @@ final class TestText {
                         : terminal.bad("broken") + "   ";
         line(word + results.name());
         results.broken().forEach(problem -> line("  " + problem));
-        for (Compared one : results.compared()) {
-            if (!one.same() || !results.version().equals(Version.text())) {
-                outcome("  ", one, results.folder());
+        for (VariantComparison compared : results.compared()) {
+            if (!compared.passes() || !results.version().equals(Version.text())) {
+                outcome("  ", compared, results.folder());
             }
-            one.untested()
-                    .forEach(expect -> line("  " + terminal.bold(one.variant())
+            compared.untested()
+                    .forEach(expect -> line("  " + terminal.bold(compared.variant())
                             + ": nothing tested '" + expect + "'."));
         }
         if (results.broken().isEmpty() && !results.same()) {
@@ -66,34 +66,34 @@ final class TestText {
         }
     }
 
-    void outcome(String indent, Compared one, Path folder) {
-        line(indent + terminal.bold(one.variant()) + ": " + OutcomeText.sentence(one));
-        OutcomeText.search(one, folder).ifPresent(command -> line(indent + command));
-        if (details && !one.same()) {
-            line(indent + "  " + run(one));
-            details(one);
+    void outcome(String indent, VariantComparison compared, Path folder) {
+        line(indent + terminal.bold(compared.variant()) + ": " + OutcomeText.sentence(compared));
+        OutcomeText.search(compared, folder).ifPresent(command -> line(indent + command));
+        if (details && !compared.passes()) {
+            line(indent + "  " + events(compared));
+            details(compared);
         }
     }
 
-    private void details(Compared one) {
-        one.parting().ifPresent(new Partings(terminal, "then", "now")::print);
+    private void details(VariantComparison compared) {
+        compared.firstDifference().ifPresent(new Partings(terminal, "then", "now")::print);
 
-        one.verdicts().forEach(changed -> line("    " + sentence(changed)));
-        one.numbers().forEach(changed -> line("    " + sentence(changed)));
+        compared.changedVerdicts().forEach(changed -> line("    " + sentence(changed)));
+        compared.changedNumbers().forEach(changed -> line("    " + sentence(changed)));
     }
 
-    private static String run(Compared one) {
-        if (one.run()) {
+    private static String events(VariantComparison compared) {
+        if (compared.sameEvents()) {
             return "the same events, judged otherwise";
         }
-        return one.parting()
+        return compared.firstDifference()
                 .map(parting -> "another run from " + TraceLine.instant(parting.atNanos())
                         + " on, after " + parting.event() + " identical events")
                 .orElse(
                         "the hashes differ, but the stored trace shows no different event, or cannot be read");
     }
 
-    private static String sentence(Changed changed) {
+    private static String sentence(Change changed) {
         String reason = changed.reason().isEmpty() ? "" : ": " + changed.reason();
         return OutcomeText.change(changed) + reason;
     }
@@ -121,26 +121,26 @@ final class TestText {
             return List.of(new Test("can be run", Outcome.ERROR, "", results.broken()));
         }
         List<Test> tests = new ArrayList<>();
-        for (Compared one : results.compared()) {
-            String events = one.variant() + ": the same events";
+        for (VariantComparison compared : results.compared()) {
+            String events = compared.variant() + ": the same events";
             tests.add(
-                    one.run()
+                    compared.sameEvents()
                             ? Test.passed(events)
-                            : new Test(events, Outcome.FAILED, run(one), List.of()));
-            String verdicts = one.variant() + ": the same verdicts";
+                            : new Test(events, Outcome.FAILED, events(compared), List.of()));
+            String verdicts = compared.variant() + ": the same verdicts";
             tests.add(
-                    one.verdicts().isEmpty()
+                    compared.changedVerdicts().isEmpty()
                             ? Test.passed(verdicts)
                             : new Test(
                                     verdicts,
                                     Outcome.FAILED,
                                     "",
-                                    one.verdicts().stream()
+                                    compared.changedVerdicts().stream()
                                             .map(TestText::sentence)
                                             .toList()));
-            one.untested()
+            compared.untested()
                     .forEach(expect -> tests.add(new Test(
-                            one.variant() + ": " + expect,
+                            compared.variant() + ": " + expect,
                             Outcome.SKIPPED,
                             "untested",
                             List.of())));

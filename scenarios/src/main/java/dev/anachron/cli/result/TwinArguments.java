@@ -124,7 +124,7 @@ final class TwinArguments {
     private static Map<String, String> measures(Twin twin, Function<Effect, Measurement> side) {
         Map<String, String> shown = new LinkedHashMap<>();
         for (Effect effect : twin.effects().stream()
-                .filter(one -> twin.first().variant().expects(one.measure()))
+                .filter(difference -> twin.first().variant().expects(difference.measure()))
                 .toList()) {
             Measurement result = side.apply(effect);
             shown.put(

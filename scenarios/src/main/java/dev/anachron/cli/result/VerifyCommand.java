@@ -36,29 +36,29 @@ public final class VerifyCommand extends Subcommand {
     static int verify(Loaded loaded, Class<?> main, Terminal terminal, Headline headline)
             throws Exception {
         List<Verification.Compared> compared = Verification.of(loaded, main, headline);
-        compared.forEach(one -> print(one, terminal));
+        compared.forEach(comparison -> print(comparison, terminal));
         return compared.stream().allMatch(Verification.Compared::same) ? Exit.OK : Exit.NOT_MET;
     }
 
-    private static void print(Verification.Compared one, Terminal terminal) {
-        if (one.difference().isPresent()) {
-            print(one, one.difference().get(), terminal);
+    private static void print(Verification.Compared compared, Terminal terminal) {
+        if (compared.difference().isPresent()) {
+            print(compared, compared.difference().get(), terminal);
             return;
         }
         terminal.out()
-                .println(one.variant() + ": " + terminal.good("same")
+                .println(compared.variant() + ": " + terminal.good("same")
                         + (Verification.processes() == 1
                                 ? " three times "
                                 : " in " + (Verification.processes() + 1) + " processes ")
-                        + one.hash());
+                        + compared.hash());
     }
 
     private static void print(
-            Verification.Compared one, Verification.Difference difference, Terminal terminal) {
+            Verification.Compared compared, Verification.Difference difference, Terminal terminal) {
         terminal.out()
-                .println(one.variant() + ": " + terminal.bad("differs")
+                .println(compared.variant() + ": " + terminal.bad("differs")
                         + (difference.here() ? " in the same Java" : " in a fresh Java"));
-        terminal.out().println("  first   " + one.hash());
+        terminal.out().println("  first   " + compared.hash());
         terminal.out().println("  second  " + difference.hash());
         difference
                 .parting()

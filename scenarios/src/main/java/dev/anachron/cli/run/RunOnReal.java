@@ -77,12 +77,13 @@ final class RunOnReal {
                         folder);
             }
         }
-        List<RealComparison.Expected> expected =
-                compared.stream().flatMap(one -> one.expectations().stream()).toList();
+        List<RealComparison.Expected> expected = compared.stream()
+                .flatMap(comparison -> comparison.expectations().stream())
+                .toList();
         if (expected.stream().anyMatch(RealComparison.Expected::isRefuted)) {
             return Exit.NOT_MET;
         }
-        return expected.stream().anyMatch(one -> one.results().isEmpty())
+        return expected.stream().anyMatch(expectation -> expectation.results().isEmpty())
                 ? Exit.UNDECIDED
                 : Exit.OK;
     }

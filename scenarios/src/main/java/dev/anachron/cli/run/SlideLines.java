@@ -90,8 +90,9 @@ final class SlideLines {
     private static String line(SlideContent slide, SlideContent.Found found) {
         MessageDiagram diagram = slide.diagrams().get(found.diagram());
         DiagramWords words = new DiagramWords(diagram, List.of(diagram));
-        String what = found.cause() instanceof Cause.OfRequest one
-                ? one.request().client().owner() + " " + words.of(one.request()).get(1) + ","
+        String what = found.cause() instanceof Cause.OfRequest ofRequest
+                ? ofRequest.request().client().owner() + " "
+                        + words.of(ofRequest.request()).get(1) + ","
                 : "the election";
         return found.name() + ": " + what + " at "
                 + SimTime.moment(found.cause().fromNanos());

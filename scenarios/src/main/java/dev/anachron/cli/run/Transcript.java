@@ -368,13 +368,13 @@ public final class Transcript {
     }
 
     public void unmet(Judged judged) {
-        for (Met one : judged.expectations()) {
-            if (one.refuted()) {
-                String text = "expected " + one.expectation().written().infinitive() + ", but "
-                        + came(judged, one);
+        for (Met outcome : judged.expectations()) {
+            if (outcome.refuted()) {
+                String text = "expected " + outcome.expectation().written().infinitive() + ", but "
+                        + came(judged, outcome);
                 field(
-                        Judgement.undecided(judged, one) ? "open" : "not met",
-                        Judgement.undecided(judged, one)
+                        Judgement.undecided(judged, outcome) ? "open" : "not met",
+                        Judgement.undecided(judged, outcome)
                                 ? terminal.doubtful(text)
                                 : terminal.bad(text));
             }
@@ -384,10 +384,10 @@ public final class Transcript {
     /** Prints published measurements beside the results of this run. */
     private void published(Judged judged) {
         List<Published> published = judged.variant().published();
-        for (Published one : published) {
-            Measured measured = judged.measured(one.measure());
-            String off = Texts.difference(measured.value(), one.value());
-            String text = one.measure() + " " + Judgement.shown(one.value(), measured.unit())
+        for (Published figure : published) {
+            Measured measured = judged.measured(figure.measure());
+            String off = Texts.difference(measured.value(), figure.value());
+            String text = figure.measure() + " " + Judgement.shown(figure.value(), measured.unit())
                     + ", here " + Judgement.shown(measured.value(), measured.unit());
             field("published", off.isEmpty() ? text : text + " (" + off + ")");
         }
@@ -438,7 +438,7 @@ public final class Transcript {
                 .sum();
         long open = report.variants().stream()
                 .flatMap(judged -> judged.expectations().stream())
-                .filter(one -> !one.met() && !one.refuted())
+                .filter(outcome -> !outcome.met() && !outcome.refuted())
                 .count();
         String count = (met - untested) + " of " + all + " expectations of the scenario met"
                 + (open == 0 ? "" : ", " + open + " expected only with some seeds")

@@ -137,10 +137,10 @@ public final class ListCommand extends Subcommand {
         static String of(List<Heading> found) {
             JsonArray array = new JsonArray();
             for (Heading scenario : found) {
-                JsonObject one = array.addObject();
-                one.put("name", scenario.name());
-                one.put("question", scenario.question());
-                JsonArray tags = one.putArray("tags");
+                JsonObject json = array.addObject();
+                json.put("name", scenario.name());
+                json.put("question", scenario.question());
+                JsonArray tags = json.putArray("tags");
                 scenario.tags().forEach(tags::add);
             }
             return array.line();

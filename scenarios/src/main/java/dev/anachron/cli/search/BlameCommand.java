@@ -70,9 +70,9 @@ public final class BlameCommand extends Subcommand {
                 + " " + terminal().bad("violated"));
         say("  " + BlameText.of(blame));
         for (int suspect = 0; suspect < blame.suspects().size(); suspect++) {
-            int one = suspect;
+            int index = suspect;
             boolean always =
-                    blame.enough().stream().allMatch(way -> way.isEmpty() || way.contains(one));
+                    blame.enough().stream().allMatch(way -> way.isEmpty() || way.contains(index));
             String role = !blame.needs(suspect) ? "innocent " : always ? "needed   " : "one of   ";
             say("    " + role + " " + told(blame.suspects().get(suspect).fault()));
         }

@@ -98,8 +98,8 @@ final class HuntArguments {
 
     Scope scope() {
         Map<String, List<String>> settings = new TreeMap<>();
-        for (String one : varied) {
-            String[] sides = one.split("=", 2);
+        for (String assignment : varied) {
+            String[] sides = assignment.split("=", 2);
             settings.put(
                     sides[0].strip().replaceFirst("^cluster\\.settings\\.", ""),
                     sides.length == 1

@@ -163,7 +163,7 @@ public final class HuntCommand extends Subcommand {
                         lookalike && reported.stream().anyMatch(failedRun::repeats)
                                 ? null
                                 : smallest(hunt, failedRun, progress);
-                // Its other kinds of faults may prove needless.
+                // Once reduced, the run may need no other kinds of faults than a reported run.
                 if (smallest == null
                         || (lookalike
                                 && reported.stream()

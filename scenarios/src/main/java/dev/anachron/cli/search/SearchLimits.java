@@ -34,7 +34,7 @@ record SearchLimits(Terminal terminal, ScenarioArguments arguments) {
         layout.line("Judged: " + (judged.isEmpty() ? "nothing" : String.join(", ", judged)) + ".");
         Optional<List<String>> broken = brokenByPlainRun(scenario, variant);
         List<String> unjudged = broken.orElse(List.of()).stream()
-                .filter(one -> !judged.contains(one))
+                .filter(promise -> !judged.contains(promise))
                 .toList();
         List<String> missed =
                 broken.orElse(List.of()).stream().filter(judged::contains).toList();

@@ -103,7 +103,8 @@ public final class ShrinkCommand extends Subcommand {
         // A variant that is meant to break the promise is more useful than one in which it happens
         // to break.
         return broken.stream()
-                .filter(one -> one.judged().expectsBroken(one.finding().subject()))
+                .filter(violation ->
+                        violation.judged().expectsBroken(violation.finding().subject()))
                 .findFirst()
                 .orElse(broken.getFirst());
     }

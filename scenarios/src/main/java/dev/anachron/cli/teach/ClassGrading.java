@@ -26,7 +26,7 @@ import tools.jackson.databind.JsonNode;
 /**
  * Grades each submission in a Java of its own, so that none can harm the grading of another.
  *
- * @param arguments those of {@code grade} that all submissions share
+ * @param arguments the arguments of {@code grade} that all submissions share
  */
 record ClassGrading(Lab lab, List<String> arguments, Path out, Consumer<String> progress) {
     private static final int MINUTES_AT_MOST = 30;

@@ -189,9 +189,9 @@ public final class GradeCommand extends Subcommand {
                     + ": expected a folder with a file or folder for each student");
         }
         Set<String> names = new HashSet<>();
-        for (Path one : all) {
-            if (!names.add(ClassGrading.student(one))) {
-                throw usage(folder + " has two submissions of '" + ClassGrading.student(one)
+        for (Path handedIn : all) {
+            if (!names.add(ClassGrading.student(handedIn))) {
+                throw usage(folder + " has two submissions of '" + ClassGrading.student(handedIn)
                         + "'; expected one");
             }
         }

@@ -31,7 +31,7 @@ public final class Headline implements Progress {
      * @param heading if false, only the progress is shown
      * @param title the scenario's name as its author wrote it; empty for the name of its folder
      * @param sets the changes of {@code --set}
-     * @param notices those of the loader
+     * @param notices the loader's notices about the scenario
      */
     public Headline(
             Terminal terminal,

@@ -46,27 +46,35 @@ public final class MessageEvidence {
     }
 
     public void take(NodeId node, Fact fact, int nodes) {
-        if (fact instanceof Fact.Voted vote) {
-            support(new Candidacy(vote.candidate(), vote.epoch()), node);
-        } else if (fact instanceof Fact.Role role && (role.leads() || role.stands())) {
-            support(new Candidacy(node, role.epoch()), node);
-            if (role.leads() && lacksMessages(new Candidacy(node, role.epoch()), node, nodes)) {
-                throw new MisbehavedProgramException("the program leads in term " + role.epoch()
-                        + " before a majority was asked for votes and has answered, by messages");
+        switch (fact) {
+            case Fact.Voted vote -> support(new Candidacy(vote.candidate(), vote.epoch()), node);
+            case Fact.Role role
+            when role.leads() || role.stands() -> {
+                support(new Candidacy(node, role.epoch()), node);
+                if (role.leads() && lacksMessages(new Candidacy(node, role.epoch()), node, nodes)) {
+                    throw new MisbehavedProgramException(
+                            "the program leads in term " + role.epoch()
+                                    + " before a majority was asked for votes and has answered, by messages");
+                }
             }
-        } else if (fact instanceof Fact.Append append) {
-            logs.computeIfAbsent(node, _ -> new HashMap<>())
-                    .put(append.entry().position(), append.entry());
-            support(append.entry(), node);
-        } else if (fact instanceof Fact.Commit commit && commit.index() > committed) {
-            committed = commit.index();
-            if (lacksMessages(
-                    logs.getOrDefault(node, Map.of()).getOrDefault(committed, Version.NONE),
-                    node,
-                    nodes)) {
-                throw new MisbehavedProgramException("the program commits index " + committed
-                        + " before a majority has got that entry and confirmed it, by messages");
+            case Fact.Append append -> {
+                logs.computeIfAbsent(node, _ -> new HashMap<>())
+                        .put(append.entry().position(), append.entry());
+                support(append.entry(), node);
             }
+            case Fact.Commit commit
+            when commit.index() > committed -> {
+                committed = commit.index();
+                if (lacksMessages(
+                        logs.getOrDefault(node, Map.of()).getOrDefault(committed, Version.NONE),
+                        node,
+                        nodes)) {
+                    throw new MisbehavedProgramException(
+                            "the program commits index " + committed
+                                    + " before a majority has got that entry and confirmed it, by messages");
+                }
+            }
+            default -> {}
         }
     }
 

@@ -38,7 +38,7 @@ public final class ForkServer {
      * Starts one; null if this program cannot be forked.
      *
      * @param command the interpreter, the script and its arguments
-     * @param library that of {@link VirtualClock}
+     * @param library the compiled library of {@link VirtualClock}
      */
     public static @Nullable ForkServer of(List<String> command, Path library) {
         List<String> words = new ArrayList<>(command);

@@ -24,7 +24,7 @@ public final class ForkServers {
         this.possible = !command.isEmpty() && Threads.canBeSeen();
     }
 
-    /** One for a run; null if the program cannot be forked. The first run gets one, too, since Python 3.13 draws random bytes at a plain start. */
+    /** Lends a server to a run; null if the program cannot be forked. The first run gets one, too, since Python 3.13 draws random bytes at a plain start. */
     public @Nullable ForkServer borrow(Path library) {
         runs.incrementAndGet();
         if (!possible) {

@@ -53,7 +53,7 @@ public final class Interpreters {
         // On Windows, python3 is at best a link to the store (docs.python.org, "Using Python on
         // Windows").
         return (name.equals(PYTHON) ? Stream.of(name, "py", "python") : Stream.of(name))
-                .flatMap(one -> ask(one, question).stream())
+                .flatMap(alias -> ask(alias, question).stream())
                 .findFirst()
                 .orElse(name);
     }

@@ -39,22 +39,26 @@ public final class JavaValues {
 
     /** Keys are sorted, since the order of {@code Map.of} differs between processes. */
     public static JsonValue json(@Nullable Object value) {
-        if (value instanceof Map<?, ?> map) {
-            Map<String, JsonValue> fields = new TreeMap<>();
-            map.forEach((key, field) -> fields.put(String.valueOf(key), json(field)));
-            JsonObject object = new JsonObject();
-            fields.forEach(object::set);
-            return object;
-        } else if (value instanceof List<?> list) {
-            JsonArray array = new JsonArray();
-            list.forEach(item -> array.add(json(item)));
-            return array;
-        } else if (value instanceof String || value instanceof Enum) {
-            return JsonValue.of(value.toString());
-        } else if (value == null || value instanceof Number || value instanceof Boolean) {
-            return JsonValue.raw(String.valueOf(value));
-        }
-        throw new IllegalArgumentException("a " + value.getClass().getSimpleName()
-                + " is no JSON value; expected a Map, List, String, Number, Boolean or null");
+        return switch (value) {
+            case null -> JsonValue.raw("null");
+            case Map<?, ?> map -> {
+                Map<String, JsonValue> fields = new TreeMap<>();
+                map.forEach((key, field) -> fields.put(String.valueOf(key), json(field)));
+                JsonObject object = new JsonObject();
+                fields.forEach(object::set);
+                yield object;
+            }
+            case List<?> list -> {
+                JsonArray array = new JsonArray();
+                list.forEach(item -> array.add(json(item)));
+                yield array;
+            }
+            case String _, Enum<?> _ -> JsonValue.of(value.toString());
+            case Number _, Boolean _ -> JsonValue.raw(value.toString());
+            default ->
+                throw new IllegalArgumentException(
+                        "a " + value.getClass().getSimpleName()
+                                + " is no JSON value; expected a Map, List, String, Number, Boolean or null");
+        };
     }
 }

@@ -24,7 +24,7 @@ public final class MaelstromReplies {
             "list_committed_offsets_ok",
             "offsets");
 
-    /** Their clients do not use {@code with-errors}, so an error leaves the outcome unknown. */
+    /** The workloads whose clients in Maelstrom do not use {@code with-errors}, so an error leaves the outcome unknown. */
     private static final Set<MaelstromWorkload> WITHOUT_FAILURES = Set.of(
             MaelstromWorkload.G_SET, MaelstromWorkload.G_COUNTER, MaelstromWorkload.PN_COUNTER);
 

@@ -24,19 +24,17 @@ public enum MaelstromWorkload {
         @Nullable
         public JsonObject ask(Command command, WireNames names) {
             JsonValue key = names.key(command.key());
-            if (command instanceof Command.Read) {
-                return body("read").set("key", key);
-            }
-            if (command instanceof Command.Write write) {
-                return body("write").set("key", key).set("value", json(write.value()));
-            }
-            if (command instanceof Command.CompareAndSet cas) {
-                return body("cas")
-                        .set("key", key)
-                        .set("from", json(cas.expected()))
-                        .set("to", json(cas.value()));
-            }
-            return null;
+            return switch (command) {
+                case Command.Read _ -> body("read").set("key", key);
+                case Command.Write write ->
+                    body("write").set("key", key).set("value", json(write.value()));
+                case Command.CompareAndSet cas ->
+                    body("cas")
+                            .set("key", key)
+                            .set("from", json(cas.expected()))
+                            .set("to", json(cas.value()));
+                default -> null;
+            };
         }
     },
     /** A set that all nodes should receive. */
@@ -193,7 +191,7 @@ public enum MaelstromWorkload {
     private static final long NO_KEY = 20;
     private static final long NOT_EXPECTED = 22;
 
-    /** Its name in scenarios. */
+    /** The name of Maelstrom's workload, as scenarios write it. */
     public final String text;
     /** The workload of Anachron with these commands, and the settings that it needs. */
     public final String workload;
@@ -248,13 +246,13 @@ public enum MaelstromWorkload {
 
     /** The result of a request. */
     public sealed interface End {
-        /** It was executed, with this result. */
+        /** The request was executed, with this result. */
         record Done(Value value) implements End {}
 
-        /** It certainly had no effect. */
+        /** The request certainly had no effect. */
         record Refused(String why) implements End {}
 
-        /** It may or may not have had an effect. */
+        /** The request may or may not have had an effect. */
         record Unknown() implements End {}
     }
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param type the type in its body, which faults and reports use
  * @param source the sender that it names; null for the node itself
  * @param body the other fields
- * @param clock its sender's, as a vector clock; empty where that is not kept
+ * @param clock the sender's vector clock; empty if the run keeps none
  */
 public record ProgramMessage(
         String type, @Nullable String source, RawObject body, Map<NodeId, Long> clock)

@@ -17,7 +17,7 @@ public enum Topology {
     LINE,
     /** All other nodes are neighbours. */
     TOTAL,
-    /** The same as {@link #TREE2}. */
+    /** Another name for {@link #TREE2}. */
     TREE,
     /** The first node is the root, and each node has two children. */
     TREE2,
@@ -33,22 +33,22 @@ public enum Topology {
         return Arrays.stream(values()).map(Topology::text).toList();
     }
 
-    private boolean near(int one, int other, int count) {
-        int apart = Math.abs(one - other);
+    private boolean near(int node, int other, int count) {
+        int apart = Math.abs(node - other);
         int width = (int) Math.ceil(Math.sqrt(count));
         return apart > 0
                 && switch (this) {
-                    case GRID -> apart == width || (apart == 1 && one / width == other / width);
+                    case GRID -> apart == width || (apart == 1 && node / width == other / width);
                     case LINE -> apart == 1;
                     case TOTAL -> true;
-                    case TREE, TREE2 -> isParentOrChild(one, other, 2);
-                    case TREE3 -> isParentOrChild(one, other, 3);
-                    case TREE4 -> isParentOrChild(one, other, 4);
+                    case TREE, TREE2 -> isParentOrChild(node, other, 2);
+                    case TREE3 -> isParentOrChild(node, other, 3);
+                    case TREE4 -> isParentOrChild(node, other, 4);
                 };
     }
 
-    private static boolean isParentOrChild(int one, int other, int children) {
-        return (Math.max(one, other) - 1) / children == Math.min(one, other);
+    private static boolean isParentOrChild(int node, int other, int children) {
+        return (Math.max(node, other) - 1) / children == Math.min(node, other);
     }
 
     /** The body of the message that tells a node its neighbours. */

@@ -37,30 +37,38 @@ final class WireLogs {
     }
 
     static Value result(LogRequest request, RawObject answer, WireNames names) {
+        return switch (request) {
+            case LogRequest.Send _ ->
+                Value.of(offset(WireValues.required(answer, "offset"), answer, "offset"));
+            case LogRequest.CommitOffsets _ -> Value.NIL;
+            case LogRequest.ListOffsets _ -> Entry.answer(listedOffsets(answer, names));
+            case LogRequest.Poll _ -> Entry.answer(polledMessages(answer, names));
+        };
+    }
+
+    private static List<Entry> listedOffsets(RawObject answer, WireNames names) {
         List<Entry> entries = new ArrayList<>();
-        if (request instanceof LogRequest.Send) {
-            return Value.of(offset(WireValues.required(answer, "offset"), answer, "offset"));
-        } else if (request instanceof LogRequest.CommitOffsets) {
-            return Value.NIL;
-        } else if (request instanceof LogRequest.ListOffsets) {
-            byKey(answer, OFFSETS, names)
-                    .forEach((key, raw) ->
-                            entries.add(new Entry(key, offset(raw, answer, OFFSETS), Value.NIL)));
-        } else {
-            byKey(answer, MESSAGES, names).forEach((key, raw) -> {
-                for (String pair : WireValues.items(answer, MESSAGES, raw)) {
-                    List<String> parts = RawObject.items(pair);
-                    if (parts == null || parts.size() != 2) {
-                        throw WireValues.malformed(answer, MESSAGES, PAIRS);
-                    }
-                    entries.add(new Entry(
-                            key,
-                            offset(parts.get(0), answer, MESSAGES),
-                            WireValues.value(parts.get(1))));
+        byKey(answer, OFFSETS, names)
+                .forEach((key, raw) ->
+                        entries.add(new Entry(key, offset(raw, answer, OFFSETS), Value.NIL)));
+        return entries;
+    }
+
+    private static List<Entry> polledMessages(RawObject answer, WireNames names) {
+        List<Entry> entries = new ArrayList<>();
+        byKey(answer, MESSAGES, names).forEach((key, raw) -> {
+            for (String pair : WireValues.items(answer, MESSAGES, raw)) {
+                List<String> parts = RawObject.items(pair);
+                if (parts == null || parts.size() != 2) {
+                    throw WireValues.malformed(answer, MESSAGES, PAIRS);
                 }
-            });
-        }
-        return Entry.answer(entries);
+                entries.add(new Entry(
+                        key,
+                        offset(parts.get(0), answer, MESSAGES),
+                        WireValues.value(parts.get(1))));
+            }
+        });
+        return entries;
     }
 
     private static Map<String, String> byKey(RawObject answer, String field, WireNames names) {

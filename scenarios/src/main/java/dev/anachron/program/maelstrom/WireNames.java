@@ -73,7 +73,7 @@ public final class WireNames {
         return callsNilZero;
     }
 
-    /** Its own name, unless that is taken. */
+    /** The name under which programs know a client: its own, unless that is taken. */
     public String client(String name) {
         return clients.computeIfAbsent(name, _ -> {
             String free = name;

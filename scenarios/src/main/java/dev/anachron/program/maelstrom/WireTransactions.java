@@ -41,15 +41,17 @@ enum WireTransactions {
 
     private @Nullable List<String> parts(Statement statement, WireNames names) {
         String key = names.key(statement.target()).line();
-        if (statement instanceof Statement.Read) {
-            return List.of("\"r\"", key, "null");
-        } else if (statement instanceof Statement.Write write && this == REGISTERS) {
-            names.writes(write.value());
-            return List.of("\"w\"", key, Long.toString(write.value()));
-        } else if (statement instanceof Statement.Append append && this == LISTS) {
-            return List.of("\"append\"", key, Long.toString(append.item()));
-        }
-        return null;
+        return switch (statement) {
+            case Statement.Read _ -> List.of("\"r\"", key, "null");
+            case Statement.Write write
+            when this == REGISTERS -> {
+                names.writes(write.value());
+                yield List.of("\"w\"", key, Long.toString(write.value()));
+            }
+            case Statement.Append append
+            when this == LISTS -> List.of("\"append\"", key, Long.toString(append.item()));
+            default -> null;
+        };
     }
 
     Value result(Command.Transaction transaction, RawObject answer, WireNames names) {

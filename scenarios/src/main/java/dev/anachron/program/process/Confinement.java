@@ -177,13 +177,13 @@ public final class Confinement implements Launcher {
     public Process start(ProcessBuilder builder, Map<String, String> variables) throws IOException {
         List<String> words = new ArrayList<>(inBubblewrap ? bubblewrap() : asOtherUser());
         if (inBubblewrap) {
-            for (Path one : readable) {
-                boolean link = Files.isSymbolicLink(one) && Files.isRegularFile(one);
+            for (Path path : readable) {
+                boolean link = Files.isSymbolicLink(path) && Files.isRegularFile(path);
                 Collections.addAll(
                         words,
                         link ? "--symlink" : "--ro-bind",
-                        one.toRealPath().toString(),
-                        one.toString());
+                        path.toRealPath().toString(),
+                        path.toString());
             }
             Collections.addAll(words, "--ro-bind", code.toString(), CODE);
             Collections.addAll(words, "--bind", nodes.toString(), nodes.toString());
@@ -199,7 +199,8 @@ public final class Confinement implements Launcher {
         builder.command().forEach(word -> words.add(inside(word)));
         builder.command(words).directory(home.toFile()).environment().clear();
         try {
-            Process process = CompletableFuture.supplyAsync(() -> started(builder), PARENT).join();
+            Process process = CompletableFuture.supplyAsync(() -> started(builder), PARENT)
+                    .join();
             quota.watch(process, builder.redirectError());
             return process;
         } catch (CompletionException e) {
@@ -227,19 +228,19 @@ public final class Confinement implements Launcher {
     @Override
     public void handOver(Path shared) throws IOException {
         if (!inBubblewrap) {
-            for (Path one : all(shared)) {
-                Files.setAttribute(one, "unix:uid", USER, LinkOption.NOFOLLOW_LINKS);
+            for (Path file : all(shared)) {
+                Files.setAttribute(file, "unix:uid", USER, LinkOption.NOFOLLOW_LINKS);
             }
         }
     }
 
     @Override
     public void reveal(Path folder) throws IOException {
-        for (Path one : all(folder)) {
+        for (Path file : all(folder)) {
             Files.setPosixFilePermissions(
-                    one,
+                    file,
                     PosixFilePermissions.fromString(
-                            Files.isExecutable(one) ? "rwxr-xr-x" : "rw-r--r--"));
+                            Files.isExecutable(file) ? "rwxr-xr-x" : "rw-r--r--"));
         }
         if (!folder.equals(code)) {
             readable.add(folder);
@@ -255,13 +256,13 @@ public final class Confinement implements Launcher {
     /** Of the folder above {@code bin} only the libraries are shown, since it can be the teacher's home. */
     @Override
     public void offer(Path tool) throws IOException {
-        for (Path one : List.of(tool.toRealPath(), tool.toAbsolutePath())) {
-            Path bin = one.resolveSibling("");
+        for (Path path : List.of(tool.toRealPath(), tool.toAbsolutePath())) {
+            Path bin = path.resolveSibling("");
             Stream.of("lib", "lib64", "pyvenv.cfg")
                     .map(bin::resolveSibling)
-                    .filter(part -> Files.isRegularFile(one) && Files.exists(part))
+                    .filter(part -> Files.isRegularFile(path) && Files.exists(part))
                     .forEach(this::show);
-            show(one);
+            show(path);
         }
         searchPath = tool.toAbsolutePath().getParent() + ":" + SYSTEM_PATH;
     }

@@ -1,7 +1,5 @@
 package dev.anachron.program.process;
 
-import org.jspecify.annotations.Nullable;
-
 import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -16,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Ends the processes of a submission when their folder grows too large. Bubblewrap can limit only a file system of its own, but
@@ -36,7 +35,8 @@ final class FolderQuota {
 
     FolderQuota(Path folder) {
         this.folder = folder;
-        var _ = WATCH.scheduleWithFixedDelay(this::check, PAUSE_MILLIS, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = WATCH.scheduleWithFixedDelay(
+                this::check, PAUSE_MILLIS, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     void watch(Process process, Redirect errors) {

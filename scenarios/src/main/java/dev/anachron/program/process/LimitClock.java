@@ -12,7 +12,7 @@ import java.util.concurrent.locks.LockSupport;
  * <p>Rejected: processor time, since code that sleeps or deadlocks would never reach its limit.
  */
 public final class LimitClock {
-    /** It counts ticks, so a suspended machine adds no time. */
+    /** The clock counts ticks, so a suspended machine adds no time. */
     private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private static volatile long nanos;

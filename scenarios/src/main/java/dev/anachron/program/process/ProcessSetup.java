@@ -6,7 +6,7 @@ import java.util.Map;
 /**
  * The surroundings in which the process of a node starts.
  *
- * @param folder its working directory
+ * @param folder the process's working directory
  * @param errors the file for its standard error
  * @param environment additional environment variables
  */

@@ -68,7 +68,7 @@ public final class RunningProgram implements Guest {
      * Takes a started process.
      *
      * @param patience the time after which a program that does not wait hangs
-     * @param clock its virtual clock; null if it has to use that of the machine
+     * @param clock the program's virtual clock; null if the program has to use the machine's clock
      */
     public RunningProgram(
             Process process, ProcessSetup setup, Patience patience, @Nullable VirtualClock clock)

@@ -24,7 +24,7 @@ public final class Threads implements AutoCloseable {
     private static final int STATE = 0;
 
     /**
-     * Its last field is the number of the process or thread that was started last on this machine.
+     * The last field of this file is the number of the process or thread that was started last on this machine.
      */
     private final FileChannel load = FileChannel.open(PROC.resolve("loadavg"));
 

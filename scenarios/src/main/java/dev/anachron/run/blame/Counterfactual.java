@@ -82,7 +82,7 @@ public record Counterfactual(
         Run run = judged.run();
         long events = Math.max(EVENTS_AT_LEAST, run.events() * EVENTS_FACTOR);
         Limit limit = Limits.of(judged.variant().expectations()).stream()
-                .filter(one -> one.measure().name().equals(finding.checker()))
+                .filter(candidate -> candidate.measure().name().equals(finding.checker()))
                 .findFirst()
                 .orElse(null);
         return new Counterfactual(

@@ -44,7 +44,7 @@ final class Latecomers {
         return new Latecomers(run, endNanos, sent -> sent.from() + " " + sent.to()).find();
     }
 
-    /** These messages, and those on links that are slower than most others. */
+    /** The messages of {@link #befallen}, and also the messages on links that are slower than most others. */
     static List<Latecomer> slow(Run run, long endNanos) {
         return new Latecomers(run, endNanos, sent -> "").find();
     }
@@ -57,20 +57,25 @@ final class Latecomers {
         SortedMap<Long, UnderWay> underWay = new TreeMap<>();
         List<Latecomer> found = new ArrayList<>();
         for (TraceEvent event : run.trace().events()) {
-            if (event instanceof Sent sent && ForcedDeliveries.Counter.counts(sent)) {
-                underWay.put(sent.id(), new UnderWay(sent, counter.next(sent)));
-            } else if (event instanceof Delivered delivered) {
-                UnderWay gone = underWay.remove(delivered.id());
-                if (gone != null && late(gone.sent, delivered.arrivedNanos())) {
-                    long nanos = delivered.arrivedNanos() - gone.sent.atNanos();
-                    found.add(latecomer(gone, "took " + SimTime.span(nanos)));
+            switch (event) {
+                case Sent sent
+                when ForcedDeliveries.Counter.counts(sent) ->
+                    underWay.put(sent.id(), new UnderWay(sent, counter.next(sent)));
+                case Delivered delivered -> {
+                    UnderWay gone = underWay.remove(delivered.id());
+                    if (gone != null && late(gone.sent, delivered.arrivedNanos())) {
+                        long nanos = delivered.arrivedNanos() - gone.sent.atNanos();
+                        found.add(latecomer(gone, "took " + SimTime.span(nanos)));
+                    }
                 }
-            } else if (event instanceof Dropped dropped) {
-                UnderWay gone = underWay.remove(dropped.id());
-                if (gone != null
-                        && dropped.disturbance().effect() != Disturbance.Effect.RECEIVER_DOWN) {
-                    found.add(latecomer(gone, "was lost"));
+                case Dropped dropped -> {
+                    UnderWay gone = underWay.remove(dropped.id());
+                    if (gone != null
+                            && dropped.disturbance().effect() != Disturbance.Effect.RECEIVER_DOWN) {
+                        found.add(latecomer(gone, "was lost"));
+                    }
                 }
+                default -> {}
             }
         }
         underWay.values().stream()
@@ -108,19 +113,21 @@ final class Latecomers {
         SortedMap<Long, Sent> underWay = new TreeMap<>();
         SortedMap<String, List<Long>> times = new TreeMap<>();
         for (TraceEvent event : run.trace().events()) {
-            if (event instanceof Sent sent && ForcedDeliveries.Counter.counts(sent)) {
-                underWay.put(sent.id(), sent);
-            } else if (event instanceof Delivered delivered) {
-                Sent sent = underWay.remove(delivered.id());
-                if (sent != null) {
-                    List<Long> known =
-                            times.computeIfAbsent(alike.apply(sent), any -> new ArrayList<>());
-                    if (known.size() < SAMPLE) {
-                        known.add(delivered.arrivedNanos() - sent.atNanos());
+            switch (event) {
+                case Sent sent
+                when ForcedDeliveries.Counter.counts(sent) -> underWay.put(sent.id(), sent);
+                case Delivered delivered -> {
+                    Sent sent = underWay.remove(delivered.id());
+                    if (sent != null) {
+                        List<Long> known =
+                                times.computeIfAbsent(alike.apply(sent), any -> new ArrayList<>());
+                        if (known.size() < SAMPLE) {
+                            known.add(delivered.arrivedNanos() - sent.atNanos());
+                        }
                     }
                 }
-            } else if (event instanceof Dropped dropped) {
-                underWay.remove(dropped.id());
+                case Dropped dropped -> underWay.remove(dropped.id());
+                default -> {}
             }
         }
         times.forEach((like, known) -> {

@@ -57,7 +57,7 @@ final class MinimalFaultSets {
         answers.put(all(), Answer.BROKEN);
         List<BitSet> questions = Stream.concat(
                         Stream.of(new BitSet()),
-                        all().stream().mapToObj(one -> without(all(), one)))
+                        all().stream().mapToObj(fault -> without(all(), fault)))
                 .distinct()
                 .filter(set -> !answers.containsKey(set))
                 .toList();
@@ -157,10 +157,10 @@ final class MinimalFaultSets {
     }
 
     /** By the first fault that only one of them has. No set includes another. */
-    private static int compare(BitSet one, BitSet other) {
-        BitSet different = (BitSet) one.clone();
+    private static int compare(BitSet first, BitSet other) {
+        BitSet different = (BitSet) first.clone();
         different.xor(other);
-        return different.isEmpty() ? 0 : one.get(different.nextSetBit(0)) ? -1 : 1;
+        return different.isEmpty() ? 0 : first.get(different.nextSetBit(0)) ? -1 : 1;
     }
 
     private static BitSet without(BitSet set, int fault) {

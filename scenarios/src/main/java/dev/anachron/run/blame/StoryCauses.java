@@ -146,7 +146,7 @@ public final class StoryCauses {
     private static Measurement shown(String measure, double number, Dossier run) {
         double compared = RerunSentences.compared(measure, number, run);
         return Limits.measure(measure)
-                .map(one -> one.marking(compared, run))
+                .map(limited -> limited.marking(compared, run))
                 .orElse(Measurement.exactly(compared));
     }
 

@@ -28,9 +28,9 @@ public record Assessment(
         if (storm != null) {
             return FailureSignature.of(storm);
         }
-        for (Map.Entry<String, Verdict> one : verdicts.entrySet()) {
-            if (one.getValue().status() == Verdict.Status.INVALID) {
-                return FailureSignature.of(one.getKey(), one.getValue(), run);
+        for (Map.Entry<String, Verdict> entry : verdicts.entrySet()) {
+            if (entry.getValue().status() == Verdict.Status.INVALID) {
+                return FailureSignature.of(entry.getKey(), entry.getValue(), run);
             }
         }
         return observed;

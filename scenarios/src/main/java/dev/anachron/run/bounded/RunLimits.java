@@ -12,7 +12,7 @@ public record RunLimits(long events, long realNanos) implements Serializable {
     /** The limit of a sweep or a test, whose author has chosen the length of its runs. */
     public static final long USUAL_EVENTS = 100_000_000;
 
-    /** One of the limits. */
+    /** What a limit restricts. */
     public enum Kind {
         EVENTS,
         REAL_TIME

@@ -29,7 +29,7 @@ public final class Watchdog {
         return over(PATIENCE_SECONDS, task);
     }
 
-    /** The same with another limit on the {@link LimitClock}. */
+    /** Watches a task with a patience of so many seconds on the {@link LimitClock}; empty if the task was given up. */
     public static <T> Optional<T> over(int seconds, Function<LongConsumer, T> task) {
         AtomicLong aliveAtNanos = new AtomicLong(LimitClock.nanos());
         FutureTask<T> future = new FutureTask<>(

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class BagSearch {
     private static final long LAST_CHOICE = Long.MAX_VALUE;
 
-    private final List<Step> steps;
+    private final List<BagStep> steps;
     private final boolean realTime;
     private final Bags bags;
     private final List<List<Integer>> next = new ArrayList<>();
@@ -38,19 +38,19 @@ final class BagSearch {
     private final Set<Long> deadEnds = new HashSet<>();
     private long work;
     private int longest = -1;
-    private List<Step> stuck = List.of();
+    private List<BagStep> stuck = List.of();
 
-    /** @param rank its place among the choices in its state */
+    /** @param rank the place of this choice among all choices in the same state */
     private record Choice(int step, long rank) {}
 
-    BagSearch(List<Step> steps, boolean realTime) {
+    BagSearch(List<BagStep> steps, boolean realTime) {
         this.steps = steps;
         this.realTime = realTime;
         this.bags = new Bags(steps);
         this.waitsFor = new int[steps.size()];
         this.placeByAnswer = new int[steps.size()];
         Map<Integer, List<Integer>> nextById = new HashMap<>();
-        for (Step step : steps) {
+        for (BagStep step : steps) {
             next.add(nextById.computeIfAbsent(step.id(), _ -> new ArrayList<>()));
         }
         for (int i = 0; i < steps.size(); i++) {
@@ -100,7 +100,7 @@ final class BagSearch {
     }
 
     /** If none is ready, these wait for each other. */
-    private List<Step> unmade() {
+    private List<BagStep> unmade() {
         return IntStream.range(0, steps.size())
                 .filter(step -> waitsFor[step] > 0)
                 .mapToObj(steps::get)
@@ -108,7 +108,7 @@ final class BagSearch {
     }
 
     /** The steps that the longest order could not go on with. */
-    List<Step> stuck() {
+    List<BagStep> stuck() {
         return stuck;
     }
 

@@ -1,7 +1,7 @@
 package dev.anachron.run.queue;
 
-import dev.anachron.run.queue.Step.Item;
-import dev.anachron.run.queue.Step.Kind;
+import dev.anachron.run.queue.BagStep.Item;
+import dev.anachron.run.queue.BagStep.Kind;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ final class Bags {
         /** If any order exists, one goes on with this step. */
         SAFE,
         POSSIBLE,
-        /** It uses up steps of unknown outcome. */
+        /** The step fits only if it uses up steps of unknown outcome. */
         COSTLY,
         IMPOSSIBLE
     }
@@ -47,7 +47,7 @@ final class Bags {
         private final Count takesLeft = new Count();
     }
 
-    private final List<Step> steps;
+    private final List<BagStep> steps;
     private final Stock[] items;
     private final Stock[] queues;
 
@@ -60,14 +60,14 @@ final class Bags {
     private long counts;
     private long fingerprint;
 
-    Bags(List<Step> steps) {
+    Bags(List<BagStep> steps) {
         this.steps = steps;
         this.items = new Stock[steps.size()];
         this.queues = new Stock[steps.size()];
         Map<Item, Stock> ofItems = new HashMap<>();
         Map<String, Stock> ofQueues = new HashMap<>();
         for (int i = 0; i < items.length; i++) {
-            Step step = steps.get(i);
+            BagStep step = steps.get(i);
             items[i] = ofItems.computeIfAbsent(step.item(), _ -> new Stock());
             queues[i] = ofQueues.computeIfAbsent(step.item().queue(), _ -> new Stock());
             items[i].putsLeft.add(step.kind().puts() ? 1 : 0);
@@ -130,7 +130,7 @@ final class Bags {
 
     /** Makes a step that fits. */
     void make(int step) {
-        Step made = steps.get(step);
+        BagStep made = steps.get(step);
         Stock item = items[step];
         Stock queue = queues[step];
         long weight = weight(-2L - step);

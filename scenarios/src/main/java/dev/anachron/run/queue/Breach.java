@@ -15,8 +15,8 @@ final class Breach {
     private Breach() {}
 
     /** @param others the most telling ones first */
-    static Verdict of(String reason, Step wrong, Stream<Step> others, OperationWords words) {
-        Stream<Operation> rest = others.map(Step::operation)
+    static Verdict of(String reason, BagStep wrong, Stream<BagStep> others, OperationWords words) {
+        Stream<Operation> rest = others.map(BagStep::operation)
                 .filter(operation -> operation.id() != wrong.id())
                 .distinct()
                 .limit(EVIDENCE_AT_MOST)

@@ -4,8 +4,8 @@ import dev.anachron.base.Counts;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Verdict;
 import dev.anachron.history.OperationWords;
-import dev.anachron.run.queue.Step.Item;
-import dev.anachron.run.queue.Step.Kind;
+import dev.anachron.run.queue.BagStep.Item;
+import dev.anachron.run.queue.BagStep.Kind;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * no item comes out before it was put in, or twice, and each empty answer overlaps a moment at which it may have been empty.
  */
 final class Counting {
-    private final List<Step> steps;
+    private final List<BagStep> steps;
     private final Map<Item, ItemSteps> items;
     private final OperationWords words;
 
@@ -33,7 +33,7 @@ final class Counting {
      *
      * @param spare whether a dequeue of unknown outcome can end it sooner
      */
-    private record Stay(Step put, List<Step> take, boolean spare) {
+    private record Stay(BagStep put, List<BagStep> take, boolean spare) {
         long from() {
             return put.answered() + 1;
         }
@@ -50,7 +50,7 @@ final class Counting {
         }
     }
 
-    Counting(List<Step> steps, OperationWords words) {
+    Counting(List<BagStep> steps, OperationWords words) {
         this.steps = steps;
         this.items = ItemSteps.of(steps);
         this.words = words;
@@ -75,7 +75,7 @@ final class Counting {
 
     private Optional<Verdict> tooEarly() {
         for (ItemSteps item : items.values()) {
-            List<Step> takes = byAnswer(item.takes().stream());
+            List<BagStep> takes = byAnswer(item.takes().stream());
             for (int i = 0; i < takes.size(); i++) {
                 if (takes.get(i).answered() < item.puts().get(i).called()) {
                     return Optional.of(tooOften(
@@ -86,8 +86,8 @@ final class Counting {
         return Optional.empty();
     }
 
-    private Verdict tooOften(List<Step> takes, List<Step> puts, String when) {
-        Step last = takes.getLast();
+    private Verdict tooOften(List<BagStep> takes, List<BagStep> puts, String when) {
+        BagStep last = takes.getLast();
         return Breach.of(
                 words.text(last.operation()) + ", but "
                         + (puts.isEmpty()
@@ -124,14 +124,14 @@ final class Counting {
                 empty.add(change.getKey());
             }
         }
-        Map<Integer, Step> lastPuts = putsByTake();
-        for (Step answer : of(Kind.EMPTY).toList()) {
+        Map<Integer, BagStep> lastPuts = putsByTake();
+        for (BagStep answer : of(Kind.EMPTY).toList()) {
             // A drain ends after its items were put in.
-            List<Step> drained = answer.after().stream()
+            List<BagStep> drained = answer.after().stream()
                     .flatMap(id -> Stream.ofNullable(lastPuts.get(id)))
                     .filter(put -> answer.takesAll() && put.called() > answer.called())
                     .toList();
-            long from = drained.stream().mapToLong(Step::called).max().orElse(answer.called());
+            long from = drained.stream().mapToLong(BagStep::called).max().orElse(answer.called());
             if (empty.subSet(changes.floorKey(from), true, answer.answered(), true)
                     .isEmpty()) {
                 return Optional.of(missed(answer, from, stays));
@@ -141,8 +141,8 @@ final class Counting {
     }
 
     /** By the number of a dequeue, the only enqueue of its item. */
-    private Map<Integer, Step> putsByTake() {
-        Map<Integer, Step> puts = new HashMap<>();
+    private Map<Integer, BagStep> putsByTake() {
+        Map<Integer, BagStep> puts = new HashMap<>();
         items.values().stream()
                 .filter(ItemSteps::unique)
                 .forEach(item -> item.takes()
@@ -153,9 +153,10 @@ final class Counting {
     private List<Stay> stays() {
         List<Stay> stays = new ArrayList<>();
         for (ItemSteps item : items.values()) {
-            List<Step> puts = byAnswer(item.puts().stream().filter(put -> put.kind() == Kind.PUT));
+            List<BagStep> puts =
+                    byAnswer(item.puts().stream().filter(put -> put.kind() == Kind.PUT));
             for (int i = 0; i < puts.size(); i++) {
-                List<Step> take =
+                List<BagStep> take =
                         i < item.takes().size() ? List.of(item.takes().get(i)) : List.of();
                 stays.add(new Stay(puts.get(i), take, item.spare()));
             }
@@ -164,8 +165,8 @@ final class Counting {
         return stays;
     }
 
-    private Verdict missed(Step answer, long from, List<Stay> stays) {
-        List<Step> unknown = of(Kind.MAYBE_TAKE)
+    private Verdict missed(BagStep answer, long from, List<Stay> stays) {
+        List<BagStep> unknown = of(Kind.MAYBE_TAKE)
                 .filter(take -> take.called() <= answer.answered())
                 .toList();
         List<Stay> during = stays.stream()
@@ -175,14 +176,14 @@ final class Counting {
                 .filter(stay -> stay.from() <= from && stay.until() > answer.answered())
                 .filter(stay -> !stay.spare || unknown.isEmpty())
                 .findFirst();
-        List<Step> excuses = throughout.isPresent() ? List.of() : unknown;
+        List<BagStep> excuses = throughout.isPresent() ? List.of() : unknown;
         String reason = throughout
                 .map(stay -> stay.put.item().value().text() + " was in the queue all that time.")
                 .orElse("at every moment of that call, some item was in the queue"
                         + (unknown.isEmpty()
                                 ? "."
                                 : ", whatever the dequeues of unknown outcome took."));
-        Stream<Step> proof = throughout.map(List::of).orElse(during).stream()
+        Stream<BagStep> proof = throughout.map(List::of).orElse(during).stream()
                 .flatMap(stay -> Stream.concat(Stream.of(stay.put), stay.take.stream()));
         return Breach.of(
                 words.text(answer.operation()) + ", but " + reason,
@@ -191,11 +192,11 @@ final class Counting {
                 words);
     }
 
-    private Stream<Step> of(Kind kind) {
+    private Stream<BagStep> of(Kind kind) {
         return steps.stream().filter(step -> step.kind() == kind);
     }
 
-    private static List<Step> byAnswer(Stream<Step> some) {
-        return some.sorted(Comparator.comparingLong(Step::answered)).toList();
+    private static List<BagStep> byAnswer(Stream<BagStep> some) {
+        return some.sorted(Comparator.comparingLong(BagStep::answered)).toList();
     }
 }

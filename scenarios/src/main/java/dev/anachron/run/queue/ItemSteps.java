@@ -1,7 +1,7 @@
 package dev.anachron.run.queue;
 
-import dev.anachron.run.queue.Step.Item;
-import dev.anachron.run.queue.Step.Kind;
+import dev.anachron.run.queue.BagStep.Item;
+import dev.anachron.run.queue.BagStep.Kind;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Map;
 
 /** The steps that may have put an item in, and those that took it out, in the order of their calls. */
-record ItemSteps(List<Step> puts, List<Step> takes) {
+record ItemSteps(List<BagStep> puts, List<BagStep> takes) {
     static final ItemSteps NONE = new ItemSteps(List.of(), List.of());
 
-    static Map<Item, ItemSteps> of(List<Step> steps) {
+    static Map<Item, ItemSteps> of(List<BagStep> steps) {
         Map<Item, ItemSteps> items = new LinkedHashMap<>();
-        for (Step step : steps) {
+        for (BagStep step : steps) {
             if (step.kind().puts() || step.kind() == Kind.TAKE) {
                 ItemSteps of = items.computeIfAbsent(
                         step.item(), _ -> new ItemSteps(new ArrayList<>(), new ArrayList<>()));

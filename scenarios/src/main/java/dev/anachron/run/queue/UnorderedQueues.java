@@ -10,7 +10,7 @@ import dev.anachron.check.lattice.CheckerRunner;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.OperationWords;
-import dev.anachron.run.queue.Step.Kind;
+import dev.anachron.run.queue.BagStep.Kind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -42,13 +42,13 @@ public final class UnorderedQueues {
 
     private final History history;
     private final OperationWords words;
-    private final List<Step> steps;
+    private final List<BagStep> steps;
     private final long budget;
 
     private UnorderedQueues(History history, long budget) {
         this.history = history;
         this.words = history.words();
-        this.steps = Step.of(history.operations());
+        this.steps = BagStep.of(history.operations());
         this.budget = budget;
     }
 
@@ -70,13 +70,14 @@ public final class UnorderedQueues {
                 verdicts.put(model, asBags(model));
             }
         }
-        // Their reasons tell whether anything tested the promises about reads.
+        // The reasons of the implied verdicts tell whether anything tested the promises about
+        // reads.
         Map<String, Verdict> closed = CheckerRunner.closed(verdicts);
         List<Checker> rest = checkers.stream()
                 .filter(checker ->
                         isOpen(closed, checker.name()) || !ordersDequeues(checker.name()))
                 .filter(checker -> !checker.name().equals(LINEARIZABLE)
-                        || steps.stream().noneMatch(Step::takesAll))
+                        || steps.stream().noneMatch(BagStep::takesAll))
                 .toList();
         CheckerRunner.judge(rest, Dossier.of(history)).forEach((model, verdict) -> {
             if (verdict.status() == Status.VALID || !ordersDequeues(model)) {
@@ -111,7 +112,7 @@ public final class UnorderedQueues {
         Verdict holds = holds("Every operation fits an order of single steps on a bag of items.");
         List<Verdict> verdicts = new ArrayList<>();
         for (List<Operation> queue : queues.values()) {
-            List<Step> own = Step.of(queue);
+            List<BagStep> own = BagStep.of(queue);
             Counting counting = new Counting(own, words);
             verdicts.add(
                     counting.inRealTime()
@@ -171,13 +172,14 @@ public final class UnorderedQueues {
         return verdict;
     }
 
-    private Verdict search(List<Step> some, boolean realTime, Verdict holds, String noOrder) {
+    private Verdict search(List<BagStep> some, boolean realTime, Verdict holds, String noOrder) {
         BagSearch search = new BagSearch(some, realTime);
         SearchResult result = search.run(budget);
         if (result != SearchResult.NONE) {
             return result == SearchResult.FITS ? holds : OUT_OF_BUDGET;
         }
-        Step stuck = Collections.min(search.stuck(), Comparator.comparingLong(Step::answered));
+        BagStep stuck =
+                Collections.min(search.stuck(), Comparator.comparingLong(BagStep::answered));
         return Breach.of(
                 noOrder + " and gives these answers. The longest attempt ends before "
                         + words.text(stuck.operation()) + ".",

@@ -1,8 +1,8 @@
 package dev.anachron.run.queue;
 
 import dev.anachron.base.NodeId;
-import dev.anachron.run.queue.Step.Item;
-import dev.anachron.run.queue.Step.Kind;
+import dev.anachron.run.queue.BagStep.Item;
+import dev.anachron.run.queue.BagStep.Kind;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -15,15 +15,15 @@ import java.util.Map;
  * @param fitProves whether the model holds for this session if an order exists
  * @param noneProves whether the model is violated if none exists
  */
-record View(List<Step> steps, boolean fitProves, boolean noneProves) {
+record View(List<BagStep> steps, boolean fitProves, boolean noneProves) {
     /** @param causal whether every dequeue comes after the enqueue of its item */
-    static View of(NodeId session, List<Step> all, boolean causal) {
+    static View of(NodeId session, List<BagStep> all, boolean causal) {
         Map<Item, ItemSteps> items = ItemSteps.of(all);
         Map<Item, ItemSteps> own = ItemSteps.of(all.stream()
                 .filter(step -> step.kind().puts() || step.operation().client().equals(session))
                 .toList());
-        List<Step> steps = new ArrayList<>();
-        for (Step step : all) {
+        List<BagStep> steps = new ArrayList<>();
+        for (BagStep step : all) {
             ItemSteps item = items.getOrDefault(step.item(), ItemSteps.NONE);
             List<Integer> after = new ArrayList<>(step.after());
             Kind kind = step.kind();

@@ -244,7 +244,7 @@ final class Sampling {
                 .orElse(Double.POSITIVE_INFINITY);
     }
 
-    /** It counts from the first acknowledgement, since simulated nodes begin without a leader. */
+    /** The longest pause of writes. It counts from the first acknowledgement, since simulated nodes begin without a leader. */
     private double writePauseMillis() {
         List<Operation> changes = run.history().operations().stream()
                 .filter(operation -> !operation.isRead())

@@ -63,16 +63,16 @@ public final class ComparedNumbers {
         }
     }
 
-    private static Variant named(Variant one, String name) {
+    private static Variant named(Variant variant, String name) {
         return new Variant(
                 name,
-                one.story(),
-                one.changes(),
-                one.setup(),
-                one.expectations(),
-                one.published(),
-                one.drawn(),
-                one.captions(),
-                one.values());
+                variant.story(),
+                variant.changes(),
+                variant.setup(),
+                variant.expectations(),
+                variant.published(),
+                variant.drawn(),
+                variant.captions(),
+                variant.values());
     }
 }

@@ -63,10 +63,10 @@ public record Comparison(
             return List.of(new Pair(side(base, 0), side(other, 0)));
         }
         List<Pair> pairs = new ArrayList<>();
-        for (StoredResult.Variant one : base.variants()) {
+        for (StoredResult.Variant baseVariant : base.variants()) {
             for (StoredResult.Variant same : other.variants()) {
-                if (one.name().equals(same.name())) {
-                    pairs.add(new Pair(new Side(base, one), new Side(other, same)));
+                if (baseVariant.name().equals(same.name())) {
+                    pairs.add(new Pair(new Side(base, baseVariant), new Side(other, same)));
                 }
             }
         }
@@ -94,9 +94,9 @@ public record Comparison(
     /** Compares two stored runs. The traces are read only up to their first difference. */
     public static Comparison of(Pair pair) throws DamagedResultException, InvalidScenarioException {
         List<String> settings = Difference.between(scenario(pair.first()), scenario(pair.second()));
-        try (TraceReader one = trace(pair.first());
+        try (TraceReader firstTrace = trace(pair.first());
                 TraceReader other = trace(pair.second())) {
-            Optional<TraceDivergence> parting = TraceDivergence.of(one, other);
+            Optional<TraceDivergence> parting = TraceDivergence.of(firstTrace, other);
             Comparison comparison = new Comparison(pair.first(), pair.second(), settings, parting);
             if (parting.isPresent() && comparison.sameHash()) {
                 throw new DamagedResultException(file(pair.second()) + ":"

@@ -16,9 +16,9 @@ import java.util.stream.Stream;
  * What became of the failures of a stored run: its violated promises, and its unmet expectations about numbers.
  *
  * @param still the failures of both runs, with the main one first
- * @param gone those of the stored run only
- * @param undecided those of the stored run that the new run could not judge
- * @param added those of the new run that the stored run does not list
+ * @param gone the failures of the stored run only
+ * @param undecided the failures of the stored run that the new run could not judge
+ * @param added the failures of the new run that the stored run does not list
  */
 public record FailureStatus(
         List<String> still, List<String> gone, List<String> undecided, List<String> added) {
@@ -35,15 +35,17 @@ public record FailureStatus(
                 status.putIfAbsent(checker, Verdict.Status.UNKNOWN);
             }
         });
-        for (Judged.Met one : now.expectations()) {
-            String measure = one.expectation().subject();
+        for (Judged.Met outcome : now.expectations()) {
+            String measure = outcome.expectation().subject();
             if (!now.verdicts().containsKey(measure)) {
                 String name = "the expectation on " + measure;
                 status.put(
                         name,
-                        one.met()
+                        outcome.met()
                                 ? Verdict.Status.VALID
-                                : one.refuted() ? Verdict.Status.INVALID : Verdict.Status.UNKNOWN);
+                                : outcome.refuted()
+                                        ? Verdict.Status.INVALID
+                                        : Verdict.Status.UNKNOWN);
                 if (unmet.contains(measure)) {
                     before.add(name);
                 }

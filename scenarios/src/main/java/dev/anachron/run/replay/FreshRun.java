@@ -78,7 +78,7 @@ public final class FreshRun implements AutoCloseable {
     /**
      * Starts the process.
      *
-     * @param main its main class, whose main method calls {@link #serve}
+     * @param main the class whose main method calls {@link #serve}
      * @param number differs for each process, from 1
      */
     static FreshRun start(Loaded loaded, Class<?> main, int number)

@@ -31,38 +31,40 @@ public final class Regression {
     private Regression() {}
 
     /**
-     * The comparison of a variant.
+     * How the new run of a variant compares with its stored run.
      *
-     * @param run whether every event and every number of draws is equal
-     * @param parting the first different event; also empty if only draws differ
-     * @param verdicts the changed verdicts
-     * @param numbers the measures that differ; they do not fail a kept test
+     * @param sameEvents whether every event and every number of draws is equal
+     * @param firstDifference the first different event; also empty if only draws differ
+     * @param changedVerdicts the promises whose verdicts differ
+     * @param changedNumbers the measures that differ; they do not fail a kept test
      * @param untested the vacuous expectations
      */
-    public record Compared(
+    public record VariantComparison(
             String variant,
-            boolean run,
-            Optional<TraceDivergence> parting,
-            List<Changed> verdicts,
+            boolean sameEvents,
+            Optional<TraceDivergence> firstDifference,
+            List<Change> changedVerdicts,
 
-            List<Changed> numbers,
+            List<Change> changedNumbers,
             FailureStatus failure,
             List<String> untested) {
-        public boolean same() {
-            return run && verdicts.isEmpty();
+        /** Whether a kept test accepts the new run. */
+        public boolean passes() {
+            return sameEvents && changedVerdicts.isEmpty();
         }
     }
 
     /**
      * A changed verdict or number.
      *
-     * @param then the earlier one, as in {@code result.json}
-     * @param now the new one; {@code not asked} if there is no such checker any more
-     * @param reason the reason for the new one
+     * @param subject the name of the promise or measure
+     * @param then the stored value, as in {@code result.json}
+     * @param now the new value; {@code not asked} if there is no such checker any more
+     * @param reason the reason for the new verdict
      */
-    public record Changed(String checker, String then, String now, String reason) {}
+    public record Change(String subject, String then, String now, String reason) {}
 
-    public static List<Compared> of(KeptTest test)
+    public static List<VariantComparison> of(KeptTest test)
             throws IOException, DamagedResultException, InvalidScenarioException {
         Scenario scenario = Replay.load(test.expected()).scenario();
         try (TraceStores stores = TraceStores.temporary()) {
@@ -80,7 +82,7 @@ public final class Regression {
      * Compares a result with its repetition. Events are compared only if the stored trace can be read, since
      * {@code result.json} and the scenario are enough for a replay.
      */
-    public static List<Compared> of(StoredResult result, List<Judged> repeated)
+    public static List<VariantComparison> of(StoredResult result, List<Judged> repeated)
             throws DamagedResultException {
         return compareAll(result, repeated, (stored, now) -> {
             try (TraceReader then = TraceReader.open(result.traceFile(stored))) {
@@ -93,33 +95,33 @@ public final class Regression {
 
     /** Finds the first difference between the stored events of a variant and its new ones. */
     private interface StoredEvents {
-        Optional<TraceDivergence> parting(StoredResult.Variant variant, TraceLines now)
+        Optional<TraceDivergence> firstDifference(StoredResult.Variant variant, TraceLines now)
                 throws DamagedResultException;
     }
 
-    private static List<Compared> compareAll(
+    private static List<VariantComparison> compareAll(
             StoredResult stored, List<Judged> repeated, StoredEvents events)
             throws DamagedResultException {
-        List<Compared> compared = new ArrayList<>();
+        List<VariantComparison> compared = new ArrayList<>();
         for (Judged now : repeated) {
             compared.add(compare(events, stored, stored.variant(now.variant().name()), now));
         }
         return compared;
     }
 
-    private static Compared compare(
+    private static VariantComparison compare(
             StoredEvents events, StoredResult stored, StoredResult.Variant variant, Judged now)
             throws DamagedResultException {
-        boolean same = now.run().trace().hash().equals(variant.traceHash());
-        Optional<TraceDivergence> parting = same
+        boolean sameEvents = now.run().trace().hash().equals(variant.traceHash());
+        Optional<TraceDivergence> firstDifference = sameEvents
                 ? Optional.empty()
-                : events.parting(variant, TraceLines.of(now.run().trace()));
-        return new Compared(
+                : events.firstDifference(variant, TraceLines.of(now.run().trace()));
+        return new VariantComparison(
                 variant.name(),
-                same,
-                parting,
-                changed(variant, now.verdicts()),
-                numbers(stored, variant, now),
+                sameEvents,
+                firstDifference,
+                changedVerdicts(variant, now.verdicts()),
+                changedNumbers(stored, variant, now),
                 FailureStatus.of(variant, stored.unmet(variant), now),
                 now.vacuity().untested().stream()
                         .map(met -> met.expectation().text())
@@ -127,23 +129,23 @@ public final class Regression {
     }
 
     /** The stored numbers that the new run does not give. */
-    private static List<Changed> numbers(
+    private static List<Change> changedNumbers(
             StoredResult stored, StoredResult.Variant variant, Judged now)
             throws DamagedResultException {
-        SortedMap<String, Changed> changed = new TreeMap<>();
+        SortedMap<String, Change> changed = new TreeMap<>();
         Map<String, String> expected = new TreeMap<>();
         now.expectations()
                 .forEach(met -> expected.put(met.expectation().subject(), met.measured()));
         variant.numbers()
                 .forEach((measure, then) -> changed.put(
                         measure,
-                        new Changed(measure, then, expected.getOrDefault(measure, then), "")));
+                        new Change(measure, then, expected.getOrDefault(measure, then), "")));
         stored.figures(variant).forEach((measure, then) -> {
             Judged.Measured measured = now.measured(measure);
             if (!(Math.abs(measured.value() - then) < ROUNDING)) {
                 changed.put(
                         measure,
-                        new Changed(
+                        new Change(
                                 measure,
                                 Judgement.number(then, measured.unit()),
                                 Judgement.number(measured.value(), measured.unit()),
@@ -151,19 +153,20 @@ public final class Regression {
             }
         });
         return changed.values().stream()
-                .filter(one -> !one.then().equals(one.now()))
+                .filter(change -> !change.then().equals(change.now()))
                 .toList();
     }
 
     /** The changed verdicts. Checkers that did not exist then are left out. */
-    private static List<Changed> changed(StoredResult.Variant then, Map<String, Verdict> now) {
-        List<Changed> changed = new ArrayList<>();
+    private static List<Change> changedVerdicts(
+            StoredResult.Variant then, Map<String, Verdict> now) {
+        List<Change> changed = new ArrayList<>();
         then.verdicts().forEach((checker, verdict) -> {
             Verdict other = now.get(checker);
             if (other == null) {
-                changed.add(new Changed(checker, verdict, "not asked", ""));
+                changed.add(new Change(checker, verdict, "not asked", ""));
             } else if (!other.status().text().equals(verdict)) {
-                changed.add(new Changed(checker, verdict, other.status().text(), other.reason()));
+                changed.add(new Change(checker, verdict, other.status().text(), other.reason()));
             }
         });
         return changed;

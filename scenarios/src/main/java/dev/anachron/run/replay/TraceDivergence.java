@@ -40,11 +40,11 @@ public record TraceDivergence(
             common.addLast(line);
             event++;
         }
-        List<TraceLine> one = ahead(both.first());
+        List<TraceLine> firstAhead = ahead(both.first());
         List<TraceLine> other = ahead(both.second());
-        return one.isEmpty() && other.isEmpty()
+        return firstAhead.isEmpty() && other.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new TraceDivergence(event, List.copyOf(common), one, other));
+                : Optional.of(new TraceDivergence(event, List.copyOf(common), firstAhead, other));
     }
 
     private static List<TraceLine> ahead(TraceLines rest) throws DamagedResultException {

@@ -86,12 +86,12 @@ public record Twin(
     /** Every measure that has a value in at least one run. */
     public List<Effect> effects() {
         List<Effect> effects = new ArrayList<>();
-        for (Measured one : first.measures()) {
+        for (Measured measured : first.measures()) {
             Effect effect = new Effect(
-                    one.measure(),
-                    one.unit(),
-                    one.result(),
-                    second.measured(one.measure()).result());
+                    measured.measure(),
+                    measured.unit(),
+                    measured.result(),
+                    second.measured(measured.measure()).result());
             if (!(effect.first().isAbsent() && effect.second().isAbsent())) {
                 effects.add(effect);
             }

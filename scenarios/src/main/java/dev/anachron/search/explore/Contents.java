@@ -65,21 +65,14 @@ final class Contents {
     }
 
     private void look(@Nullable Object object, Description to) {
-        if (object == null) {
-            to.value(-1);
-        } else if (object instanceof String text) {
-            to.value(text);
-        } else if (object instanceof Number number) {
-            to.value(
-                    number instanceof Double real
-                            ? Double.doubleToLongBits(real)
-                            : number.longValue());
-        } else if (object instanceof Enum<?> constant) {
-            to.value(constant.name());
-        } else if (object instanceof Boolean truth) {
-            to.value(truth ? 1 : 0);
-        } else {
-            lookInto(object, to);
+        switch (object) {
+            case null -> to.value(-1);
+            case String text -> to.value(text);
+            case Double real -> to.value(Double.doubleToLongBits(real));
+            case Number number -> to.value(number.longValue());
+            case Enum<?> constant -> to.value(constant.name());
+            case Boolean truth -> to.value(truth ? 1 : 0);
+            default -> lookInto(object, to);
         }
     }
 
@@ -126,7 +119,7 @@ final class Contents {
     private Kind kind(Class<?> type) {
         Kind known = kinds.get(type);
         if (known == null) {
-            boolean given = GIVEN.stream().anyMatch(one -> one.isAssignableFrom(type));
+            boolean given = GIVEN.stream().anyMatch(givenType -> givenType.isAssignableFrom(type));
             boolean holds =
                     Map.class.isAssignableFrom(type) || Collection.class.isAssignableFrom(type);
             // It does not matter whether a list was copied, or which code created it.

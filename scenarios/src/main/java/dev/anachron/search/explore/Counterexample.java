@@ -14,10 +14,11 @@ public final class Counterexample {
     private final String promise;
     private final Frame frame;
     private final Prologue before;
-    private final List<Step> way;
+    private final List<Transition> way;
     private final Space space;
 
-    Counterexample(String promise, Frame frame, Prologue before, List<Step> way, Space space) {
+    Counterexample(
+            String promise, Frame frame, Prologue before, List<Transition> way, Space space) {
         this.promise = promise;
         this.frame = frame;
         this.before = before;
@@ -35,7 +36,7 @@ public final class Counterexample {
         return way.stream().map(this::told).toList();
     }
 
-    private String told(Step step) {
+    private String told(Transition step) {
         NodeId node = node(step);
         if (step.input instanceof Input.Taken taken) {
             Envelope envelope = taken.envelope();
@@ -47,7 +48,7 @@ public final class Counterexample {
                 : node + " crashes and starts again";
     }
 
-    private NodeId node(Step step) {
+    private NodeId node(Transition step) {
         return space.party(step.next.party).id;
     }
 
@@ -60,7 +61,7 @@ public final class Counterexample {
         Flights flights = before.flights().copy();
         List<String> faults = new ArrayList<>(before.woken().faults());
         long at = frame.endNanos();
-        for (Step step : way) {
+        for (Transition step : way) {
             at += stepNanos;
             NodeId node = node(step);
             if (step.input instanceof Input.Taken taken) {

@@ -24,8 +24,8 @@ import java.util.Set;
  * so everything that happens to a node takes effect at once.
  *
  * @param draft the scenario without later parts
- * @param faults its faults as written
- * @param ofNodes those faults that do not concern links
+ * @param faults the scenario's faults as written
+ * @param ofNodes the faults that do not concern links
  * @param seed the scenario's seed
  * @param endNanos the moment at which the search begins
  */

@@ -4,7 +4,7 @@ import dev.anachron.spi.Timer;
 
 /** An event that can happen to a party. */
 sealed interface Input {
-    /** It starts for the first time. */
+    /** The party starts for the first time. */
     record Started() implements Input {}
 
     /** A message arrives. */
@@ -14,7 +14,7 @@ sealed interface Input {
     record Fired(Timer timer) implements Input {}
 
     /**
-     * It crashes and starts again. The downtime needs no separate states: the party could only miss
+     * The party crashes and starts again. The downtime needs no separate states: the party could only miss
      * messages, which is the same as if they arrive later or never.
      */
     record Restarted() implements Input {}

@@ -22,12 +22,12 @@ final class LocalState {
     final List<Timer> timers;
 
     /** The results of events in this state, as far as they were needed. */
-    final Numbered<Step> taken = new Numbered<>();
+    final Numbered<Transition> taken = new Numbered<>();
 
-    final @Nullable Step[] fired;
+    final @Nullable Transition[] fired;
 
     @Nullable
-    Step restarted;
+    Transition restarted;
 
     LocalState(
             int party,
@@ -42,6 +42,6 @@ final class LocalState {
         this.input = input;
         this.saved = saved;
         this.timers = timers;
-        this.fired = new Step[timers.size()];
+        this.fired = new Transition[timers.size()];
     }
 }

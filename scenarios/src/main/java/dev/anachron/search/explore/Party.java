@@ -61,8 +61,8 @@ final class Party {
 
     // Events
 
-    /** It starts for the first time. */
-    Step start() {
+    /** Starts the party for the first time. */
+    Transition start() {
         RecordingOutbox outbox = new RecordingOutbox(List.of());
         List<Durable> given = InitialLogs.of(cluster.settings()).disk(id);
         Node node = start(given, outbox);
@@ -70,8 +70,8 @@ final class Party {
         return step(nothing, new Input.Started(), node, outbox);
     }
 
-    Step take(LocalState from, Envelope envelope) {
-        Step known = from.taken.get(envelope.number());
+    Transition take(LocalState from, Envelope envelope) {
+        Transition known = from.taken.get(envelope.number());
         if (known == null) {
             known = follow(from, new Input.Taken(envelope), new RecordingOutbox(from.timers));
             from.taken.put(envelope.number(), known);
@@ -80,8 +80,8 @@ final class Party {
     }
 
     /** The timer at this index fires. */
-    Step fire(LocalState from, int timer) {
-        Step known = from.fired[timer];
+    Transition fire(LocalState from, int timer) {
+        Transition known = from.fired[timer];
         if (known == null) {
             Timer fired = from.timers.get(timer);
             RecordingOutbox outbox = new RecordingOutbox(from.timers);
@@ -92,8 +92,8 @@ final class Party {
         return known;
     }
 
-    Step restart(LocalState from) {
-        Step known = from.restarted;
+    Transition restart(LocalState from) {
+        Transition known = from.restarted;
         if (known == null) {
             RecordingOutbox outbox = new RecordingOutbox(List.of());
             Node node = start(from.saved, outbox);
@@ -105,7 +105,7 @@ final class Party {
 
     // Computing the result of an event
 
-    private Step follow(LocalState from, Input input, RecordingOutbox outbox) {
+    private Transition follow(LocalState from, Input input, RecordingOutbox outbox) {
         Node node = revive(from);
         tell(node, input, outbox);
         return step(from, input, node, outbox);
@@ -151,7 +151,7 @@ final class Party {
         }
     }
 
-    private Step step(LocalState from, Input input, Node node, RecordingOutbox outbox) {
+    private Transition step(LocalState from, Input input, Node node, RecordingOutbox outbox) {
         List<Durable> saved = from.saved;
         if (!outbox.saved.isEmpty()) {
             saved = new ArrayList<>(from.saved);
@@ -164,12 +164,12 @@ final class Party {
             known.put(code, next);
         }
         Envelope[] sent = outbox.sent.stream()
-                .filter(one -> cluster.nodes().contains(one.to()))
-                .map(one -> archive.envelope(id, one.to(), one.message()))
+                .filter(send -> cluster.nodes().contains(send.to()))
+                .map(send -> archive.envelope(id, send.to(), send.message()))
                 .toArray(Envelope[]::new);
         boolean restarts = input instanceof Input.Restarted;
         Notes notes = archive.notes(events(restarts, outbox.facts));
-        return new Step(from, input, next, sent, notes);
+        return new Transition(from, input, next, sent, notes);
     }
 
     /** The hash of a disk: that of the node's state after a start from it. */

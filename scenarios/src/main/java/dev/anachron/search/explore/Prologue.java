@@ -62,24 +62,34 @@ final class Prologue {
     }
 
     private void follow(TraceEvent event) {
-        if (event instanceof Sent sent && !sent.from().equals(sent.to())) {
-            Envelope envelope = space.archive().envelope(sent.from(), sent.to(), sent.message());
-            flights.sent(sent.from(), sent.to(), envelope.number(), sent.atNanos());
-            if (!nodes.contains(sent.from())) {
-                state = with(state.envelopesAfter(-1, new Envelope[] {envelope}));
+        switch (event) {
+            case Sent sent
+            when !sent.from().equals(sent.to()) -> {
+                Envelope envelope =
+                        space.archive().envelope(sent.from(), sent.to(), sent.message());
+                flights.sent(sent.from(), sent.to(), envelope.number(), sent.atNanos());
+                if (!nodes.contains(sent.from())) {
+                    state = with(state.envelopesAfter(-1, new Envelope[] {envelope}));
+                }
             }
-        } else if (event instanceof Delivered delivered) {
-            deliver(delivered);
-        } else if (event instanceof Dropped dropped && nodes.contains(dropped.to())) {
-            int lost = indexOf(dropped.from(), dropped.to(), dropped.message(), dropped);
-            state = with(state.envelopesAfter(lost, new Envelope[0]));
-        } else if (event instanceof TimerFired fired && nodes.contains(fired.node())) {
-            Party party = party(fired.node());
-            LocalState local = state.locals[party.index];
-            step(-1, party.fire(local, indexOf(fired.timer(), local, fired)));
-        } else if (event instanceof ProcessChanged changed && changed.change() == Change.CRASHED) {
-            Party party = party(changed.node());
-            step(-1, party.restart(state.locals[party.index]));
+            case Delivered delivered -> deliver(delivered);
+            case Dropped dropped
+            when nodes.contains(dropped.to()) -> {
+                int lost = indexOf(dropped.from(), dropped.to(), dropped.message(), dropped);
+                state = with(state.envelopesAfter(lost, new Envelope[0]));
+            }
+            case TimerFired fired
+            when nodes.contains(fired.node()) -> {
+                Party party = party(fired.node());
+                LocalState local = state.locals[party.index];
+                step(-1, party.fire(local, indexOf(fired.timer(), local, fired)));
+            }
+            case ProcessChanged changed
+            when changed.change() == Change.CRASHED -> {
+                Party party = party(changed.node());
+                step(-1, party.restart(state.locals[party.index]));
+            }
+            default -> {}
         }
     }
 
@@ -99,7 +109,7 @@ final class Prologue {
         }
     }
 
-    private void step(int taken, Step step) {
+    private void step(int taken, Transition step) {
         state = state.after(taken, step, space.remembered(state, step), 0);
     }
 

@@ -18,11 +18,11 @@ final class Space {
         /**
          * A possible step.
          *
-         * @param choice its index among them, from 0
+         * @param choice the step's index among the possible steps, from 0
          * @param taken the index of the received message, or -1
          * @return whether to continue
          */
-        boolean visit(State from, int choice, Step step, int taken);
+        boolean visit(State from, int choice, Transition step, int taken);
     }
 
     Space(Setup setup, Bounds bounds) {
@@ -53,7 +53,7 @@ final class Space {
         LocalState[] locals = new LocalState[parties.size()];
         State state = new State(0, locals, new Envelope[0], promises.nothing(), 0, 0, 1);
         for (Party party : parties) {
-            Step start = party.start();
+            Transition start = party.start();
             Envelope[] envelopes = state.envelopesAfter(-1, start.sent);
             Memory memory = promises.after(state.memory, start.notes);
             locals[party.index] = start.next;
@@ -63,7 +63,7 @@ final class Space {
     }
 
     /** The data of the promises after a step. */
-    Memory remembered(State from, Step step) {
+    Memory remembered(State from, Transition step) {
         return promises.after(from.memory, step.notes);
     }
 
@@ -78,7 +78,7 @@ final class Space {
             }
             before = envelope.number();
             LocalState local = state.locals[envelope.to()];
-            Step step = parties.get(envelope.to()).take(local, envelope);
+            Transition step = parties.get(envelope.to()).take(local, envelope);
             // A step that changes nothing would only remove a message that may arrive later.
             if (!step.changesNothing(local) && !visitor.visit(state, choice++, step, i)) {
                 return;

@@ -39,7 +39,7 @@ final class State {
     }
 
     /** The hash of the state after a step, computed before that state is created. */
-    long codeAfter(int taken, Step step, Memory remembered) {
+    long codeAfter(int taken, Transition step, Memory remembered) {
         long after = code + step.code + remembered.code - memory.code;
         return taken >= 0
                 ? after - envelopes[taken].code()
@@ -48,7 +48,7 @@ final class State {
                         + trouble(timeoutsAfter(step), crashesAfter(step));
     }
 
-    State after(int taken, Step step, Memory remembered, int nextNumber) {
+    State after(int taken, Transition step, Memory remembered, int nextNumber) {
         LocalState[] next = Arrays.copyOf(locals, locals.length);
         next[step.next.party] = step.next;
         return new State(
@@ -61,11 +61,11 @@ final class State {
                 codeAfter(taken, step, remembered));
     }
 
-    private int timeoutsAfter(Step step) {
+    private int timeoutsAfter(Transition step) {
         return timeouts + (step.input instanceof Input.Fired ? 1 : 0);
     }
 
-    private int crashesAfter(Step step) {
+    private int crashesAfter(Transition step) {
         return crashes + (step.input instanceof Input.Restarted ? 1 : 0);
     }
 

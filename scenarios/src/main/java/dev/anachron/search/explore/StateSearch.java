@@ -61,7 +61,7 @@ final class StateSearch implements Space.Visitor {
     }
 
     @Override
-    public boolean visit(State from, int choice, Step step, int taken) {
+    public boolean visit(State from, int choice, Transition step, int taken) {
         steps++;
         Memory remembered = space.remembered(from, step);
         if (remembered.breach != null) {
@@ -96,8 +96,8 @@ final class StateSearch implements Space.Visitor {
     }
 
     /** The steps that lead to the violation, including the last one. */
-    List<Step> way() {
-        List<Step> way = new ArrayList<>();
+    List<Transition> way() {
+        List<Transition> way = new ArrayList<>();
         State[] at = {start};
         for (int choice : seen.wayTo(breachParent)) {
             go(at, choice, way);
@@ -106,7 +106,7 @@ final class StateSearch implements Space.Visitor {
         return way;
     }
 
-    private void go(State[] at, int wanted, List<Step> way) {
+    private void go(State[] at, int wanted, List<Transition> way) {
         space.visit(at[0], (from, choice, step, taken) -> {
             if (choice < wanted) {
                 return true;

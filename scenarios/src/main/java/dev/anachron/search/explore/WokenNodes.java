@@ -39,27 +39,35 @@ final class WokenNodes {
 
     /** Takes the next event of the run; returns whether it is such a step, or follows from one. */
     boolean skips(TraceEvent event) {
-        if (event instanceof ProcessChanged changed && nodes.contains(changed.node())) {
-            if (changed.change() == Change.PAUSED) {
-                pausedNanos.put(changed.node(), changed.atNanos());
-            } else if (changed.change() == Change.RESUMED && changed.atNanos() == searchNanos) {
-                woken.put(changed.node(), pausedNanos.getOrDefault(changed.node(), 0L));
+        return switch (event) {
+            case ProcessChanged changed
+            when nodes.contains(changed.node()) -> {
+                if (changed.change() == Change.PAUSED) {
+                    pausedNanos.put(changed.node(), changed.atNanos());
+                } else if (changed.change() == Change.RESUMED && changed.atNanos() == searchNanos) {
+                    woken.put(changed.node(), pausedNanos.getOrDefault(changed.node(), 0L));
+                }
+                yield false;
             }
-        } else if (event instanceof TraceEvent.Input input
-                && (woken.containsKey(input.process())
-                        || (input instanceof Delivered got
-                                && skippedMessages.contains(got.id())))) {
-            if (input instanceof Delivered got && got.from().equals(got.to())) {
-                throw new UnexplorableException("an operator's instruction still waits for "
-                        + got.to() + ", which is paused; expected an --after beyond the pause");
+            case TraceEvent.Input input
+            when woken.containsKey(input.process())
+                    || (input instanceof Delivered message
+                            && skippedMessages.contains(message.id())) -> {
+                if (input instanceof Delivered got && got.from().equals(got.to())) {
+                    throw new UnexplorableException("an operator's instruction still waits for "
+                            + got.to() + ", which is paused; expected an --after beyond the pause");
+                }
+                skippedInputs.add(input.number());
+                yield true;
             }
-            skippedInputs.add(input.number());
-            return true;
-        } else if (event instanceof Sent sent && skippedInputs.contains(sent.cause())) {
-            skippedMessages.add(sent.id());
-            return true;
-        }
-        return event instanceof Dropped lost && skippedMessages.contains(lost.id());
+            case Sent sent
+            when skippedInputs.contains(sent.cause()) -> {
+                skippedMessages.add(sent.id());
+                yield true;
+            }
+            case Dropped lost -> skippedMessages.contains(lost.id());
+            default -> false;
+        };
     }
 
     /** The faults that keep their overdue timers from firing in a scenario, unless a step says so. */

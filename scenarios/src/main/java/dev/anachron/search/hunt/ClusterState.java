@@ -30,7 +30,7 @@ final class ClusterState {
         long lastEpoch;
         long committed;
 
-        /** Its latest facts or messages that say nothing about a log. */
+        /** A hash of the node's latest facts or messages that say nothing about a log. */
         int recent;
     }
 
@@ -48,29 +48,27 @@ final class ClusterState {
             return false;
         }
         Replica replica = replicas[index];
-        if (fact instanceof Fact.Append append) {
-            holds(replica, append.entry());
-        } else if (fact instanceof Fact.Commit commit) {
-            replica.committed = commit.index();
-        } else if (fact instanceof Fact.Role role) {
-            replica.role = role.leads() ? (replica.hasLed ? 3 : 2) : role.stands() ? 1 : 0;
-            replica.hasLed |= role.leads();
-            replica.epoch = role.epoch();
-        } else if (fact instanceof Fact.Voted vote) {
-            replica.votedIn = vote.epoch();
-        } else if (fact instanceof Fact.Truncate truncate) {
-            replica.length = truncate.fromIndex() - 1;
-        } else if (fact instanceof Fact.Accepted accepted) {
-            holds(replica, accepted.proposal());
-        } else if (fact instanceof Fact.Chosen chosen) {
-            replica.committed = chosen.proposal().position();
-        } else if (fact instanceof Fact.Stored stored) {
-            holds(replica, stored.version());
-        } else if (fact instanceof Fact.Snapshot snapshot) {
-            replica.length = Math.max(replica.length, snapshot.last().position());
-        } else if (!(fact instanceof Fact.Recover)) {
-            replica.recent = fact.getClass().getName().hashCode()
-                    + (fact instanceof Fact.Progress step ? step.stage().name().hashCode() : 0);
+        switch (fact) {
+            case Fact.Append append -> holds(replica, append.entry());
+            case Fact.Commit commit -> replica.committed = commit.index();
+            case Fact.Role role -> {
+                replica.role = role.leads() ? (replica.hasLed ? 3 : 2) : role.stands() ? 1 : 0;
+                replica.hasLed |= role.leads();
+                replica.epoch = role.epoch();
+            }
+            case Fact.Voted vote -> replica.votedIn = vote.epoch();
+            case Fact.Truncate truncate -> replica.length = truncate.fromIndex() - 1;
+            case Fact.Accepted accepted -> holds(replica, accepted.proposal());
+            case Fact.Chosen chosen -> replica.committed = chosen.proposal().position();
+            case Fact.Stored stored -> holds(replica, stored.version());
+            case Fact.Snapshot snapshot ->
+                replica.length = Math.max(replica.length, snapshot.last().position());
+            case Fact.Recover _ -> {}
+            default ->
+                replica.recent = fact.getClass().getName().hashCode()
+                        + (fact instanceof Fact.Progress step
+                                ? step.stage().name().hashCode()
+                                : 0);
         }
         return true;
     }
@@ -96,21 +94,21 @@ final class ClusterState {
         long length = 0;
         long lastEpoch = 0;
         long committed = 0;
-        for (Replica one : replicas) {
-            epoch = Math.max(epoch, one.epoch);
-            length = Math.max(length, one.length);
-            lastEpoch = Math.max(lastEpoch, one.lastEpoch);
-            committed = Math.max(committed, one.committed);
+        for (Replica replica : replicas) {
+            epoch = Math.max(epoch, replica.epoch);
+            length = Math.max(length, replica.length);
+            lastEpoch = Math.max(lastEpoch, replica.lastEpoch);
+            committed = Math.max(committed, replica.committed);
         }
         long hash = 0;
-        for (Replica one : replicas) {
-            long code = one.role;
-            code = 2 * code + (one.votedIn == epoch ? 1 : 0);
-            code = 2 * code + (one.epoch < epoch ? 1 : 0);
-            code = 3 * code + Math.min(FAR, lastEpoch - one.lastEpoch);
-            code = 3 * code + 1 + Long.signum(one.length - committed);
-            code = 2 * code + (one.length < length ? 1 : 0);
-            hash += RandomStream.splitMix((code << 32) ^ one.recent);
+        for (Replica replica : replicas) {
+            long code = replica.role;
+            code = 2 * code + (replica.votedIn == epoch ? 1 : 0);
+            code = 2 * code + (replica.epoch < epoch ? 1 : 0);
+            code = 3 * code + Math.min(FAR, lastEpoch - replica.lastEpoch);
+            code = 3 * code + 1 + Long.signum(replica.length - committed);
+            code = 2 * code + (replica.length < length ? 1 : 0);
+            hash += RandomStream.splitMix((code << 32) ^ replica.recent);
         }
         return hash;
     }

@@ -51,14 +51,14 @@ record Configuration(
                         "cluster.settings." + free.getKey(), random.pick(free.getValue()));
             }
         }
-        RequiredPromises.Row row = row(subject, calm, random);
+        RequiredPromises.Obligation obligation = obligation(subject, calm, random);
         TimeScales scales = TimeScales.draw(subject, random);
         if (!subject.scope.keeps(Scope.Part.LATENCY)
-                && row.tolerated().contains(FailureMode.DELAY)) {
+                && obligation.tolerated().contains(FailureMode.DELAY)) {
             draft = draft.with(
                     "network.latency", scales.latency(subject.timeoutsNanos.getFirst(), random));
         }
-        Set<FailureMode> tolerated = new TreeSet<>(row.tolerated());
+        Set<FailureMode> tolerated = new TreeSet<>(obligation.tolerated());
         // Such a protocol need not recover from reordering, so only runs without it test that it
         // recovers.
         if (calm.cluster().protocol().reliesOnOrder()
@@ -66,20 +66,20 @@ record Configuration(
                 && random.chance(0.5)) {
             tolerated.remove(FailureMode.REORDERING);
         }
-        // Such a crash voids the row's promises, so it comes only on request.
+        // Such a crash voids the obligation's promises, so it comes only on request.
         if (calm.cluster().work().crashLosesWrites()
                 && subject.scope.faults().isEmpty()
-                && !row.promises().isEmpty()
+                && !obligation.promises().isEmpty()
                 && !tolerated.contains(FailureMode.STORAGE_LOSS)) {
             tolerated.remove(FailureMode.CRASH);
         }
         // Kinds that the user names are equally important.
         List<RandomFaultKind> kinds = subject.kinds.stream()
                 .filter(kind -> isWithin(kind, tolerated))
-                .filter(kind -> kind != RandomFaultKind.BYZANTINE || row.traitors() > 0)
+                .filter(kind -> kind != RandomFaultKind.BYZANTINE || obligation.traitors() > 0)
                 .filter(kind -> kind != RandomFaultKind.POWER_CUT
                         || calm.cluster().work().flushEveryNanos() == 0
-                        || row.tolerated().contains(FailureMode.STORAGE_LOSS))
+                        || obligation.tolerated().contains(FailureMode.STORAGE_LOSS))
                 .flatMap(kind ->
                         Collections.nCopies(
                                 subject.scope.faults().isEmpty() ? kind.weight : 1, kind)
@@ -91,23 +91,30 @@ record Configuration(
                 calm,
                 scales,
                 kinds,
-                (random.chance(0.5) ? nodes : random.shuffled(nodes)).subList(0, row.traitors()),
-                row.promises().stream().anyMatch(RequiredPromises::needsFinalReads),
-                row.tolerated().contains(FailureMode.STORAGE_LOSS)
+                (random.chance(0.5) ? nodes : random.shuffled(nodes))
+                        .subList(0, obligation.traitors()),
+                obligation.promises().stream().anyMatch(RequiredPromises::needsFinalReads),
+                obligation.tolerated().contains(FailureMode.STORAGE_LOSS)
                         && subject.scope.faults().contains(RandomFaultKind.DISK));
     }
 
-    /** The promises to aim at. With fewer kinds of faults more promises are judged, so such a row is preferred unless the user names faults. */
-    private static RequiredPromises.Row row(Subject subject, Setup calm, RandomStream random) {
-        List<RequiredPromises.Row> rows = subject.requiredPromises.rows(calm);
-        if (rows.isEmpty()) {
-            return new RequiredPromises.Row(List.of(), EnumSet.copyOf(FailureMode.BENIGN), 0, true);
+    /** The promises to aim at. With fewer kinds of faults more promises are judged, so such an obligation is preferred unless the user names faults. */
+    private static RequiredPromises.Obligation obligation(
+            Subject subject, Setup calm, RandomStream random) {
+        List<RequiredPromises.Obligation> obligations = subject.requiredPromises.obligations(calm);
+        if (obligations.isEmpty()) {
+            return new RequiredPromises.Obligation(
+                    List.of(), EnumSet.copyOf(FailureMode.BENIGN), 0, true);
         }
         if (!subject.scope.faults().isEmpty()) {
-            return random.pick(rows);
+            return random.pick(obligations);
         }
-        return Stream.of(random.pick(rows), random.pick(rows), random.pick(rows))
-                .min(Comparator.comparingInt(row -> row.tolerated().size()))
+        return Stream.of(
+                        random.pick(obligations),
+                        random.pick(obligations),
+                        random.pick(obligations))
+                .min(Comparator.comparingInt(
+                        obligation -> obligation.tolerated().size()))
                 .orElseThrow();
     }
 

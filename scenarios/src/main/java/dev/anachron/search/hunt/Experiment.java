@@ -36,7 +36,7 @@ record Experiment(Configuration configuration, long seed, List<RandomFault> faul
         return endNanos + 3 * subject.quietNanos() + SimTime.seconds(3);
     }
 
-    /** The same without the kind of faults that the scenario's system refuses, if that makes it valid. */
+    /** This experiment without the kind of faults that the scenario's system refuses, if that makes it valid. */
     Experiment accepted(Subject subject) {
         if (!subject.hasRefusals || draft(subject).setup().isPresent()) {
             return this;

@@ -14,10 +14,10 @@ import java.util.stream.Collectors;
 /**
  * A run in which something went wrong.
  *
- * @param run its number in the hunt, from 1
- * @param yaml its scenario, which ends with the symptom
+ * @param run the run's number in the hunt, from 1
+ * @param yaml the run's scenario, which ends with the symptom
  * @param broken all promises that it breaks, also after its first violation; empty unless a hunt goes on after a finding
- * @param suffered those of {@link #TELLING} that its faults cause
+ * @param suffered the failure modes in {@link #TELLING} that the run's faults cause
  */
 public record FailedRun(
         long run,
@@ -27,7 +27,7 @@ public record FailedRun(
         Set<FailureMode> suffered)
         implements Serializable {
 
-    /** These reach code that late and lost messages do not, so they tell causes apart. */
+    /** The failures that reach code which late and lost messages do not, and so tell causes apart. */
     private static final Set<FailureMode> TELLING =
             Set.of(FailureMode.CRASH, FailureMode.RECONFIGURATION);
 
@@ -37,14 +37,14 @@ public record FailedRun(
                 suffered.stream().filter(TELLING::contains).collect(Collectors.toUnmodifiableSet());
     }
 
-    /** The same run, as far as its smallest scenario needs these failures. */
+    /** This run, but with only the failure modes that its smallest scenario still has. */
     public FailedRun reducedTo(EditableScenario smallest) {
         return new FailedRun(
                 run,
                 symptom,
                 yaml,
                 broken,
-                smallest.setup().map(RequiredPromises::failures).orElse(suffered));
+                smallest.setup().map(Adversity::failures).orElse(suffered));
     }
 
     /** Whether both may have one cause, and nothing tells them apart. An exception has its line for that. */

@@ -171,12 +171,12 @@ record FaultSampler(Configuration configuration, Vocabulary vocabulary, RandomSt
                 .filter(configuration.kinds()::contains)
                 .toList();
         int spare =
-                ways.isEmpty() ? 0 : Math.max(0, RequiredPromises.spareNodes(configuration.calm()));
+                ways.isEmpty() ? 0 : Math.max(0, ExpectedLiveness.spareNodes(configuration.calm()));
         List<String> victims = random.shuffled(Parties.names(
                         random.pick(configuration.calm().cluster().shards().all())
                                 .nodes()))
                 .subList(0, spare);
-        boolean partial = RequiredPromises.liveness(configuration.calm()).despitePartialLinks();
+        boolean partial = ExpectedLiveness.of(configuration.calm()).despitePartialLinks();
         List<RandomFault> strikes = new ArrayList<>();
         for (String victim : victims) {
             long atNanos = configuration

@@ -33,7 +33,7 @@ public final class Hunt {
     /**
      * When a hunt without a finding ends: at whichever limit comes first.
      *
-     * @param runs those of all parts together
+     * @param runs the number of runs of all parts together
      * @param nanos real time
      * @param part the share of the rounds that this process runs
      */
@@ -94,8 +94,8 @@ public final class Hunt {
     /** The promises of the protocol that are not judged, since the scenario does not meet their preconditions. Other
      * isolation levels than the chosen one go without saying. */
     public List<String> unpromised() {
-        List<String> judged = subject.requiredPromises.rows(subject.calm).stream()
-                .flatMap(row -> row.promises().stream())
+        List<String> judged = subject.requiredPromises.obligations(subject.calm).stream()
+                .flatMap(obligation -> obligation.promises().stream())
                 .toList();
         return subject.calm.cluster().protocol().promises().stream()
                 .flatMap(kept -> kept.promises().stream())
@@ -109,13 +109,14 @@ public final class Hunt {
 
     /** The promises that are judged only because the user names them, although the protocol states others. */
     public List<String> unstated() {
-        List<RequiredPromises.Row> rows = subject.requiredPromises.rows(subject.calm);
-        List<String> stated = rows.stream()
-                .filter(RequiredPromises.Row::stated)
-                .flatMap(row -> row.promises().stream())
+        List<RequiredPromises.Obligation> obligations =
+                subject.requiredPromises.obligations(subject.calm);
+        List<String> stated = obligations.stream()
+                .filter(RequiredPromises.Obligation::stated)
+                .flatMap(obligation -> obligation.promises().stream())
                 .toList();
-        return rows.stream()
-                .flatMap(row -> row.promises().stream())
+        return obligations.stream()
+                .flatMap(obligation -> obligation.promises().stream())
                 .filter(promise -> !subject.calm.cluster().protocol().promises().isEmpty()
                         && !follows(promise, stated))
                 .distinct()
@@ -155,8 +156,8 @@ public final class Hunt {
 
     private static boolean follows(String promise, List<String> others) {
         return others.stream()
-                .anyMatch(one -> one.equals(promise)
-                        || (Lattice.has(one) && Lattice.implied(one).contains(promise)));
+                .anyMatch(other -> other.equals(promise)
+                        || (Lattice.has(other) && Lattice.implied(other).contains(promise)));
     }
 
     /**

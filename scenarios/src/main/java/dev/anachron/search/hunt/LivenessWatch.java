@@ -75,7 +75,7 @@ final class LivenessWatch {
         boolean served;
         int open;
 
-        /** Those that began since the last fault. */
+        /** The number of attempts that began since the last fault. */
         int attempts;
 
         Kind(boolean reads) {
@@ -90,7 +90,7 @@ final class LivenessWatch {
      */
     LivenessWatch(Setup setup, List<Command> demanded, long quietNanos) {
         this.quietNanos = quietNanos;
-        this.duplicates = RequiredPromises.failures(setup).contains(FailureMode.DUPLICATION);
+        this.duplicates = Adversity.failures(setup).contains(FailureMode.DUPLICATION);
         setup.clients().stream()
                 .filter(client -> isPatient(client, setup))
                 .forEach(client -> patient.add(client.settings().id()));
@@ -105,7 +105,7 @@ final class LivenessWatch {
         }
         this.catchesUp = !kinds.isEmpty()
                 && forGood.isEmpty()
-                && RequiredPromises.liveness(setup).catchesUp()
+                && ExpectedLiveness.of(setup).catchesUp()
                 && !setup.cluster().shards().divided()
                 && setup.faults().stream()
                         .noneMatch(fault -> fault.fault().type() == FaultType.REMOVAL);
@@ -121,7 +121,7 @@ final class LivenessWatch {
                 || !cluster.shards().routers().isEmpty()
                 || (settings.policy() != ReadPolicies.STICKY
                         && settings.sees().size() == cluster.nodes().size());
-        boolean hasTime = !RequiredPromises.retries(client)
+        boolean hasTime = !ExpectedLiveness.retries(client)
                 || settings.timeoutNanos() / settings.retryNanos()
                         >= Math.min(shard.nodes().size(), NODES_ASKED);
         return client.workload() != null && finds && hasTime;

@@ -85,7 +85,7 @@ final class Load {
             String stem = name(clients.get(i)).replaceFirst("\\d+$", "");
             String name = IntStream.iterate(2, n -> n + 1)
                     .mapToObj(n -> stem + n)
-                    .filter(one -> !taken.contains(one))
+                    .filter(candidate -> !taken.contains(candidate))
                     .findFirst()
                     .orElseThrow();
             taken.add(name);
@@ -141,7 +141,8 @@ final class Load {
                 if (subject.scope.keeps(Scope.Part.RETRIES)) {
                     client = paced(client, plan, gapNanos);
                 } else if (i > 0 && random.chance(0.15)) {
-                    // One that gives up soon piles operations up at a node that cannot commit them.
+                    // A client that gives up soon piles operations up at a node that cannot commit
+                    // them.
                     client = retrying(
                             paced(client, plan, Math.min(gapNanos, 2 * hastyNanos)),
                             plan,
@@ -213,14 +214,14 @@ final class Load {
             Tree.Mapping client, ClientPlan plan, long retryNanos, long timeoutNanos) {
         // An explicit 'retry' would let it repeat changes, too.
         Tree.Mapping same =
-                plan.settings().insistence().repeatsChanges() || !RequiredPromises.retries(plan)
+                plan.settings().insistence().repeatsChanges() || !ExpectedLiveness.retries(plan)
                         ? client
                         : client.with(TREES.entry("repeats", "reads"));
         return same.without("backoff")
                 .with(TREES.entry(
                         "retry",
                         Quantities.durationText(
-                                RequiredPromises.retries(plan) ? retryNanos : timeoutNanos)))
+                                ExpectedLiveness.retries(plan) ? retryNanos : timeoutNanos)))
                 .with(TREES.entry("timeout", Quantities.durationText(timeoutNanos)));
     }
 

@@ -74,7 +74,7 @@ final class Monitor implements Observer {
         this.subject = subject;
         this.shards = setup.cluster().shards();
         this.coverage = coverage;
-        this.checksSteps = FailureMode.BENIGN.containsAll(RequiredPromises.failures(setup));
+        this.checksSteps = FailureMode.BENIGN.containsAll(Adversity.failures(setup));
         this.nodes = setup.cluster().nodes();
         this.recovery = new LivenessWatch(setup, demanded, subject.quietNanos());
         this.state = new ClusterState(nodes);
@@ -120,19 +120,21 @@ final class Monitor implements Observer {
     }
 
     private void reach(Set<Situation> reached, NodeId node, Fact fact) {
-        if (fact instanceof Fact.Role role && role.leads()) {
-            Long before = led.put(node, role.epoch());
-            reached.add(Situation.LEADER);
-            if (before != null && before != role.epoch()) {
-                reached.add(Situation.SAME_LEADER_AGAIN);
+        switch (fact) {
+            case Fact.Role role
+            when role.leads() -> {
+                Long before = led.put(node, role.epoch());
+                reached.add(Situation.LEADER);
+                if (before != null && before != role.epoch()) {
+                    reached.add(Situation.SAME_LEADER_AGAIN);
+                }
+                if (led.size() > shards.all().size()) {
+                    reached.add(Situation.OTHER_LEADER);
+                }
             }
-            if (led.size() > shards.all().size()) {
-                reached.add(Situation.OTHER_LEADER);
-            }
-        } else if (fact instanceof Fact.Append) {
-            reached.add(Situation.LOG);
-        } else if (fact instanceof Fact.Truncate) {
-            reached.add(Situation.TRUNCATION);
+            case Fact.Append _ -> reached.add(Situation.LOG);
+            case Fact.Truncate _ -> reached.add(Situation.TRUNCATION);
+            default -> {}
         }
     }
 

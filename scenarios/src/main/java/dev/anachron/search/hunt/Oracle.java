@@ -55,7 +55,9 @@ record Oracle(Subject subject, LongConsumer overseer, boolean endsAtBrokenRule) 
 
     private static final Map<String, Checker> CHECKERS = Checkers.all().stream()
             .collect(Collectors.toMap(
-                    Checker::name, checker -> checker.within(STEPS_AT_MOST), (one, same) -> one));
+                    Checker::name,
+                    checker -> checker.within(STEPS_AT_MOST),
+                    (first, same) -> first));
 
     Oracle(Subject subject) {
         this(subject, events -> {}, false);
@@ -86,7 +88,7 @@ record Oracle(Subject subject, LongConsumer overseer, boolean endsAtBrokenRule) 
         // A client follows each copy of a redirection, so duplicates can multiply its requests
         // without end.
         boolean multiplied = monitor.requests > USUAL.events() / 10
-                && RequiredPromises.failures(setup).contains(FailureMode.DUPLICATION);
+                && Adversity.failures(setup).contains(FailureMode.DUPLICATION);
         return isLong && !multiplied && limits.equals(USUAL)
                 ? judge(setup, seed, coverage, EXTENDED)
                 : result;
@@ -100,13 +102,12 @@ record Oracle(Subject subject, LongConsumer overseer, boolean endsAtBrokenRule) 
         boolean removes = setup.faults().stream()
                 .anyMatch(planned -> planned.fault().type() == FaultType.REMOVAL);
         boolean disordered = setup.cluster().protocol().reliesOnOrder()
-                && RequiredPromises.failures(setup).contains(FailureMode.REORDERING);
+                && Adversity.failures(setup).contains(FailureMode.REORDERING);
         return !disordered
                 && !damagesDisks(setup)
                 && setup.script().isEmpty()
-                && away <= RequiredPromises.spareNodes(setup)
-                && (!removes
-                        || (away == 0 && RequiredPromises.liveness(setup).despitePartialLinks()));
+                && away <= ExpectedLiveness.spareNodes(setup)
+                && (!removes || (away == 0 && ExpectedLiveness.of(setup).despitePartialLinks()));
     }
 
     private static boolean damagesDisks(Setup setup) {

@@ -71,7 +71,7 @@ public enum OtherOperation {
         long timeoutNanos = subject.longestTimeoutNanos();
         Setup setup = Load.contending(subject, this)
                 .setup()
-                .map(one -> one.lasting(6 * timeoutNanos))
+                .map(contending -> contending.lasting(6 * timeoutNanos))
                 .orElse(null);
         if (setup == null
                 || !(new Oracle(subject, overseer, false).judge(setup, 1, null)
@@ -84,7 +84,7 @@ public enum OtherOperation {
                                         operation.ok() && command.isInstance(operation.command()))
                                 .count()
                         >= SUCCESSES
-                && subject.requiredPromises.alsoCover(
+                && subject.requiredPromises.areSameFor(
                         all.stream().map(Operation::command).toList(), subject.calm);
     }
 }

@@ -27,7 +27,7 @@ record Reduction(Subject subject, FailureSignature symptom, EditableScenario dra
 
     private static final int RUNS = 4_000;
 
-    /** These runs are ten times as long. */
+    /** Fewer runs are tried for a stall, since each of them is ten times as long. */
     private static final int STALL_RUNS = 1_000;
 
     /** Each has several hundred thousand events. */

@@ -142,7 +142,8 @@ final class Subject {
         this.requiredPromises =
                 new RequiredPromises(scope, checkers(expected), calibration.commands());
         this.stated = limits.isEmpty()
-                && requiredPromises.rows(calm).stream().allMatch(RequiredPromises.Row::stated);
+                && requiredPromises.obligations(calm).stream()
+                        .allMatch(RequiredPromises.Obligation::stated);
         this.sizes = sizes();
         this.varied = varied();
         this.kinds = scope.faults().isEmpty() ? kinds() : scope.faults();
@@ -327,8 +328,8 @@ final class Subject {
 
     private boolean promisesAsMuch(Setup other) {
         return requiredPromises.promises(other).equals(requiredPromises.promises(calm))
-                && RequiredPromises.liveness(other).spareNodes()
-                        >= Math.min(1, RequiredPromises.liveness(calm).spareNodes());
+                && ExpectedLiveness.of(other).spareNodes()
+                        >= Math.min(1, ExpectedLiveness.of(calm).spareNodes());
     }
 
     // Settings and faults
@@ -338,7 +339,7 @@ final class Subject {
         SortedMap<String, List<String>> values = new TreeMap<>();
         scope.varied().forEach((name, given) -> {
             Setting setting = settings.stream()
-                    .filter(one -> one.name().equals(name))
+                    .filter(candidate -> candidate.name().equals(name))
                     .findFirst()
                     .orElseThrow(() -> new UnhuntableException("'" + name
                             + "' is no setting of the protocol"

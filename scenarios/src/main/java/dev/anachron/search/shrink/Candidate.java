@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
  * A scenario that may be smaller than another one.
  *
  * @param frame all parts except its script
- * @param steps its script
+ * @param steps the lines of the script
  * @param through the messages that its only fault spares
  */
 record Candidate(EditableScenario frame, List<ScriptStep> steps, SortedSet<MessageOnLink> through) {

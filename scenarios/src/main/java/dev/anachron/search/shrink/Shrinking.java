@@ -40,7 +40,7 @@ final class Shrinking {
     /** The number of other seeds that are tried after the removal of a step. */
     private static final int SEEDS = 12;
 
-    /** The same after the removal of all but the last steps, which gains more. */
+    /** The number of seeds that are tried after the removal of all but the last steps, which gains more. */
     private static final int SEEDS_OF_ENDS = 60;
 
     /** Up to this number, steps are only removed one by one, which keeps the seed more often. */

@@ -65,10 +65,10 @@ public record Specimen(Loaded loaded, Judged judged) {
                 .withText("expect." + NoExceptions.NAME, "holds");
         EditableScenario shorter = crashing.without(FinalReadsReader.KEY)
                 .with("duration", (failure.atNanos() / SimTime.MILLI + 1) + "ms");
-        for (EditableScenario one : List.of(shorter, crashing)) {
+        for (EditableScenario simpler : List.of(shorter, crashing)) {
             try {
-                Specimen run = one.setup().isPresent()
-                        ? of(one, Runs.Simulator.watching(stores, 1))
+                Specimen run = simpler.setup().isPresent()
+                        ? of(simpler, Runs.Simulator.watching(stores, 1))
                         : null;
                 if (run != null
                         && !run.judged.run().trace().aftermath().exceptions().isEmpty()) {

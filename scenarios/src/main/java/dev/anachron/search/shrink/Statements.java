@@ -65,9 +65,9 @@ final class Statements {
                 continue;
             }
             if (statement instanceof Statement.Change
-                    && left.stream().noneMatch(one -> one.about().equals(statement.about()))) {
+                    && left.stream().noneMatch(other -> other.about().equals(statement.about()))) {
                 all.stream()
-                        .filter(one -> one.about().equals(statement.about()))
+                        .filter(other -> other.about().equals(statement.about()))
                         .findFirst()
                         .ifPresent(left::add);
             }

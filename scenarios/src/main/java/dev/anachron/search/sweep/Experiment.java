@@ -59,7 +59,7 @@ public final class Experiment {
         Map<SourcePosition, SourcePosition> written = new HashMap<>();
         this.grid = Grid.of(settings(source, written));
         Map<String, SourcePosition> varied = new LinkedHashMap<>();
-        section.vary().forEach(one -> varied.put(one.path(), one.place()));
+        section.vary().forEach(dimension -> varied.put(dimension.path(), dimension.place()));
         grid.choices().getFirst().stream()
                 .map(SetOption::path)
                 .forEach(path -> varied.putIfAbsent(path, SetOption.place(path)));
@@ -96,15 +96,16 @@ public final class Experiment {
             throws InvalidScenarioException {
         List<List<String>> settings = new ArrayList<>();
         Map<String, Integer> own = new HashMap<>();
-        for (SweepSection.Varied one : section.vary()) {
-            own.put(one.path(), settings.size());
-            settings.add(one.values().stream()
-                    .map(value -> one.path() + "=" + value.text())
+        for (SweepSection.Varied dimension : section.vary()) {
+            own.put(dimension.path(), settings.size());
+            settings.add(dimension.values().stream()
+                    .map(value -> dimension.path() + "=" + value.text())
                     .distinct()
                     .toList());
-            one.values()
+            dimension
+                    .values()
                     .forEach(value -> written.put(
-                            SourcePosition.option("--set " + one.path() + "=" + value.text()),
+                            SourcePosition.option("--set " + dimension.path() + "=" + value.text()),
                             value.place()));
         }
         for (String set : options.sets()) {
@@ -115,8 +116,9 @@ public final class Experiment {
                 settings.set(replaced, values(set, source));
             }
         }
-        double combinations =
-                settings.stream().mapToDouble(List::size).reduce(1, (one, other) -> one * other);
+        double combinations = settings.stream()
+                .mapToDouble(List::size)
+                .reduce(1, (product, other) -> product * other);
         if (combinations > Grid.MOST) {
             throw invalid(
                     options.sets().isEmpty()
@@ -198,7 +200,7 @@ public final class Experiment {
         return loader.notices();
     }
 
-    /** The same together with those of a single run of the scenario as written. */
+    /** The notices of the sweep, together with the notices of a single run of the scenario as written. */
     public List<String> noticesWithRun() throws InvalidScenarioException {
         loader.load(List.of(), List.of());
         return notices();

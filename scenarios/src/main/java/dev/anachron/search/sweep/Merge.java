@@ -117,8 +117,8 @@ public final class Merge {
             throw new CannotWriteException(
                     "cannot merge: " + Objects.requireNonNull(e.getCause()).getMessage());
         } finally {
-            for (Lines one : lines) {
-                one.close();
+            for (Lines opened : lines) {
+                opened.close();
             }
         }
     }

@@ -12,8 +12,8 @@ import java.util.List;
 /**
  * The plan of a sweep.
  *
- * @param design its seeds and cells
- * @param trials its runs
+ * @param design the sweep's seeds and cells
+ * @param trials executes the sweep's runs
  * @param commands creates the command that repeats a run
  */
 public record Plan(Design design, Variables variables, Trials trials, Commands commands) {

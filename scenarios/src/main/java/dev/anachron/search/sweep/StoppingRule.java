@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * Ends a sweep when its answer is precise. This is checked after fixed numbers of seeds, so the result does not depend on the number of cores.
  *
  * @param half the greatest half width of an interval; 0 to run all seeds
- * @param unit that of the measure, or {@code %}: percentage points of a share, or a percentage of any other mean
+ * @param unit the unit of the measure, or {@code %}: percentage points of a share, or a percentage of any other mean
  */
 public record StoppingRule(double half, String unit) {
     /** Never ends a sweep early. */

@@ -136,7 +136,7 @@ public final class Sweep {
                 watcher.previewed(summary, folder.preview(SweepFiles.forReaders(summary, folder)));
             }
         } catch (IOException | UncheckedIOException | CannotWriteException e) {
-            // These runs will be repeated.
+            // Runs that could not be saved are repeated when the sweep continues.
         }
     }
 

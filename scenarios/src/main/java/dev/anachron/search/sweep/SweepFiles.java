@@ -32,7 +32,7 @@ import java.util.TreeMap;
 public final class SweepFiles {
     private SweepFiles() {}
 
-    /** @param scenario its YAML */
+    /** @param scenario the YAML text of the swept scenario */
     public static SortedMap<String, Content> of(
             Summary summary, SweepFolder folder, String scenario) {
         SortedMap<String, Content> files = forReaders(summary, folder);

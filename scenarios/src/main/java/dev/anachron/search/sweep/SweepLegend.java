@@ -67,13 +67,14 @@ final class SweepLegend {
 
     private static boolean has(Variant variant, SetupValue value) {
         return variant.values().stream()
-                .anyMatch(its -> its.isLike(value) && its.value().equals(value.value()));
+                .anyMatch(own -> own.isLike(value) && own.value().equals(value.value()));
     }
 
     /** A nemesis may draw the number of nodes from each seed, and with it the quorums. */
     private static boolean isDrawn(SetupValue value, Variant variant) {
         return (value.key().equals("nodes") || value.rank() == Rank.QUORUM)
-                && variant.drawn().values().stream().anyMatch(one -> one.name().equals("nodes"));
+                && variant.drawn().values().stream()
+                        .anyMatch(drawn -> drawn.name().equals("nodes"));
     }
 
     private static Stream<SetupValue> varied(SetupValue value) {

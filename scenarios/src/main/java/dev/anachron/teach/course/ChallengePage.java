@@ -36,16 +36,16 @@ public record ChallengePage(
             throws InvalidScenarioException {
         List<ChallengePage> pages = new ArrayList<>();
         Map<String, Integer> counts = new HashMap<>();
-        for (Challenge one : syllabus.challenges()) {
-            Source source = sources.get(one.scenario());
+        for (Challenge challenge : syllabus.challenges()) {
+            Source source = sources.get(challenge.scenario());
             if (source != null) {
-                int nth = counts.merge(one.scenario(), 1, Integer::sum);
+                int nth = counts.merge(challenge.scenario(), 1, Integer::sum);
                 String start = TakenOver.of(
-                                StartingPoint.forActions(source, Overrides.NONE), one.start())
+                                StartingPoint.forActions(source, Overrides.NONE), challenge.start())
                         .yaml();
                 pages.add(new ChallengePage(
-                        one,
-                        "break-" + one.scenario() + (nth == 1 ? "" : "-" + nth),
+                        challenge,
+                        "break-" + challenge.scenario() + (nth == 1 ? "" : "-" + nth),
                         start,
                         List.of()));
             }

@@ -29,21 +29,21 @@ final class LessonPage {
         JsonArray steps = new JsonArray();
         List<String> charts = new ArrayList<>();
         for (LessonScript.Step step : script.steps()) {
-            JsonObject one = steps.addObject()
+            JsonObject stepJson = steps.addObject()
                     .put("film", step.variant())
                     .put("from", step.fromNanos())
                     .put("to", step.toNanos())
                     .put("term", step.term())
                     .put("say", step.say());
-            JsonObject plain = one.putObject("plain");
+            JsonObject plain = stepJson.putObject("plain");
             step.draws().forEach(plain.putArray("draws")::add);
             step.messages().forEach(plain.putObject("messages")::put);
             QuorumDetails.add(plain, step.draws(), report.variants().get(step.variant()));
-            step.pointsNanos().forEach(one.putArray("points")::add);
-            step.ladder().forEach(one.putArray("ladder")::add);
+            step.pointsNanos().forEach(stepJson.putArray("points")::add);
+            step.ladder().forEach(stepJson.putArray("ladder")::add);
             if (!step.ask().isEmpty()) {
                 step.choices()
-                        .forEach(one.put("ask", step.ask())
+                        .forEach(stepJson.put("ask", step.ask())
                                 .put("answer", step.answer())
                                 .putArray("choices")::add);
             }
@@ -51,7 +51,7 @@ final class LessonPage {
                             ? new TimeSpentComparison().draw(report)
                             : Optional.ofNullable(curves.get(step.experiment())))
                     .ifPresent(figure -> {
-                        one.put("chart", charts.size());
+                        stepJson.put("chart", charts.size());
                         charts.add(Svg.render(
                                 figure.only(step.curves()).compact(), "chart-" + charts.size()));
                     });

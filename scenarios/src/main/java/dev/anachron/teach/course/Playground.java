@@ -20,12 +20,12 @@ public final class Playground {
         Source idle = idleClusters();
         JsonObject clusters = new JsonObject().put("yaml", idle.text());
         JsonArray protocols = clusters.putArray("protocols");
-        for (Scenario.Variant one :
+        for (Scenario.Variant variant :
                 ScenarioLoader.load(idle, Overrides.NONE).scenario().variants()) {
             protocols
                     .addObject()
-                    .put("name", one.name())
-                    .put("summary", one.setup().cluster().protocol().summary());
+                    .put("name", variant.name())
+                    .put("summary", variant.setup().cluster().protocol().summary());
         }
         return Courses.editor(
                 resource(FILE), version, null, request -> request.set("idle", clusters));

@@ -30,10 +30,11 @@ final class QuorumDetails {
         if (!(judged.variant().setup().cluster().protocol() instanceof QuorumProtocol)) {
             return;
         }
-        for (Operation one : judged.run().history().operations()) {
-            if (one.ok() && draws.contains("quorums")) {
-                JsonArray members = quorums.putArray(String.valueOf(one.id()));
-                QuorumSets.of(one, judged.dossier()).forEach(node -> members.add(node.name()));
+        for (Operation operation : judged.run().history().operations()) {
+            if (operation.ok() && draws.contains("quorums")) {
+                JsonArray members = quorums.putArray(String.valueOf(operation.id()));
+                QuorumSets.of(operation, judged.dossier())
+                        .forEach(node -> members.add(node.name()));
             }
         }
         if (draws.contains("versions")) {

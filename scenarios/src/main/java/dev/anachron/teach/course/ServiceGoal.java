@@ -43,12 +43,12 @@ final class ServiceGoal {
 
     private static List<String> failures(Run run, long calmNanos) {
         Map<String, Boolean> served = new LinkedHashMap<>();
-        for (Operation one : run.history().operations()) {
-            if (one.invokedNanos() < calmNanos) {
+        for (Operation operation : run.history().operations()) {
+            if (operation.invokedNanos() < calmNanos) {
                 served.merge(
-                        (one.isRead() ? "read" : "write") + " of "
-                                + one.client().owner(),
-                        one.ok(),
+                        (operation.isRead() ? "read" : "write") + " of "
+                                + operation.client().owner(),
+                        operation.ok(),
                         (before, now) -> before || now);
             }
         }

@@ -156,7 +156,7 @@ public final class Site {
         }
     }
 
-    /** The same report as that of the command {@code run}. */
+    /** Builds the report that the command {@code run} would show. */
     private Report report(Scenario scenario, String command, TraceStores stores) {
         return Runs.shown(Runs.report(
                 scenario,

@@ -49,7 +49,7 @@ record FailureCause(Judged judged) {
                                 .filter(met -> !met.met() || judged.vacuity().idle(met))
                                 .sorted(Comparator.comparing(Met::met))
                                 .map(this::text))
-                .reduce((one, next) -> one + "\n" + next)
+                .reduce((joined, next) -> joined + "\n" + next)
                 .orElse("The run did not meet its expectations.");
     }
 

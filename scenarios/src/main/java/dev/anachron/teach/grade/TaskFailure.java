@@ -29,7 +29,7 @@ sealed interface TaskFailure {
     /** The number of smaller scenarios that are tried for a hint. */
     int SMALLER = 50;
 
-    /** It needs no further run. */
+    /** The cause in words, as far as it is known without a further run. */
     String cause();
 
     Grade.Hint hint(TraceStores stores) throws InvalidScenarioException;
@@ -71,7 +71,7 @@ sealed interface TaskFailure {
      * A promise was broken, or expectations about numbers were not met.
      *
      * @param promise empty for none
-     * @param events those of the run
+     * @param events the number of events of the run
      */
     record Unmet(String cause, String promise, EditableScenario draft, long events)
             implements TaskFailure {

@@ -49,7 +49,7 @@ public final class Manual {
     }
 
     /**
-     * The same files for the manual's folder in a site, with links to its course.
+     * The files of the manual for its folder in a site, with links to the site's course.
      *
      * @param lessons by scenario, with their addresses in the site
      */

@@ -20,7 +20,7 @@ public final class ManualSources {
         this.files = new TreeMap<>(files);
     }
 
-    /** Those that the build has put into the jar. */
+    /** The sources that the build has put into the jar. */
     public static ManualSources shipped() {
         return new ManualSources(Resources.shipped("dev/anachron/manual"));
     }

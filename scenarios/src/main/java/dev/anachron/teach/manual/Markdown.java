@@ -119,17 +119,14 @@ final class Markdown {
     }
 
     private static String literal(Node node) {
-        if (node instanceof Text text) {
-            return text.getLiteral();
-        } else if (node instanceof Code code) {
-            return code.getLiteral();
-        } else if (node instanceof FencedCodeBlock code) {
-            return code.getLiteral();
-        } else if (node instanceof IndentedCodeBlock code) {
-            return code.getLiteral();
-        } else if (node instanceof HtmlInline html) {
-            return html.getLiteral();
-        }
-        return node instanceof HtmlBlock html ? html.getLiteral() : "";
+        return switch (node) {
+            case Text text -> text.getLiteral();
+            case Code code -> code.getLiteral();
+            case FencedCodeBlock code -> code.getLiteral();
+            case IndentedCodeBlock code -> code.getLiteral();
+            case HtmlInline html -> html.getLiteral();
+            case HtmlBlock html -> html.getLiteral();
+            default -> "";
+        };
     }
 }

@@ -225,8 +225,8 @@ public final class AttackSearch {
         }
         List<Tree.Mapping> all = new ArrayList<>();
         offers.all().stream()
-                .filter(one -> !one.endsFault())
-                .forEach(one -> all.add((Tree.Mapping) one.line()));
+                .filter(offer -> !offer.endsFault())
+                .forEach(offer -> all.add((Tree.Mapping) offer.line()));
         offers.links().forEach((party, reached) -> {
             List<NodeId> nodes =
                     reached.stream().filter(setup.cluster().nodes()::contains).toList();

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A command that readers can give to a client.
  *
- * @param label its words on a button
+ * @param label the text of the command's button
  * @param entry the command in a line of the script
  */
 record ClientCommand(String label, Command command, Tree.Entry entry) {

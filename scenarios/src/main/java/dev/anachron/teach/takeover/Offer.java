@@ -9,9 +9,9 @@ import dev.anachron.load.yaml.TreeWriter;
  *
  * @param party the node or client at which it is offered; empty for none
  * @param message the number of the message at which it is offered; 0 for none
- * @param label its words on a button
+ * @param label the text of the action's button
  * @param node the node that a client asks; empty for other actions
- * @param summary its words in the list of actions
+ * @param summary the action's text in the list of actions
  * @param path {@code faults.+}, {@code script.+}, or the place of the fault that it ends
  * @param line the scenario's line at this path
  */

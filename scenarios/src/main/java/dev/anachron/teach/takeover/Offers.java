@@ -89,7 +89,7 @@ public final class Offers {
         return atNanos;
     }
 
-    /** That moment as a scenario writes it. */
+    /** The moment of the offered actions, as a scenario writes it. */
     public String at() {
         return Quantities.durationText(atNanos);
     }
@@ -184,7 +184,7 @@ public final class Offers {
         if (node.up()) {
             offerFault(id, "Crash", "crash", id);
         }
-        if (all.stream().noneMatch(one -> one.endsFault() && one.party().equals(id.name()))) {
+        if (all.stream().noneMatch(offer -> offer.endsFault() && offer.party().equals(id.name()))) {
             offerFault(id, RESTART, "restart", id);
         }
         if (node.up() || cached) {
@@ -237,20 +237,20 @@ public final class Offers {
                 .filter(clientPlan -> clientPlan.settings().id().equals(id))
                 .findFirst()
                 .orElseThrow();
-        for (ClientCommand one : commands) {
-            if (plan.hasSession() || !suitsLock(id, one.command())) {
+        for (ClientCommand clientCommand : commands) {
+            if (plan.hasSession() || !suitsLock(id, clientCommand.command())) {
                 continue;
             }
-            for (NodeId node : servers(plan, one.command())) {
+            for (NodeId node : servers(plan, clientCommand.command())) {
                 Tree line = TREES.map("at", at(), "client", id)
-                        .with(one.entry())
+                        .with(clientCommand.entry())
                         .with(TREES.entry("asks", node));
                 all.add(new Offer(
                         id.name(),
                         0,
-                        one.label(),
+                        clientCommand.label(),
                         node.name(),
-                        id + ": " + one.label() + " at " + node,
+                        id + ": " + clientCommand.label() + " at " + node,
                         "script.+",
                         line));
             }
@@ -274,10 +274,10 @@ public final class Offers {
 
     private boolean hasLock(NodeId client) {
         long endsNanos = 0;
-        for (Operation one : now.run().history().operations()) {
-            if (one.client().equals(client) && one.command().locks()) {
-                endsNanos = one.value() instanceof Value.Grant grant
-                        ? one.returnedNanos() + grant.leaseNanos()
+        for (Operation operation : now.run().history().operations()) {
+            if (operation.client().equals(client) && operation.command().locks()) {
+                endsNanos = operation.value() instanceof Value.Grant grant
+                        ? operation.returnedNanos() + grant.leaseNanos()
                         : 0;
             }
         }
@@ -300,17 +300,17 @@ public final class Offers {
     /** A line names a message by its link and type, since its number would change with every setting. */
     private void offerAtMessages() {
         Map<String, Integer> alike = new HashMap<>();
-        for (Envelope one : now.inFlight().stream().limit(MESSAGES_AT_MOST).toList()) {
-            String type = one.message().type();
-            String name =
-                    type + " from " + one.from().owner() + " to " + one.to().owner();
+        for (Envelope envelope : now.inFlight().stream().limit(MESSAGES_AT_MOST).toList()) {
+            String type = envelope.message().type();
+            String name = type + " from " + envelope.from().owner() + " to "
+                    + envelope.to().owner();
             int nth = alike.merge(name, 1, Integer::sum);
             for (String label : List.of("Lose", "Hold", "Duplicate")) {
                 Tree argument = TREES.map(
                         "from",
-                        one.from().owner(),
+                        envelope.from().owner(),
                         "to",
-                        one.to().owner(),
+                        envelope.to().owner(),
                         "type",
                         type,
                         "nth",
@@ -319,7 +319,7 @@ public final class Offers {
                         label.toLowerCase(Locale.ROOT));
                 all.add(new Offer(
                         "",
-                        one.id(),
+                        envelope.id(),
                         label,
                         "",
                         label + " " + name,

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /** The verdicts on a run that may go on. */
 public final class PromisesSoFar {
-    /** These promise something in the end, so a part of a run can neither keep nor break them. */
+    /** The promises about the end of a run, which a part of a run can neither keep nor break. */
     private static final List<String> EVENTUAL =
             List.of("convergence", "termination", "nothing-lost");
 

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 /**
  * A setting that a reader can change under the same actions.
  *
- * @param value its present value; empty for a default that has no name
+ * @param value the setting's present value; empty for a default that has no name
  * @param main whether it is shown at once, since the scenario or the exercise names it
  */
 public record SettingChoice(
@@ -56,7 +56,7 @@ public record SettingChoice(
         return all;
     }
 
-    /** Those that an exercise offers. */
+    /** The settings that an exercise offers. */
     public static List<SettingChoice> of(TakenOver scenario, Challenge challenge) {
         Map<String, Setting> known = AllowedSetting.byPath(scenario.setup());
         return challenge.settings().entrySet().stream()

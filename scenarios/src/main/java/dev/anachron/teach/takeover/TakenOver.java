@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A scenario with a reader's settings and actions in it.
  *
- * @param yaml its text, from which the variant was read, so that a saved file gives the same run
+ * @param yaml the scenario's text, from which the variant was read, so that a saved file gives the same run
  */
 public record TakenOver(String yaml, Tree.Mapping tree, Variant variant, long seed) {
     /**
@@ -69,8 +69,8 @@ public record TakenOver(String yaml, Tree.Mapping tree, Variant variant, long se
     TakenOver interceptingAnyType(List<Integer> planned) {
         List<PlannedFault> faults = new ArrayList<>(setup().faults());
         for (int i = 0; i < faults.size(); i++) {
-            PlannedFault one = faults.get(i);
-            if (planned.contains(i) && one.fault() instanceof Intercept intercept) {
+            PlannedFault plannedFault = faults.get(i);
+            if (planned.contains(i) && plannedFault.fault() instanceof Intercept intercept) {
                 Filter of = intercept.filter();
                 Filter any = new Filter(
                         of.from(),
@@ -83,13 +83,13 @@ public record TakenOver(String yaml, Tree.Mapping tree, Variant variant, long se
                 faults.set(
                         i,
                         new PlannedFault(
-                                one.atNanos(),
-                                one.forNanos(),
-                                one.everyNanos(),
+                                plannedFault.atNanos(),
+                                plannedFault.forNanos(),
+                                plannedFault.everyNanos(),
                                 new Intercept(any, intercept.nth(), intercept.then()),
-                                one.when(),
-                                one.until(),
-                                one.omitted()));
+                                plannedFault.when(),
+                                plannedFault.until(),
+                                plannedFault.omitted()));
             }
         }
         Variant changed = new Variant(

@@ -17,12 +17,12 @@ import java.util.Map;
 /**
  * What an operation does to a bag.
  *
- * @param item {@link Value#NIL} if it names none
+ * @param item {@link Value#NIL} if the operation names no item
  * @param called the moment of its call, by {@link ProgramOrder}
  * @param answered the moment of its answer; {@link SimTime#NEVER} for an unknown outcome
  * @param after the numbers of the operations that its client's order puts right before it
  */
-record Step(
+record BagStep(
         Operation operation,
         Kind kind,
         Item item,
@@ -55,13 +55,13 @@ record Step(
      * The steps of the operations that did not fail, in the order of their calls. A drain takes its items one by one, in any
      * order, and then finds nothing.
      */
-    static List<Step> of(List<Operation> operations) {
+    static List<BagStep> of(List<Operation> operations) {
         List<List<Operation>> calls = calls(operations);
         ProgramOrder order =
                 ProgramOrder.of(calls.stream().map(call -> call.getFirst()).toList());
         Map<NodeId, List<Integer>> lasts = new HashMap<>();
         List<Integer> initial = List.of();
-        List<Step> steps = new ArrayList<>();
+        List<BagStep> steps = new ArrayList<>();
         for (int i = 0; i < calls.size(); i++) {
             Operation first = calls.get(i).getFirst();
             if (first.outcome() == Outcome.FAIL) {
@@ -69,18 +69,18 @@ record Step(
             }
             List<Integer> before = lasts.getOrDefault(first.client(), initial);
             List<Integer> parts = new ArrayList<>();
-            for (Operation one : calls.get(i)) {
-                Kind kind = kind(one);
+            for (Operation part : calls.get(i)) {
+                Kind kind = kind(part);
                 Value value =
-                        one.command() instanceof Command.Enqueue put ? put.item() : one.value();
-                steps.add(new Step(
-                        one,
+                        part.command() instanceof Command.Enqueue put ? put.item() : part.value();
+                steps.add(new BagStep(
+                        part,
                         kind,
-                        new Item(one.command().key(), value),
+                        new Item(part.command().key(), value),
                         order.called(i),
-                        one.ok() ? order.answered(i) : SimTime.NEVER,
+                        part.ok() ? order.answered(i) : SimTime.NEVER,
                         kind == Kind.EMPTY && !parts.isEmpty() ? List.copyOf(parts) : before));
-                parts.add(one.id());
+                parts.add(part.id());
             }
             List<Integer> last = List.of(parts.getLast());
             if (!SerialOrder.isOfClient(first)) {
@@ -111,19 +111,21 @@ record Step(
         return calls;
     }
 
-    private static Kind kind(Operation one) {
-        if (one.command() instanceof Command.Enqueue) {
-            return one.ok() ? Kind.PUT : Kind.MAYBE_PUT;
+    private static Kind kind(Operation operation) {
+        if (operation.command() instanceof Command.Enqueue) {
+            return operation.ok() ? Kind.PUT : Kind.MAYBE_PUT;
         }
-        return !one.ok() ? Kind.MAYBE_TAKE : one.value().equals(Value.NIL) ? Kind.EMPTY : Kind.TAKE;
+        return !operation.ok()
+                ? Kind.MAYBE_TAKE
+                : operation.value().equals(Value.NIL) ? Kind.EMPTY : Kind.TAKE;
     }
 
-    private static boolean drains(Operation one) {
-        return one.command() instanceof Command.Dequeue dequeue
+    private static boolean drains(Operation operation) {
+        return operation.command() instanceof Command.Dequeue dequeue
                 && dequeue.takes() == Command.Dequeue.Takes.ALL;
     }
 
-    /** Whether it is the end of a drain, or a drain of unknown outcome. */
+    /** Whether this step is the end of a drain, or a drain of unknown outcome. */
     boolean takesAll() {
         return drains(operation) && kind(operation) != Kind.TAKE;
     }
@@ -132,7 +134,7 @@ record Step(
         return operation.id();
     }
 
-    Step as(Kind other, Item otherItem, List<Integer> otherAfter) {
-        return new Step(operation, other, otherItem, called, answered, otherAfter);
+    BagStep as(Kind other, Item otherItem, List<Integer> otherAfter) {
+        return new BagStep(operation, other, otherItem, called, answered, otherAfter);
     }
 }

@@ -1,7 +1,7 @@
 package dev.anachron.search.explore;
 
-/** An event at a party, with its results. */
-final class Step {
+/** One step of the search: an input at a party, with the state, messages and facts that result. */
+final class Transition {
     final Input input;
     /** The state of the party afterwards. */
     final LocalState next;
@@ -12,7 +12,7 @@ final class Step {
     /** The difference that the step makes to the hash of the cluster's state. */
     final long code;
 
-    Step(LocalState before, Input input, LocalState next, Envelope[] sent, Notes notes) {
+    Transition(LocalState before, Input input, LocalState next, Envelope[] sent, Notes notes) {
         this.input = input;
         this.next = next;
         this.sent = sent;
