@@ -9,8 +9,8 @@ import dev.anachron.check.measure.Waits;
 import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Claims;
+import dev.anachron.explain.EventClaim;
 import dev.anachron.explain.Path;
-import dev.anachron.explain.Step;
 import dev.anachron.explain.story.Explanation;
 import dev.anachron.explain.story.LargestBreach;
 import dev.anachron.explain.text.Narrator;
@@ -169,9 +169,9 @@ public record Stories(Judged judged) {
         }
         List<Claim> kept = new ArrayList<>(all);
         for (int i = all.size() - 1; i >= 0; i--) {
-            if (all.get(i) instanceof Step.Fault fault && reruns.isHarmless(fault.event())) {
+            if (all.get(i) instanceof EventClaim.Fault fault && reruns.isHarmless(fault.event())) {
                 // Who led is told only for the fault that follows.
-                kept.subList(i > 0 && all.get(i - 1) instanceof Step.Led ? i - 1 : i, i + 1)
+                kept.subList(i > 0 && all.get(i - 1) instanceof EventClaim.Led ? i - 1 : i, i + 1)
                         .clear();
             }
         }

@@ -8,12 +8,12 @@ import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.ConsensusClaim;
 import dev.anachron.explain.CoordinationClaim;
+import dev.anachron.explain.EventClaim;
 import dev.anachron.explain.GeneralsClaim;
 import dev.anachron.explain.NodeClaim;
 import dev.anachron.explain.OutageClaim;
 import dev.anachron.explain.Path;
 import dev.anachron.explain.ReplicationClaim;
-import dev.anachron.explain.Step;
 import dev.anachron.explain.TransactionClaim;
 import dev.anachron.history.Operation;
 import dev.anachron.report.Judged.Finding;
@@ -39,7 +39,7 @@ final class Auditor {
     static Auditor of(Claim claim, Finding finding, Dossier run) {
         if (claim instanceof Conclusion.Stalest
                 || claim instanceof Conclusion.Furthest
-                || claim instanceof Step.ForeignMarker
+                || claim instanceof EventClaim.ForeignMarker
                 || claim instanceof NodeClaim.Traffic
                 || IsolationChecker.judges(run.history())) {
             return new Auditor(run);
@@ -56,7 +56,7 @@ final class Auditor {
             return false;
         } else if (CountAuditor.KINDS.contains(claim.getClass())) {
             return new CountAuditor(this).isTrue(claim);
-        } else if (claim instanceof Step step) {
+        } else if (claim instanceof EventClaim step) {
             return new StepAuditor(this).isTrue(step);
         } else if (claim instanceof CoordinationClaim one) {
             return new CoordinationAuditor(this).isTrue(one);

@@ -1,7 +1,7 @@
 package dev.anachron.audit;
 
 import dev.anachron.base.Command;
-import dev.anachron.explain.Step;
+import dev.anachron.explain.EventClaim;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Request;
 import dev.anachron.trace.TraceEvent.Delivered;
@@ -14,26 +14,26 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks the steps about holders of locks and clients of a coordination service. */
 record LockAuditor(Auditor auditor) {
-    boolean isTrue(Step step) {
-        if (step instanceof Step.Taken taken) {
+    boolean isTrue(EventClaim step) {
+        if (step instanceof EventClaim.Taken taken) {
             return auditor.happened(taken.noted(), step)
                     && auditor.run.history().operations().stream()
                             .anyMatch(one -> one.client().equals(taken.client())
                                     && one.command().equals(write(taken.noted())));
-        } else if (step instanceof Step.SentUnderLock sent) {
+        } else if (step instanceof EventClaim.SentUnderLock sent) {
             return wasSent(sent, (Command.Write) sent.operation().command());
-        } else if (step instanceof Step.TakenLate late) {
+        } else if (step instanceof EventClaim.TakenLate late) {
             return wasTaken(late, (Command.Write) late.operation().command());
-        } else if (step instanceof Step.Holder holder) {
+        } else if (step instanceof EventClaim.Holder holder) {
             return held(holder, (Fact.Lease) holder.noted().fact());
-        } else if (step instanceof Step.Informed informed) {
+        } else if (step instanceof EventClaim.Informed informed) {
             Delivered answer = Ledger.before(auditor.trace, informed.noted())
                     .of(informed.noted().node())
                     .heard;
             return auditor.happened(informed.noted(), step)
                     && answer != null
                     && answer.from().equals(informed.server());
-        } else if (step instanceof Step.Woken woken) {
+        } else if (step instanceof EventClaim.Woken woken) {
             return wereWoken(woken);
         }
         throw new AssertionError("no check for " + step.getClass());
@@ -60,7 +60,7 @@ record LockAuditor(Auditor auditor) {
                 && lease.change() != Fact.Lease.Change.GIVEN;
     }
 
-    private boolean wasSent(Step.SentUnderLock sent, Command.Write write) {
+    private boolean wasSent(EventClaim.SentUnderLock sent, Command.Write write) {
         Noted last = auditor.trace
                 .of(Noted.class)
                 .filter(one -> one.atNanos() <= sent.atNanos()
@@ -79,7 +79,7 @@ record LockAuditor(Auditor auditor) {
                                 && request.command().equals(write));
     }
 
-    private boolean wasTaken(Step.TakenLate late, Command.Write write) {
+    private boolean wasTaken(EventClaim.TakenLate late, Command.Write write) {
         List<Noted> newer = auditor.before(late.noted(), Noted.class)
                 .filter(one -> one.node().equals(late.noted().node())
                         && write(one) instanceof Command.Write other
@@ -96,7 +96,7 @@ record LockAuditor(Auditor auditor) {
                 : null;
     }
 
-    private boolean held(Step.Holder holder, Fact.Lease own) {
+    private boolean held(EventClaim.Holder holder, Fact.Lease own) {
         List<Noted> before = auditor.before(holder.noted(), Noted.class)
                 .filter(one -> one.fact() instanceof Fact.Lease)
                 .toList();
@@ -113,7 +113,7 @@ record LockAuditor(Auditor auditor) {
     }
 
     /** All were told of the same change, the first of them at that moment. */
-    private boolean wereWoken(Step.Woken woken) {
+    private boolean wereWoken(EventClaim.Woken woken) {
         return auditor.trace
                 .of(Noted.class)
                 .filter(first -> first.atNanos() == woken.atNanos()

@@ -7,7 +7,7 @@ import dev.anachron.base.Value;
 import dev.anachron.check.Operations;
 import dev.anachron.check.txn.TransactionNumbers;
 import dev.anachron.explain.Claim;
-import dev.anachron.explain.Step;
+import dev.anachron.explain.EventClaim;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Request;
@@ -32,10 +32,10 @@ final class StepAuditor {
         this.trace = auditor.trace;
     }
 
-    boolean isTrue(Step step) {
-        if (step instanceof Step.Fault fault) {
+    boolean isTrue(EventClaim step) {
+        if (step instanceof EventClaim.Fault fault) {
             return auditor.happened(fault.event(), step);
-        } else if (step instanceof Step.Processes all) {
+        } else if (step instanceof EventClaim.Processes all) {
             return !all.nodes().isEmpty()
                     && all.nodes().stream()
                             .allMatch(node -> trace.of(ProcessChanged.class)
@@ -43,16 +43,16 @@ final class StepAuditor {
                                             && one.atNanos() == all.atNanos()
                                             && one.change() == all.change()
                                             && one.fault() == all.fault()));
-        } else if (step instanceof Step.Clock clock) {
+        } else if (step instanceof EventClaim.Clock clock) {
             return auditor.happened(clock.clock(), step);
-        } else if (step instanceof Step.Stated stated) {
+        } else if (step instanceof EventClaim.Stated stated) {
             return auditor.happened(stated.noted(), step)
                     && new LockAuditor(auditor).foreignRelease(stated.noted()).isEmpty();
-        } else if (step instanceof Step.Led led) {
+        } else if (step instanceof EventClaim.Led led) {
             return hadLed(led);
-        } else if (step instanceof Step.Unaware unaware) {
+        } else if (step instanceof EventClaim.Unaware unaware) {
             return wasUnaware(unaware);
-        } else if (step instanceof Step.Disturbed disturbed) {
+        } else if (step instanceof EventClaim.Disturbed disturbed) {
             Delivered message = disturbed.message();
             return auditor.happened(message, step)
                     && trace.of(Sent.class)
@@ -60,7 +60,7 @@ final class StepAuditor {
                                     && sent.atNanos() == disturbed.sentNanos())
                     && (message.disturbance() != null || message.arrivedNanos() < message.atNanos())
                     && (disturbed.next() == null || cameFirst(message, disturbed.next()));
-        } else if (step instanceof Step.Outdated old) {
+        } else if (step instanceof EventClaim.Outdated old) {
             return auditor.happened(old.message(), step)
                     && old.epoch() < old.own().epoch()
                     && old.own()
@@ -77,20 +77,20 @@ final class StepAuditor {
                 : new LockAuditor(auditor).isTrue(step);
     }
 
-    private boolean isTrue(Step step, Operation operation) {
+    private boolean isTrue(EventClaim step, Operation operation) {
         boolean returned = operation.ok() && step.atNanos() == operation.returnedNanos();
-        if (step instanceof Step.Acknowledged) {
+        if (step instanceof EventClaim.Acknowledged) {
             return returned && !operation.isRead();
-        } else if (step instanceof Step.Completed done) {
+        } else if (step instanceof EventClaim.Completed done) {
             return returned
                     && done.server().equals(operation.servedBy())
                     && done.number() == number(operation);
-        } else if (step instanceof Step.Seen seen) {
+        } else if (step instanceof EventClaim.Seen seen) {
             return returned
                     && operation.isRead()
                     && isItem(seen.item())
                     && seen.sources().stream().allMatch(one -> gave(one, operation));
-        } else if (step instanceof Step.Asked asked) {
+        } else if (step instanceof EventClaim.Asked asked) {
             return asked.server() == null
                     ? asked.atNanos() == operation.invokedNanos()
                     : isDuring(asked.atNanos(), operation)
@@ -98,11 +98,11 @@ final class StepAuditor {
                                     .anyMatch(sent -> sent.atNanos() == asked.atNanos()
                                             && sent.from().equals(operation.client())
                                             && sent.to().equals(asked.server()));
-        } else if (step instanceof Step.Answered answered) {
+        } else if (step instanceof EventClaim.Answered answered) {
             return wasAnswered(answered, operation);
-        } else if (step instanceof Step.ForeignMarker marker) {
+        } else if (step instanceof EventClaim.ForeignMarker marker) {
             return wasForeign(marker, operation);
-        } else if (step instanceof Step.Belated belated) {
+        } else if (step instanceof EventClaim.Belated belated) {
             return returned
                     && auditor.isInHistory(belated.newer())
                     && belated.newer()
@@ -138,7 +138,7 @@ final class StepAuditor {
     }
 
     /** A fault struck at that moment, the node still had the role, and no node of its shard had led a later epoch. */
-    private boolean hadLed(Step.Led led) {
+    private boolean hadLed(EventClaim.Led led) {
         NodeId node = led.role().node();
         Fact.Role role = (Fact.Role) led.role().fact();
         return auditor.isInTrace(led.role())
@@ -159,7 +159,7 @@ final class StepAuditor {
     }
 
     /** The node still led, and had handled nothing that the later leader had sent as such, or that named its epoch. */
-    private boolean wasUnaware(Step.Unaware unaware) {
+    private boolean wasUnaware(EventClaim.Unaware unaware) {
         Noted election = unaware.later();
         Fact.Role later = (Fact.Role) election.fact();
         Fact.Role own = Ledger.after(trace, unaware.atNanos()).of(unaware.own().node()).role;
@@ -183,7 +183,7 @@ final class StepAuditor {
                                 one.atNanos() < unaware.atNanos() && news.contains(one.id()));
     }
 
-    private boolean wasAnswered(Step.Answered answered, Operation operation) {
+    private boolean wasAnswered(EventClaim.Answered answered, Operation operation) {
         return answered.server().equals(operation.servedBy())
                 && isDuring(answered.atNanos(), operation)
                 && isItem(answered.item())
@@ -197,7 +197,7 @@ final class StepAuditor {
                                 && auditor.existed(answered.entry(), answered.atNanos())));
     }
 
-    private boolean wasForeign(Step.ForeignMarker marker, Operation read) {
+    private boolean wasForeign(EventClaim.ForeignMarker marker, Operation read) {
         Operation source = marker.source();
         return marker.atNanos() == read.invokedNanos()
                 && marker.shards().equals(trace.shards())

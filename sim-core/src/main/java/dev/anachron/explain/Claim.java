@@ -4,7 +4,7 @@ import dev.anachron.history.Operation;
 
 /** One sentence of a story, as data that can be compared with the trace. */
 public sealed interface Claim
-        permits Step,
+        permits EventClaim,
                 CoordinationClaim,
                 GeneralsClaim,
                 NodeClaim,
@@ -14,10 +14,10 @@ public sealed interface Claim
                 ConsensusClaim,
                 TransactionClaim,
                 OutageClaim {
-    /** The moment to which it refers. */
+    /** The moment to which the claim refers. */
     long atNanos();
 
-    /** Whether it looks beyond the story, and so may refer to a moment long after the story's violation. */
+    /** Whether the claim looks beyond the story, and so may refer to a moment long after the story's violation. */
     default boolean isBesideStory() {
         return this instanceof Conclusion.Furthest
                 || this instanceof Conclusion.Stalest

@@ -17,7 +17,7 @@ public record Claims(List<Claim> list) {
     }
 
     public <C> Optional<C> last(Class<C> kind) {
-        return all(kind).reduce((one, later) -> later);
+        return all(kind).reduce((_, later) -> later);
     }
 
     public boolean has(Class<?> kind) {

@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A claim at the end of a story.  */
 public sealed interface Conclusion extends Claim {
+    /** A conclusion about one operation of a client. */
+    sealed interface AboutOperation extends Conclusion, OfOperation {}
+
     /**
      * The run ended in a storm.
      *
@@ -38,7 +41,7 @@ public sealed interface Conclusion extends Claim {
      */
     record Stale(
             long atNanos, Operation operation, Change change, long sinceNanos, boolean acknowledged)
-            implements Conclusion, OfOperation {}
+            implements AboutOperation {}
 
     /**
      * A read contradicts an earlier one.
@@ -52,52 +55,48 @@ public sealed interface Conclusion extends Claim {
             Operation before,
             boolean older,
             @Nullable Value item)
-            implements Conclusion, OfOperation {}
+            implements AboutOperation {}
 
     /** Two changes were each answered by a node that had never had the other one. */
-    record Apart(long atNanos, Operation operation, Operation other)
-            implements Conclusion, OfOperation {}
+    record Apart(long atNanos, Operation operation, Operation other) implements AboutOperation {}
 
     /** A client found no value before another one's write was done, and then wrote, too. */
     record BothTook(long atNanos, Operation operation, Operation look, Operation other)
-            implements Conclusion, OfOperation {}
+            implements AboutOperation {}
 
     /** A read found an item whose removal had been acknowledged. */
     record Returned(long atNanos, Operation operation, Operation removal, Value item)
-            implements Conclusion, OfOperation {}
+            implements AboutOperation {}
 
     /** One request took effect more than once. */
-    record DoneAgain(long atNanos, Operation operation, int count)
-            implements Conclusion, OfOperation {}
+    record DoneAgain(long atNanos, Operation operation, int count) implements AboutOperation {}
 
     /** After its client had given up, one read did not find a write, and a later one did. */
     record TookEffectLate(long atNanos, Operation operation, Operation missed, Operation found)
-            implements Conclusion, OfOperation {}
+            implements AboutOperation {}
 
     /** Two reads differed, although the last change of their object had ended this long before both. */
     record Diverged(long atNanos, Operation operation, Operation other, long quietNanos)
-            implements Conclusion, OfOperation {}
+            implements AboutOperation {}
 
     /** A read returned a value that no client had asked to write. */
-    record Unwritten(long atNanos, Operation operation) implements Conclusion, OfOperation {}
+    record Unwritten(long atNanos, Operation operation) implements AboutOperation {}
 
     /** A read of a counter was below the sum of the additions that had been acknowledged before it. */
-    record ShortSum(long atNanos, Operation operation, long least)
-            implements Conclusion, OfOperation {}
+    record ShortSum(long atNanos, Operation operation, long least) implements AboutOperation {}
 
     /** A fault altered the answer on its way to the client. */
-    record Altered(long atNanos, Operation operation) implements Conclusion, OfOperation {}
+    record Altered(long atNanos, Operation operation) implements AboutOperation {}
 
     /** A single copy could not have given an answer. */
-    record Unexplained(long atNanos, Operation operation) implements Conclusion, OfOperation {}
+    record Unexplained(long atNanos, Operation operation) implements AboutOperation {}
 
     /**
      * A read found nothing where a value had been.
      *
      * @param deletion the last change before it
      */
-    record Empty(long atNanos, Operation operation, Operation deletion)
-            implements Conclusion, OfOperation {}
+    record Empty(long atNanos, Operation operation, Operation deletion) implements AboutOperation {}
 
     /**
      * A write arrived after its lock had gone to another client, or an older write came after a newer one.
@@ -111,16 +110,16 @@ public sealed interface Conclusion extends Claim {
             @Nullable NodeId successor,
             boolean both,
             FencedWrites.@Nullable LostUpdate update)
-            implements Conclusion, OfOperation {}
+            implements AboutOperation {}
 
     /** Facts contradict an invariant; the last one broke it. */
     record Broken(long atNanos, List<Noted> facts) implements Conclusion {}
 
     /** Beside the story: the read that went back furthest. */
     record Furthest(long atNanos, Operation operation, Operation before)
-            implements Conclusion, OfOperation {}
+            implements AboutOperation {}
 
     /** Beside the story: of this many stale reads, the one with the oldest answer. */
     record Stalest(long atNanos, Operation operation, long staleNanos, long count)
-            implements Conclusion, OfOperation {}
+            implements AboutOperation {}
 }

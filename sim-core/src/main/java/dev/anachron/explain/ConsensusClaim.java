@@ -54,7 +54,7 @@ public sealed interface ConsensusClaim extends Claim {
             implements ConsensusClaim, Decision {
         /** Why a reply must not count. */
         public enum Flaw {
-            /** It answered a request from before this ballot, leadership or read. */
+            /** The reply answered a request from before this ballot, leadership or read. */
             OLD,
             REPEATED,
             REFUSAL

@@ -47,13 +47,13 @@ public sealed interface CoordinationClaim extends Claim {
             implements CoordinationClaim, OfOperation {
         /** The client's last contact with the service about this value. */
         public enum Why {
-            /** It was told of a change. */
+            /** The client was told of a change. */
             NOT_READ_YET,
-            /** It got another value than the one that it used. */
+            /** The client got another value than the one that it used. */
             ANSWER_IGNORED,
-            /** It got this value, and set no watch. */
+            /** The client got this value, and set no watch. */
             NO_WATCH,
-            /** It got this value, and set a watch. */
+            /** The client got this value, and set a watch. */
             NOT_TOLD
         }
     }

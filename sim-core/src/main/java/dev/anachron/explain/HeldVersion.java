@@ -14,7 +14,7 @@ import java.util.List;
  */
 public record HeldVersion(NodeId node, Version version, Value value, boolean current) {
 
-    /** Their nodes, in order of name. */
+    /** The nodes that hold these versions, in order of name. */
     public static List<NodeId> nodes(List<HeldVersion> all) {
         return all.stream().map(HeldVersion::node).sorted().toList();
     }

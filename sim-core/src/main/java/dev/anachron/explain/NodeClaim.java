@@ -16,11 +16,11 @@ public sealed interface NodeClaim extends Claim {
             implements NodeClaim {
         /** How the first event is related to the second. */
         public enum Relation {
-            /** It is an earlier one of the same node, and its time is not less. */
+            /** The first event is an earlier one of the same node, but its time is not less. */
             SAME_NODE,
-            /** It is the sending of the received message, and its time is not less. */
+            /** The first event sent the message that the second received, but its time is not less. */
             MESSAGE,
-            /** Neither happened before the other, and its time is less. */
+            /** Neither event happened before the other, but the time of the first is less. */
             CONCURRENT
         }
     }

@@ -17,16 +17,16 @@ public sealed interface Path extends Claim {
         QUEUE_FULL,
         HELD,
         RECEIVER_PAUSED,
-        /** A fault delayed it, or its link is slow. */
+        /** A fault delayed the message, or its link is slow. */
         LATE,
-        /** Nothing disturbed it, but it had not arrived when it was needed, or was never handled. */
+        /** Nothing disturbed the message, but it had not arrived when it was needed, or was never handled. */
         UNDER_WAY,
-        /** Most of its time went to a wait while its receiver handled other inputs. */
+        /** The message spent most of its time waiting while its receiver handled other inputs. */
         QUEUED,
-        /** Most of its time went to a wait while its receiver wrote to the disk. */
+        /** The message spent most of its time waiting while its receiver wrote to the disk. */
         BEHIND_DISK,
 
-        /** Its receiver handled it, and did not keep the change that it brought. */
+        /** The receiver handled the message, and did not keep the change that it brought. */
         IGNORED
     }
 
@@ -103,7 +103,7 @@ public sealed interface Path extends Claim {
     /**
      * Nodes refused what others asked of them.
      *
-     * @param type that of the messages; empty if there were none
+     * @param type the type of the refused messages; empty if there were none
      * @param why the reason that each gave most often
      * @param always whether they gave no other reason
      */

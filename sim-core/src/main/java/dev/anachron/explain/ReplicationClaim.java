@@ -45,7 +45,7 @@ public sealed interface ReplicationClaim extends Claim {
     /**
      * Nodes had a change until a restart or a fact, and not after it.
      *
-     * @param event that of the first node; a restart at the end of the run stands for a look at the disk of a node that is down
+     * @param event the restart or fact of the first node; a restart at the end of the run stands for a look at the disk of a node that is down
      */
     record Gone(long atNanos, Change change, List<NodeId> nodes, Insight event, boolean down)
             implements ReplicationClaim {}
@@ -117,7 +117,7 @@ public sealed interface ReplicationClaim extends Claim {
     /**
      * A change ranked below one whose number was not smaller. The two need not have met yet.
      *
-     * @param nodes those that held the winner and not the loser; empty if this is not known
+     * @param nodes the nodes that held the winner and not the loser; empty if this is not known
      */
     record Outnumbered(long atNanos, Stamp loser, Stamp winner, List<NodeId> nodes)
             implements OfVersions {}
@@ -138,7 +138,7 @@ public sealed interface ReplicationClaim extends Claim {
      * A coordinator acknowledged a change.
      *
      * @param replicas the nodes that had confirmed it by then, and the coordinator if it had stored it
-     * @param hints those of them that only kept it for another node
+     * @param hints the replicas that only kept the change for another node
      * @param others the versions of the other nodes then; empty in a large cluster
      */
     record Confirmed(

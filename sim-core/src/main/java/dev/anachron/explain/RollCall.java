@@ -22,17 +22,17 @@ public record RollCall(
         implements OutageClaim {
     /** How far a message came, the least first. */
     public enum ReplyStatus {
-        /** The peer never took it up. */
+        /** The peer never took the message up. */
         UNDER_WAY,
         DOWN,
         PAUSED,
         LOST,
         QUEUE_FULL,
-        /** It was taken up or answered too late. */
+        /** The message was taken up or answered too late. */
         LATE,
-        /** The peer took it up, and sent the caller nothing in time. */
+        /** The peer took the message up, and sent the caller nothing in time. */
         SILENT,
-        /** The peer took it up. Whether one of its later messages was the answer is not known. */
+        /** The peer took the message up. Whether one of its later messages was the answer is not known. */
         RECEIVED,
         ANSWER_LOST,
         REFUSED,

@@ -49,18 +49,18 @@ public final class ShortAnswer {
                     GeneralsClaim.Traitors.class,
                     GeneralsClaim.Passed.class,
                     GeneralsClaim.Decided.class),
-            List.of(CoordinationClaim.WrongRelease.class, Step.TakenLate.class),
+            List.of(CoordinationClaim.WrongRelease.class, EventClaim.TakenLate.class),
             List.of(
-                    Step.SentUnderLock.class,
+                    EventClaim.SentUnderLock.class,
                     ReplicationClaim.ClockError.class,
-                    Step.Stated.class,
+                    EventClaim.Stated.class,
                     ReplicationClaim.Rule.class,
-                    Step.TakenLate.class),
+                    EventClaim.TakenLate.class),
             List.of(CoordinationClaim.SecondNode.class),
             List.of(CoordinationClaim.NotDeleted.class),
             List.of(CoordinationClaim.SilentOwner.class),
-            List.of(CoordinationClaim.Unlisted.class, Step.Holder.class),
-            List.of(Step.Informed.class, Step.Informed.class),
+            List.of(CoordinationClaim.Unlisted.class, EventClaim.Holder.class),
+            List.of(EventClaim.Informed.class, EventClaim.Informed.class),
             List.of(NodeClaim.Loop.class),
             List.of(ReplicationClaim.Survived.class),
             List.of(NodeClaim.Unread.class),
@@ -107,7 +107,7 @@ public final class ShortAnswer {
                     ReplicationClaim.Executed.class,
                     ReplicationClaim.Retried.class,
                     Path.Messages.class,
-                    Step.Disturbed.class),
+                    EventClaim.Disturbed.class),
             List.of(ReplicationClaim.Believed.class, ReplicationClaim.Contradicted.class),
             List.of(ReplicationClaim.KeptLast.class, ReplicationClaim.KeptLast.class),
             List.of(
@@ -124,9 +124,9 @@ public final class ShortAnswer {
             List.of(ReplicationClaim.Merged.class),
             List.of(ReplicationClaim.HintDiscarded.class, ReplicationClaim.Confirmed.class),
             List.of(
-                    Step.Unaware.class,
+                    EventClaim.Unaware.class,
                     ReplicationClaim.ClockError.class,
-                    Step.Answered.class,
+                    EventClaim.Answered.class,
                     Path.Messages.class),
             List.of(ReplicationClaim.LedOn.class, Path.Refused.class),
             List.of(ReplicationClaim.Unsaved.class),
@@ -139,14 +139,14 @@ public final class ShortAnswer {
             List.of(
                     ReplicationClaim.Gone.class,
                     ReplicationClaim.Older.class,
-                    Step.Outdated.class,
+                    EventClaim.Outdated.class,
                     ReplicationClaim.Rule.class),
             List.of(ReplicationClaim.InPlace.class),
             List.of(
                     ReplicationClaim.Overlap.class,
                     ReplicationClaim.Unrepaired.class,
                     Path.Refused.class,
-                    Step.Stated.class,
+                    EventClaim.Stated.class,
                     ReplicationClaim.Confirmed.class,
                     Path.Messages.class),
             List.of(
@@ -154,10 +154,10 @@ public final class ShortAnswer {
                     ReplicationClaim.Unrepaired.class,
                     ReplicationClaim.Confirmed.class,
                     Path.Refused.class,
-                    Step.Stated.class,
+                    EventClaim.Stated.class,
                     ReplicationClaim.Holders.class,
                     Path.Messages.class),
-            List.of(Step.ForeignMarker.class),
+            List.of(EventClaim.ForeignMarker.class),
             List.of(
                     ReplicationClaim.Behind.class,
                     ReplicationClaim.Rule.class,
@@ -169,17 +169,17 @@ public final class ShortAnswer {
                     ReplicationClaim.Rule.class,
                     ReplicationClaim.Older.class,
                     Path.Messages.class),
-            List.of(Step.Belated.class),
+            List.of(EventClaim.Belated.class),
             List.of(NodeClaim.Unreached.class, Path.Messages.class),
             List.of(NodeClaim.Refusal.class),
             List.of(
                     Path.Messages.class,
                     ReplicationClaim.Holders.class,
                     ReplicationClaim.Rule.class),
-            List.of(Step.Disturbed.class, ReplicationClaim.Stamped.class),
+            List.of(EventClaim.Disturbed.class, ReplicationClaim.Stamped.class),
             List.of(ReplicationClaim.Rule.class),
-            List.of(Step.Woken.class),
-            List.of(Step.Seen.class, Step.Seen.class, Step.Answered.class));
+            List.of(EventClaim.Woken.class),
+            List.of(EventClaim.Seen.class, EventClaim.Seen.class, EventClaim.Answered.class));
 
     private ShortAnswer() {}
 
@@ -194,7 +194,7 @@ public final class ShortAnswer {
     public static Optional<Claim> outcome(List<Claim> story) {
         return story.stream()
                 .filter(ShortAnswer::concludes)
-                .reduce((one, later) -> later)
+                .reduce((_, later) -> later)
                 .or(() -> story.stream()
                         .filter(claim -> claim instanceof Conclusion.Stormed
                                 || claim instanceof NodeClaim.Threw
@@ -219,7 +219,7 @@ public final class ShortAnswer {
         // The length of an outage says when its fault ended.
         steps.stream()
                 .filter(claim -> beginsFault(claim)
-                        || (claim instanceof Step.Fault && !(outcome instanceof OutageClaim)))
+                        || (claim instanceof EventClaim.Fault && !(outcome instanceof OutageClaim)))
                 .forEach(told::add);
         return story.stream()
                 .filter(claim -> told.contains(claim)
@@ -239,7 +239,7 @@ public final class ShortAnswer {
             return Stream.of(
                             Path.Leaderless.class,
                             OutageClaim.TimedOut.class,
-                            Step.Stated.class,
+                            EventClaim.Stated.class,
                             OutageClaim.TimeSpent.class)
                     .<Claim>flatMap(kind -> steps.last(kind).stream())
                     .toList();
@@ -253,8 +253,10 @@ public final class ShortAnswer {
             int end = outcome == null ? steps.list().size() : steps.list().indexOf(outcome);
             reasons.addAll(steps.list().subList(Math.max(0, end - REASONS_AT_MOST), end));
         }
-        // It decides which message a woken node handled first.
-        steps.all(Step.Disturbed.class).filter(woken -> woken.next() != null).forEach(reasons::add);
+        // The order in which a woken node handled its waiting messages is always a reason.
+        steps.all(EventClaim.Disturbed.class)
+                .filter(woken -> woken.next() != null)
+                .forEach(reasons::add);
         // The fault implies the messages that it lost or delayed.
         reasons.subList(Math.min(1, reasons.size()), reasons.size())
                 .removeIf(claim ->
@@ -264,21 +266,21 @@ public final class ShortAnswer {
 
     /** No earlier sentence of a brief story says what the entry of an answer is. */
     private static Claim withoutEntry(Claim claim) {
-        return claim instanceof Step.Answered one
-                ? new Step.Answered(
-                        one.atNanos(),
-                        one.operation(),
-                        one.server(),
-                        one.served(),
+        return claim instanceof EventClaim.Answered answer
+                ? new EventClaim.Answered(
+                        answer.atNanos(),
+                        answer.operation(),
+                        answer.server(),
+                        answer.served(),
                         Version.NONE,
-                        one.item())
+                        answer.item())
                 : claim;
     }
 
     private static boolean beginsFault(Claim claim) {
-        return claim instanceof Step.Clock
-                || (claim instanceof Step.Fault fault && fault.event().began())
-                || (claim instanceof Step.Processes stop
+        return claim instanceof EventClaim.Clock
+                || (claim instanceof EventClaim.Fault fault && fault.event().began())
+                || (claim instanceof EventClaim.Processes stop
                         && stop.change() != Change.RESTARTED
                         && stop.change() != Change.RESUMED);
     }
@@ -288,12 +290,12 @@ public final class ShortAnswer {
         List<Claim> rest = new ArrayList<>(story);
         outcome(story).ifPresent(rest::remove);
         // Of the plain facts, only the end of a lease and a change of the ring show a mechanism.
-        rest.removeIf(claim -> claim instanceof Step.Stated told
+        rest.removeIf(claim -> claim instanceof EventClaim.Stated told
                 && !(told.noted().fact() instanceof Fact.Ring)
                 && !(told.noted().fact() instanceof Fact.Lease lease
                         && lease.change() == Fact.Lease.Change.EXPIRED));
         if (outcome(story).orElse(null) instanceof TransactionClaim.Deadlock) {
-            rest.removeIf(Step.Disturbed.class::isInstance);
+            rest.removeIf(EventClaim.Disturbed.class::isInstance);
         }
         Claims steps = new Claims(rest);
         List<Claim> selected = new ArrayList<>();

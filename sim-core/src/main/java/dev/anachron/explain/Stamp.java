@@ -11,7 +11,7 @@ import dev.anachron.base.Version;
  *
  * @param readNanos when the node began the step and read its clock; a step that waits for a disk ends later
  * @param stamper the party whose clock was read: the node, or else the client when it sent the change
- * @param value that of the object in this version
+ * @param value the value of the object in this version
  * @param unitNanos the time that one step of the version's number stands for; 0 if it is no timestamp
  * @param byClock whether the number is what the stamper's wall clock showed
  * @param errorNanos how far that clock was ahead then

@@ -41,10 +41,10 @@ public record Tally(long firstNanos, long lastNanos, long count, List<NodeId> by
                 .toList();
     }
 
-    public static <T extends Comparable<T>> List<T> union(List<T> one, List<T> other) {
-        return one.containsAll(other)
-                ? one
-                : Stream.concat(one.stream(), other.stream())
+    public static <T extends Comparable<T>> List<T> union(List<T> first, List<T> second) {
+        return first.containsAll(second)
+                ? first
+                : Stream.concat(first.stream(), second.stream())
                         .distinct()
                         .sorted()
                         .toList();

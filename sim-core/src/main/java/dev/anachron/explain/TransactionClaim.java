@@ -62,7 +62,7 @@ public sealed interface TransactionClaim extends Claim {
     record Retried(long atNanos, Named who, long aborts, boolean afterOthers)
             implements TransactionClaim, OfTransaction {}
 
-    /** Its client stopped trying, after this many aborts. */
+    /** The client of a transaction stopped trying, after this many aborts. */
     record GaveUp(long atNanos, Named who, long aborts)
             implements TransactionClaim, OfTransaction {}
 
@@ -95,7 +95,7 @@ public sealed interface TransactionClaim extends Claim {
     /**
      * A read missed a write, because of its snapshot or because it kept no lock while its transaction ran.
      *
-     * @param commit that of the writer
+     * @param commit the commit of the writer
      * @param snapshot null for a read without one
      */
     record Missed(
@@ -158,8 +158,8 @@ public sealed interface TransactionClaim extends Claim {
     /**
      * Attempts of a client timed out or were given up during the vote.
      *
-     * @param abort the first one, by a timeout
-     * @param attempts their number, from that one to the last
+     * @param abort the first abort, which a timeout caused
+     * @param attempts the number of attempts, from the first abort to the last
      */
     record Unvoted(
             long atNanos, TransactionStepClaim abort, TransactionStepClaim last, long attempts)

@@ -6,7 +6,7 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.SimTime;
 import dev.anachron.explain.Claims;
-import dev.anachron.explain.Step;
+import dev.anachron.explain.EventClaim;
 import dev.anachron.fault.process.Pause;
 import dev.anachron.load.EditableScenario;
 import dev.anachron.load.nemesis.RandomFaultKind;
@@ -139,7 +139,7 @@ class HuntTest {
         Hunt hunt = new Hunt(scenario("raft", "reads: local"), pauses);
         // A hunt may first find the stale read of a new leader, which local reads allow, too.
         Claims story = new Claims(List.of());
-        for (long seed = 1; seed <= 10 && !story.has(Step.Unaware.class); seed++) {
+        for (long seed = 1; seed <= 10 && !story.has(EventClaim.Unaware.class); seed++) {
             Hunt.Budget budget = new Hunt.Budget(1_000, Hunt.Budget.UNLIMITED, Part.WHOLE);
             FailedRun found = hunt.run(
                             seed, budget, new ThisMachine(), null, 2, new Hunt.Watcher() {})
@@ -152,8 +152,8 @@ class HuntTest {
                         judged.stories().claims(judged.stories().explained().get(0)));
             }
         }
-        assertThat(story.list()).hasAtLeastOneElementOfType(Step.Unaware.class);
-        assertThat(story.all(Step.Disturbed.class)).anyMatch(woken -> woken.next() != null);
+        assertThat(story.list()).hasAtLeastOneElementOfType(EventClaim.Unaware.class);
+        assertThat(story.all(EventClaim.Disturbed.class)).anyMatch(woken -> woken.next() != null);
     }
 
     @Test

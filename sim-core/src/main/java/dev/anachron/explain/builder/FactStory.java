@@ -8,10 +8,13 @@ import dev.anachron.explain.ConsensusClaim.Disagreed;
 import dev.anachron.explain.ConsensusClaim.Proposed;
 import dev.anachron.explain.ConsensusClaim.Quorum;
 import dev.anachron.explain.ConsensusClaim.RuleBroken;
-import dev.anachron.explain.Step;
+import dev.anachron.explain.EventClaim;
 import dev.anachron.explain.consensus.BallotSteps;
 import dev.anachron.explain.consensus.DiskSteps;
+import dev.anachron.explain.consensus.EarlyReads;
+import dev.anachron.explain.consensus.EntryLosses;
 import dev.anachron.explain.consensus.LogSteps;
+import dev.anachron.explain.consensus.LostEntrySteps;
 import dev.anachron.explain.consensus.ProposalSteps;
 import dev.anachron.explain.consensus.VoteSteps;
 import dev.anachron.explain.evidence.Contents;
@@ -35,11 +38,13 @@ public final class FactStory {
     private final StoryBuilder story;
     private final NodeFacts facts;
     private final LogSteps logs;
+    private final LostEntrySteps lostEntries;
 
     private FactStory(StoryBuilder story) {
         this.story = story;
         this.facts = new NodeFacts(story.part);
         this.logs = new LogSteps(facts);
+        this.lostEntries = new LostEntrySteps(facts);
     }
 
     /** Tells of some facts; the last one broke the invariant. */
@@ -101,7 +106,7 @@ public final class FactStory {
             case ACKNOWLEDGED_ENTRIES_STAY ->
                 last.fact() instanceof Fact.Recover
                         ? list(new DiskSteps(facts).forgot(first, last))
-                        : list(logs.removal(last));
+                        : list(new EntryLosses(facts).ofRemoval(last));
             case PROMISES_NEVER_FALL ->
                 !first.equals(last)
                                 && first.fact() instanceof Fact.Accepted
@@ -115,9 +120,9 @@ public final class FactStory {
                         : ofTwo(first, last);
             case CHOSEN_BY_QUORUM -> List.of(ballots(last).quorum(last));
             case ONE_STATE_PER_POSITION, EXECUTED_ONCE ->
-                list(logs.restored(last).or(() -> logs.restored(first)));
+                list(logs.repeatedAfterSnapshot(last).or(() -> logs.repeatedAfterSnapshot(first)));
             case READS_SEE_COMMITS, READS_CONFIRMED_BY_QUORUM ->
-                list(logs.ofRead(last, askedNanos(last)));
+                list(new EarlyReads(facts).of(last, askedNanos(last)));
             case TERMS_NEVER_FALL, TRUE_MATCH_INDEX, SAFE_RECONFIGURATION -> List.of();
         };
     }
@@ -142,59 +147,63 @@ public final class FactStory {
         Fact.Append entry = commit.fact() instanceof Fact.Commit up
                 ? facts.before(commit, commit.node()).entry(up.index())
                 : Contents.entry(commit.fact());
-        return entry == null ? List.of() : logs.ofLost(entry, last.atNanos(), false);
+        return entry == null ? List.of() : lostEntries.of(entry, last.atNanos(), false);
     }
 
     private List<Claim> ofOne(Noted noted) {
         return noted.fact() instanceof Fact.Truncate
-                ? list(logs.removal(noted))
+                ? list(new EntryLosses(facts).ofRemoval(noted))
                 : list(logs.outOfOrder(noted));
     }
 
     private List<Claim> ofTwo(Noted first, Noted last) {
-        Fact.Append one = Contents.entry(first.fact());
-        Fact.Append other = Contents.entry(last.fact());
+        Fact.Append firstEntry = Contents.entry(first.fact());
+        Fact.Append lastEntry = Contents.entry(last.fact());
         if (Roles.leads(first.fact()) && Roles.leads(last.fact())) {
             return new VoteSteps(facts).ofRivals(List.of(first, last));
-        } else if (one != null && other == null && last.fact() instanceof Fact.Snapshot) {
-            return logs.ofLost(one, last.atNanos(), false);
-        } else if (one == null || other == null) {
+        } else if (firstEntry != null
+                && lastEntry == null
+                && last.fact() instanceof Fact.Snapshot) {
+            return lostEntries.of(firstEntry, last.atNanos(), false);
+        } else if (firstEntry == null || lastEntry == null) {
             return List.of();
         } else if (story.trace().events().hasNoted(Fact.Accepted.class)) {
-            return one.content().equals(other.content())
+            return firstEntry.content().equals(lastEntry.content())
                     ? List.of()
-                    : ballots(last).of(one.content(), other.content());
-        } else if (one.equals(other)) {
+                    : ballots(last).of(firstEntry.content(), lastEntry.content());
+        } else if (firstEntry.equals(lastEntry)) {
             return ofKept(last, 1).or(() -> ofKept(first, 1)).orElse(List.of());
         }
         List<Noted> rivals = leaders(last.atNanos())
-                .filter(noted -> NodeFacts.epoch(noted) == one.entry().epoch())
+                .filter(noted -> NodeFacts.epoch(noted) == firstEntry.entry().epoch())
                 .toList();
-        if (one.entry().equals(other.entry())
+        if (firstEntry.entry().equals(lastEntry.entry())
                 && rivals.stream().map(Noted::node).distinct().count() > 1) {
             return new VoteSteps(facts).ofRivals(rivals);
         }
-        Noted older = other.entry().epoch() < one.entry().epoch() ? last : first;
+        Noted older = lastEntry.entry().epoch() < firstEntry.entry().epoch() ? last : first;
         return ofKept(last, 0)
                 .or(() -> ofKept(first, 0))
                 .or(() -> Stream.of(last, first)
-                        .flatMap(noted -> logs.misplaced(noted, one.entry().position()).stream())
+                        .flatMap(noted ->
+                                logs.misplaced(noted, firstEntry.entry().position()).stream())
                         .findFirst()
                         .map(wrong -> List.<Claim>of(wrong)))
-                .orElseGet(() -> logs.ofLost(Contents.entry(older), last.atNanos(), false));
+                .orElseGet(() -> lostEntries.of(Contents.entry(older), last.atNanos(), false));
     }
 
     /** Tells where an entry came from that a node should have removed; it is this far before the entry of the fact. */
     private Optional<List<Claim>> ofKept(Noted noted, int before) {
         return Optional.ofNullable(facts.before(noted, noted.node())
                         .entry(Contents.entry(noted).entry().position() - before))
-                .flatMap(entry -> logs.kept(noted, entry))
+                .flatMap(entry -> logs.keptConflicting(noted, entry))
                 .map(kept -> Stream.<Claim>concat(
                                 facts.upTo(noted)
-                                        .filter(one -> one.node().equals(noted.node())
-                                                && one.fact().equals(kept.entry()))
+                                        .filter(earlier -> earlier.node().equals(noted.node())
+                                                && earlier.fact().equals(kept.entry()))
                                         .limit(1)
-                                        .map(one -> new Step.Stated(one.atNanos(), one)),
+                                        .map(earlier ->
+                                                new EventClaim.Stated(earlier.atNanos(), earlier)),
                                 Stream.of(kept))
                         .toList());
     }

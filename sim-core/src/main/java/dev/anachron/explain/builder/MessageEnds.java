@@ -124,16 +124,16 @@ public final class MessageEnds {
     }
 
     public void count(Sent sent, End end, int fault, long arrivedNanos) {
-        Path.Messages one = new Path.Messages(
+        Path.Messages single = new Path.Messages(
                 Tally.once(sent.atNanos(), sent.from(), sent.to()),
                 end,
                 purpose(sent),
                 List.of(sent.message().type()),
-                story.strike(fault),
+                story.faults().strike(fault),
                 arrivedNanos == SimTime.NEVER ? 0 : arrivedNanos - sent.atNanos());
         byLink.merge(
-                List.of(end, one.purpose(), fault, sent.from(), sent.to()),
-                one,
+                List.of(end, single.purpose(), fault, sent.from(), sent.to()),
+                single,
                 Path.Messages::plus);
     }
 

@@ -3,7 +3,7 @@ package dev.anachron.explain.builder;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Claims;
 import dev.anachron.explain.ConsensusClaim;
-import dev.anachron.explain.Step;
+import dev.anachron.explain.EventClaim;
 
 import java.util.Comparator;
 import java.util.List;
@@ -20,7 +20,8 @@ final class MinorFaults {
             return List.of();
         }
         return story.list().stream()
-                .filter(step -> step instanceof Step.Fault || step instanceof Step.Processes)
+                .filter(step ->
+                        step instanceof EventClaim.Fault || step instanceof EventClaim.Processes)
                 .sorted(Comparator.comparingInt((Claim step) -> rank(step, story))
                         .thenComparingLong(step -> -step.atNanos()))
                 .skip(KEPT)
@@ -29,10 +30,10 @@ final class MinorFaults {
 
     /** First what damaged disks or stopped the deciding nodes, then the beginnings of faults, then their ends. */
     private static int rank(Claim step, Claims story) {
-        if (step instanceof Step.Fault fault) {
+        if (step instanceof EventClaim.Fault fault) {
             return !fault.event().began() ? 3 : fault.event().description().lies() ? 0 : 2;
         }
-        Step.Processes some = (Step.Processes) step;
+        EventClaim.Processes some = (EventClaim.Processes) step;
         return story.all(ConsensusClaim.Decision.class)
                         .anyMatch(decision -> some.nodes()
                                         .contains(decision.noted().node())

@@ -5,8 +5,8 @@ import dev.anachron.explain.ConsensusClaim;
 import dev.anachron.explain.ConsensusClaim.Decision;
 import dev.anachron.explain.ConsensusClaim.Miscounted;
 import dev.anachron.explain.ConsensusClaim.Reported;
+import dev.anachron.explain.EventClaim;
 import dev.anachron.explain.ReplicationClaim;
-import dev.anachron.explain.Step;
 import dev.anachron.trace.Events;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Delivered;
@@ -71,41 +71,37 @@ final class StepOrder {
     }
 
     private static boolean is(TraceEvent event, @Nullable TraceEvent told) {
-        return (event instanceof ProcessChanged one && told instanceof ProcessChanged other)
-                ? one.node().equals(other.node())
-                        && one.change() == other.change()
-                        && one.fault() == other.fault()
+        return (event instanceof ProcessChanged change && told instanceof ProcessChanged toldChange)
+                ? change.node().equals(toldChange.node())
+                        && change.change() == toldChange.change()
+                        && change.fault() == toldChange.fault()
                 : event.equals(told);
     }
 
     private static int rank(Claim claim) {
-        if (claim instanceof Step.Fault || claim instanceof Step.Clock) {
-            return 0;
-        } else if (claim instanceof Step.Processes some) {
-            return some.change() == ProcessChanged.Change.REFUSED ? 2 : 1;
-        } else if (claim instanceof Step.Disturbed || claim instanceof Step.Outdated) {
-            return 2;
-        }
-        return claim instanceof ConsensusClaim ? 3 : 4;
+        return switch (claim) {
+            case EventClaim.Fault _, EventClaim.Clock _ -> 0;
+            case EventClaim.Processes some ->
+                some.change() == ProcessChanged.Change.REFUSED ? 2 : 1;
+            case EventClaim.Disturbed _, EventClaim.Outdated _ -> 2;
+            case ConsensusClaim _ -> 3;
+            default -> 4;
+        };
     }
 
     private static @Nullable TraceEvent event(Claim step) {
-        if (step instanceof Miscounted wrong) {
-            return wrong.reply();
-        } else if (step instanceof Reported reported) {
-            return reported.reply();
-        } else if (step instanceof Decision decision) {
-            return decision.noted();
-        } else if (step instanceof Step.Disturbed disturbed) {
-            return disturbed.message();
-        } else if (step instanceof Step.Fault fault) {
-            return fault.event();
-        } else if (step instanceof Step.Processes some) {
-            return new ProcessChanged(
-                    some.atNanos(), some.nodes().getFirst(), some.change(), null, some.fault());
-        } else if (step instanceof ReplicationClaim.Made made) {
-            return made.noted();
-        }
-        return step instanceof Step.Stated stated ? stated.noted() : null;
+        return switch (step) {
+            case Miscounted wrong -> wrong.reply();
+            case Reported reported -> reported.reply();
+            case Decision decision -> decision.noted();
+            case EventClaim.Disturbed disturbed -> disturbed.message();
+            case EventClaim.Fault fault -> fault.event();
+            case EventClaim.Processes some ->
+                new ProcessChanged(
+                        some.atNanos(), some.nodes().getFirst(), some.change(), null, some.fault());
+            case ReplicationClaim.Made made -> made.noted();
+            case EventClaim.Stated stated -> stated.noted();
+            default -> null;
+        };
     }
 }

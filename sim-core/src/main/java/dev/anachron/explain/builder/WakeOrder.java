@@ -3,9 +3,9 @@ package dev.anachron.explain.builder;
 import dev.anachron.base.DescriptionSearch;
 import dev.anachron.base.NodeId;
 import dev.anachron.explain.Claim;
+import dev.anachron.explain.EventClaim;
 import dev.anachron.explain.Path;
 import dev.anachron.explain.ReplicationClaim;
-import dev.anachron.explain.Step;
 import dev.anachron.trace.RoleSpan;
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
@@ -30,7 +30,7 @@ record WakeOrder(StoryBuilder story, Delivered message, List<Delivered> waited) 
                         && processChanged.node().equals(message.to())
                         && processChanged.atNanos() > message.arrivedNanos()
                         && processChanged.atNanos() <= message.atNanos())
-                .reduce((one, last) -> last)
+                .reduce((_, later) -> later)
                 .map(woke -> story.trace()
                         .of(Delivered.class)
                         .filter(delivered -> delivered.to().equals(message.to())
@@ -64,7 +64,7 @@ record WakeOrder(StoryBuilder story, Delivered message, List<Delivered> waited) 
     }
 
     /** Says that another request of the story came first, although it had arrived later. */
-    Optional<Step.Disturbed> overtaker() {
+    Optional<EventClaim.Disturbed> overtaker() {
         return waited.stream()
                 .takeWhile(delivered -> !delivered.equals(message))
                 .filter(delivered -> !delivered.from().equals(message.from())
@@ -75,7 +75,7 @@ record WakeOrder(StoryBuilder story, Delivered message, List<Delivered> waited) 
                         .of(Sent.class)
                         .filter(sent -> sent.id() == first.id())
                         .findFirst()
-                        .map(sent -> new Step.Disturbed(
+                        .map(sent -> new EventClaim.Disturbed(
                                 first.atNanos(), first, sent.atNanos(), message)));
     }
 

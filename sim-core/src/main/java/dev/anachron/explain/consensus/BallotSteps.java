@@ -60,8 +60,8 @@ public final class BallotSteps {
                 .orElse(List.of());
     }
 
-    public List<Claim> of(Described one, Described other) {
-        List<Quorum> quorums = Stream.of(one, other)
+    public List<Claim> of(Described firstValue, Described secondValue) {
+        List<Quorum> quorums = Stream.of(firstValue, secondValue)
                 .flatMap(value -> outcome(value).stream())
                 .map(this::quorum)
                 .sorted(Comparator.comparingLong(Quorum::ballot).thenComparingLong(Quorum::atNanos))
@@ -111,12 +111,12 @@ public final class BallotSteps {
 
     /** The first decision for a value, or else its last acceptance. */
     private Optional<Noted> outcome(Described value) {
-        List<Noted> its =
+        List<Noted> ofValue =
                 all.stream().filter(noted -> value(noted).equals(value)).toList();
-        return its.stream()
+        return ofValue.stream()
                 .filter(noted -> noted.fact() instanceof Fact.Chosen)
                 .findFirst()
-                .or(() -> its.stream().reduce((one, later) -> later));
+                .or(() -> ofValue.stream().reduce((_, later) -> later));
     }
 
     public Quorum quorum(Noted decision) {
@@ -126,9 +126,9 @@ public final class BallotSteps {
                 .forEach(noted -> byBallot.computeIfAbsent(ballot(noted), _ -> new TreeSet<>())
                         .add(noted.node()));
         long best = byBallot.entrySet().stream()
-                .reduce((one, later) -> 2 * one.getValue().size() > facts.nodes()
-                                || one.getValue().size() > later.getValue().size()
-                        ? one
+                .reduce((earlier, later) -> 2 * earlier.getValue().size() > facts.nodes()
+                                || earlier.getValue().size() > later.getValue().size()
+                        ? earlier
                         : later)
                 .map(Map.Entry::getKey)
                 .orElse(ballot(decision));

@@ -88,7 +88,7 @@ public record DiskSteps(NodeFacts facts) {
                 : new Contents(saved.durable()).has(Contents.entry(stored));
     }
 
-    /** It answered the message that brought the entry, or executed the entry. */
+    /** Whether the node answered the message that brought the entry, or executed the entry. */
     private boolean isAcknowledged(Noted stored, long crashNanos) {
         Fact.Append entry = Contents.entry(stored.fact());
         if (entry == null && !(stored.fact() instanceof Fact.Snapshot)) {
@@ -117,7 +117,7 @@ public record DiskSteps(NodeFacts facts) {
                 .timeline()
                 .crashes(stored.node(), stored.atNanos())
                 .filter(crash -> crash.fromNanos() <= recovery.atNanos())
-                .reduce((one, later) -> later)
+                .reduce((_, later) -> later)
                 .flatMap(crash -> forgot(stored, crash.fromNanos()));
     }
 }

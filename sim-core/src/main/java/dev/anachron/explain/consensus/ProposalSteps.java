@@ -53,14 +53,14 @@ public record ProposalSteps(NodeFacts facts) {
                         sent, role(sent, accepted).map(TraceEvent.class::cast).orElse(sent)));
     }
 
-    private boolean isBroadcast(Sent one) {
+    private boolean isBroadcast(Sent message) {
         return facts.part()
                 .trace()
                 .of(Sent.class)
-                .takeWhile(sent -> sent.atNanos() <= one.atNanos())
-                .anyMatch(sent -> sent.cause() == one.cause()
-                        && !sent.to().equals(one.to())
-                        && sent.message().type().equals(one.message().type()));
+                .takeWhile(sent -> sent.atNanos() <= message.atNanos())
+                .anyMatch(sent -> sent.cause() == message.cause()
+                        && !sent.to().equals(message.to())
+                        && sent.message().type().equals(message.message().type()));
     }
 
     /** The role with which the sender had the right to propose: that of a leader, or the second one of its ballot. */
@@ -69,7 +69,7 @@ public record ProposalSteps(NodeFacts facts) {
                 .filter(noted -> noted.node().equals(sent.from()))
                 .toList();
         return roles.stream()
-                .reduce((one, later) -> later)
+                .reduce((_, later) -> later)
                 .filter(last -> roles.size() > 1 || Roles.leads(last.fact()));
     }
 
@@ -81,12 +81,14 @@ public record ProposalSteps(NodeFacts facts) {
     }
 
     /** Two values were accepted in one ballot. */
-    List<Claim> ofOneBallot(Noted one, Noted other) {
+    List<Claim> ofOneBallot(Noted firstAccepted, Noted secondAccepted) {
         List<Claim> steps = new ArrayList<>();
-        List<Noted> roles = roles(BallotSteps.ballot(one), Math.max(one.atNanos(), other.atNanos()))
+        List<Noted> roles = roles(
+                        BallotSteps.ballot(firstAccepted),
+                        Math.max(firstAccepted.atNanos(), secondAccepted.atNanos()))
                 .toList();
         List<NodeId> proposers = new ArrayList<>();
-        for (Noted accepted : List.of(one, other)) {
+        for (Noted accepted : List.of(firstAccepted, secondAccepted)) {
             proposal(accepted).ifPresent(proposal -> {
                 proposers.add(proposal.sent().from());
                 steps.add(proposed(proposal, accepted, round(replies(proposal), accepted)));
@@ -143,7 +145,7 @@ public record ProposalSteps(NodeFacts facts) {
                 && decision.node().equals(proposal.sent().from())) {
             round.stream()
                     .flatMap(reply -> replies.flaw(reply, round, decision).stream())
-                    .reduce((one, later) -> later)
+                    .reduce((_, later) -> later)
                     .ifPresent(steps::add);
         }
         if (steps.isEmpty()) {
@@ -169,12 +171,12 @@ public record ProposalSteps(NodeFacts facts) {
     private List<Claim> ofPromises(List<Replies.Reply> promises, List<Noted> kept, long ballot) {
         List<Claim> steps = new ArrayList<>();
         for (Replies.Reply reply : promises) {
-            List<Noted> its = kept.stream()
+            List<Noted> ofSender = kept.stream()
                     .filter(noted -> noted.node().equals(reply.from()))
                     .toList();
-            Noted accepted = its.stream()
+            Noted accepted = ofSender.stream()
                     .filter(noted -> noted.cause() < reply.sent().cause())
-                    .reduce((one, later) -> later)
+                    .reduce((_, later) -> later)
                     .orElse(null);
             Delivered message = reply.message();
             if (accepted != null && new Contents(message.message()).has(Contents.entry(accepted))) {
@@ -185,8 +187,8 @@ public record ProposalSteps(NodeFacts facts) {
                             message.message(), Contents.entry(accepted).entry())) {
                 forgot(accepted, reply.sent().atNanos()).ifPresent(steps::add);
                 steps.add(new Reported(message.atNanos(), message, accepted, false));
-            } else if (steps.isEmpty() && accepted == null && !its.isEmpty()) {
-                steps.add(brokePromise(its.getFirst(), ballot, reply.sent().atNanos()));
+            } else if (steps.isEmpty() && accepted == null && !ofSender.isEmpty()) {
+                steps.add(brokePromise(ofSender.getFirst(), ballot, reply.sent().atNanos()));
             }
         }
         return Collections.unmodifiableList(steps);

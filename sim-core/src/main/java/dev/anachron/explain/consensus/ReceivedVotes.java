@@ -38,18 +38,17 @@ final class ReceivedVotes {
     }
 
     private void take(TraceEvent event) {
-        if (event instanceof Noted noted
-                && noted.fact() instanceof Fact.Voted vote
-                && vote.candidate().equals(election.node())
-                && vote.epoch() == NodeFacts.epoch(election)
-                && !noted.node().equals(election.node())) {
-            given.add(noted);
-        } else if (event instanceof Sent sent && carriesVote(sent)) {
-            underWay.add(sent.id());
-        } else if (event instanceof Delivered got
-                && underWay.contains(got.id())
-                && got.number() <= election.cause()) {
-            heard.add(got.from());
+        switch (event) {
+            case Noted noted
+            when noted.fact() instanceof Fact.Voted vote
+                    && vote.candidate().equals(election.node())
+                    && vote.epoch() == NodeFacts.epoch(election)
+                    && !noted.node().equals(election.node()) -> given.add(noted);
+            case Sent sent when carriesVote(sent) -> underWay.add(sent.id());
+            case Delivered got
+            when underWay.contains(got.id()) && got.number() <= election.cause() ->
+                heard.add(got.from());
+            default -> {}
         }
     }
 

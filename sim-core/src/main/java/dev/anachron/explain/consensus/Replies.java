@@ -68,31 +68,34 @@ final class Replies {
     }
 
     private @Nullable Reply take(TraceEvent event, List<NodeId> nodes) {
-        if (event instanceof Sent sent
-                && nodes.contains(sent.from())
-                && nodes.contains(sent.to())) {
-            sends.put(sent.id(), sent);
-            if (sent.from().equals(node)) {
-                latest.merge(
-                        key(sent),
-                        sent,
-                        (old, next) ->
-                                Fingerprint.of(old.message()) == Fingerprint.of(next.message())
-                                        ? old
-                                        : next);
+        switch (event) {
+            case Sent sent
+            when nodes.contains(sent.from()) && nodes.contains(sent.to()) -> {
+                sends.put(sent.id(), sent);
+                if (sent.from().equals(node)) {
+                    latest.merge(
+                            key(sent),
+                            sent,
+                            (old, next) ->
+                                    Fingerprint.of(old.message()) == Fingerprint.of(next.message())
+                                            ? old
+                                            : next);
+                }
             }
-        } else if (event instanceof Delivered message) {
-            Sent sent = sends.get(message.id());
-            if (sent != null && sent.from().equals(node)) {
-                requests.put(message.number(), sent);
-            } else if (sent != null && sent.to().equals(node)) {
-                return remember(message, sent);
+            case Delivered message -> {
+                Sent sent = sends.get(message.id());
+                if (sent != null && sent.from().equals(node)) {
+                    requests.put(message.number(), sent);
+                } else if (sent != null && sent.to().equals(node)) {
+                    return remember(message, sent);
+                }
             }
-        } else if (event instanceof ProcessChanged change
-                && change.node().equals(node)
-                && change.change() == ProcessChanged.Change.CRASHED) {
-            latest.clear();
-            recent.clear();
+            case ProcessChanged change
+            when change.node().equals(node) && change.change() == ProcessChanged.Change.CRASHED -> {
+                latest.clear();
+                recent.clear();
+            }
+            default -> {}
         }
         return null;
     }
@@ -159,7 +162,7 @@ final class Replies {
                                 == Fingerprint.of(reply.sent().message()))) {
             flaw = Miscounted.Flaw.REPEATED;
         }
-        return Optional.ofNullable(flaw).map(one -> claim(decision, reply, one, request));
+        return Optional.ofNullable(flaw).map(found -> claim(decision, reply, found, request));
     }
 
     private boolean isRefusal(Sent sent) {
@@ -179,7 +182,7 @@ final class Replies {
                 .flatMap(reply -> Stream.ofNullable(reply.request())
                         .filter(request -> request.atNanos() < sinceNanos)
                         .map(request -> claim(decision, reply, Miscounted.Flaw.OLD, request)))
-                .reduce((one, later) -> later);
+                .reduce((_, later) -> later);
     }
 
     private static Miscounted claim(

@@ -9,7 +9,7 @@ import dev.anachron.explain.ConsensusClaim.Miscounted;
 import dev.anachron.explain.ConsensusClaim.PassedOver;
 import dev.anachron.explain.ConsensusClaim.VotedForOlderLog;
 import dev.anachron.explain.ConsensusClaim.VotedTwice;
-import dev.anachron.explain.Step;
+import dev.anachron.explain.EventClaim;
 import dev.anachron.explain.evidence.NodeFacts;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.RoleKind;
@@ -62,7 +62,7 @@ public record VoteSteps(NodeFacts facts) {
                 .flatMap(reply -> replies.flaw(reply, round, election).stream())
                 .filter(miscounted ->
                         miscounted.decided() || miscounted.flaw() != Miscounted.Flaw.REFUSAL)
-                .reduce((one, later) -> later);
+                .reduce((_, later) -> later);
     }
 
     /** How several nodes came to lead one epoch. */
@@ -99,14 +99,14 @@ public record VoteSteps(NodeFacts facts) {
     /** Both votes, and a change of role between them, at which a node may forget its vote without a crash. */
     public List<Claim> twice(Noted first, Noted second) {
         boolean restarted = facts.crashedBetween(second.node(), first.atNanos(), second.atNanos());
-        List<Claim> steps = new ArrayList<>(List.of(new Step.Stated(first.atNanos(), first)));
+        List<Claim> steps = new ArrayList<>(List.of(new EventClaim.Stated(first.atNanos(), first)));
         facts.upTo(second)
                 .filter(noted -> !restarted
                         && noted.node().equals(second.node())
                         && noted.cause() > first.cause()
                         && noted.fact() instanceof Fact.Role)
                 .findFirst()
-                .ifPresent(role -> steps.add(new Step.Stated(role.atNanos(), role)));
+                .ifPresent(role -> steps.add(new EventClaim.Stated(role.atNanos(), role)));
         steps.add(new VotedTwice(second.atNanos(), second, first, restarted));
         return steps;
     }

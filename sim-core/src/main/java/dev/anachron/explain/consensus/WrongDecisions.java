@@ -17,9 +17,9 @@ import dev.anachron.explain.ConsensusClaim.Quorum;
 import dev.anachron.explain.ConsensusClaim.Removed;
 import dev.anachron.explain.ConsensusClaim.Unready;
 import dev.anachron.explain.ConsensusClaim.VotedTwice;
+import dev.anachron.explain.EventClaim;
 import dev.anachron.explain.NodeClaim;
 import dev.anachron.explain.ReplicationClaim;
-import dev.anachron.explain.Step;
 import dev.anachron.explain.evidence.Contents;
 import dev.anachron.explain.evidence.NodeFacts;
 import dev.anachron.history.Operation;
@@ -62,14 +62,14 @@ public record WrongDecisions(NodeFacts facts, Claims story) {
                 .last(Claim.OfOperation.class)
                 .filter(answer -> !lost && events.hasNoted(Fact.Snapshot.class))
                 .flatMap(answer -> firstRepetition(answer.operation()))
-                .flatMap(new LogSteps(facts)::restored)
+                .flatMap(new LogSteps(facts)::repeatedAfterSnapshot)
                 .map(Claim.class::cast)
-                .or(() -> story.first(Step.Answered.class)
+                .or(() -> story.first(EventClaim.Answered.class)
                         .filter(answer -> story.has(ReplicationClaim.Made.class))
                         .flatMap(this::ofAnswer))
                 .or(() -> story.first(NodeClaim.Lagging.class)
-                        .flatMap(lag ->
-                                new LogSteps(facts).ofLag(lag.node(), lag.entry(), untilNanos)))
+                        .flatMap(lag -> new EntryLosses(facts)
+                                .ofLaggingNode(lag.node(), lag.entry(), untilNanos)))
                 .stream()
                 .toList();
     }
@@ -94,8 +94,8 @@ public record WrongDecisions(NodeFacts facts, Claims story) {
         // Of two leaders, the later one is the intruder; of two values, the earlier one was not
         // safe.
         return behind(decisions, rules)
-                .reduce((one, later) -> story.has(Elected.class) ? later : one)
-                .or(() -> behind(changes, rules).reduce((one, later) -> later))
+                .reduce((earlier, later) -> story.has(Elected.class) ? later : earlier)
+                .or(() -> behind(changes, rules).reduce((_, later) -> later))
                 .map(rule -> new ReplicationClaim.Rule(rule.atNanos(), rule));
     }
 
@@ -114,25 +114,24 @@ public record WrongDecisions(NodeFacts facts, Claims story) {
         } else if (lost
                 || story.has(ReplicationClaim.Gone.class)
                 || story.has(ReplicationClaim.ElectedWithout.class)) {
-            return new LogSteps(facts)
-                    .ofLost(
+            return new LostEntrySteps(facts)
+                    .of(
                             entry,
                             lost && untilNanos >= events.endNanos() ? SimTime.NEVER : untilNanos,
-                            story.has(Step.Acknowledged.class));
+                            story.has(EventClaim.Acknowledged.class));
         }
         return List.of();
     }
 
-    private Optional<Claim> ofAnswer(Step.Answered answer) {
-        LogSteps logs = new LogSteps(facts);
-
+    private Optional<Claim> ofAnswer(EventClaim.Answered answer) {
         return facts.upTo(answer.atNanos())
                 .filter(noted -> noted.atNanos() == answer.atNanos()
                         && noted.node().equals(answer.server())
                         && noted.fact() instanceof Fact.Served served
                         && served.client().equals(answer.operation().client()))
                 .findFirst()
-                .flatMap(served -> logs.ofRead(served, answer.operation().invokedNanos()))
+                .flatMap(served ->
+                        new EarlyReads(facts).of(served, answer.operation().invokedNanos()))
                 .map(Claim.class::cast)
                 .filter(step -> !(step instanceof Unready)
                         || story.all(ReplicationClaim.Behind.class)
@@ -167,41 +166,43 @@ public record WrongDecisions(NodeFacts facts, Claims story) {
 
     /** Whether a claim about a decision tells the same as this step. */
     public boolean covers(Claim step) {
-        if (step instanceof Step.Stated stated) {
-            Noted noted = stated.noted();
-            return story.all(Decision.class)
-                            .anyMatch(decision -> decision.noted().equals(noted)
-                                    && !(decision instanceof Miscounted))
-                    || (noted.fact() instanceof Fact.Voted
-                            && !story.has(VotedTwice.class)
-                            && story.all(Elected.class)
-                                    .anyMatch(elected -> elected.voters().contains(noted.node())
-                                            && NodeFacts.epoch(elected.noted())
-                                                    == NodeFacts.epoch(noted)));
-        } else if (step instanceof ReplicationClaim.Gone gone) {
-            return (gone.event() instanceof Noted
-                            && (story.has(Proposed.class)
-                                    || (story.has(Elected.class)
-                                            && !story.first(ReplicationClaim.Gone.class)
-                                                    .equals(Optional.of(gone)))))
-                    || story.all(Removed.class)
-                            .anyMatch(removed -> removed.noted().equals(gone.event())
-                                    && gone.nodes().size() == 1);
-        } else if (step instanceof ReplicationClaim.Made
-                || step instanceof ReplicationClaim.Holders) {
-            return story.has(Committed.class) || story.has(Quorum.class);
-        } else if (step instanceof Step.Disturbed late) {
-            Disturbance how = late.message().disturbance();
-            return (how == null || how.effect() != Disturbance.Effect.ALTERED)
-                    && (story.has(Proposed.class)
-                            || story.all(Miscounted.class)
-                                    .anyMatch(miscounted ->
-                                            miscounted.reply().equals(late.message())));
-        } else if (step instanceof ReplicationClaim.ElectedWithout) {
-            return story.all(Elected.class).anyMatch(elected -> elected.lacked() != null);
-        }
-        return step instanceof Step.Outdated
-                ? story.has(Miscounted.class) || story.has(Quorum.class)
-                : step instanceof ReplicationClaim.InPlace && story.has(Quorum.class);
+        return switch (step) {
+            case EventClaim.Stated stated -> {
+                Noted noted = stated.noted();
+                yield story.all(Decision.class)
+                                .anyMatch(decision -> decision.noted().equals(noted)
+                                        && !(decision instanceof Miscounted))
+                        || (noted.fact() instanceof Fact.Voted
+                                && !story.has(VotedTwice.class)
+                                && story.all(Elected.class)
+                                        .anyMatch(elected -> elected.voters().contains(noted.node())
+                                                && NodeFacts.epoch(elected.noted())
+                                                        == NodeFacts.epoch(noted)));
+            }
+            case ReplicationClaim.Gone gone ->
+                (gone.event() instanceof Noted
+                                && (story.has(Proposed.class)
+                                        || (story.has(Elected.class)
+                                                && !story.first(ReplicationClaim.Gone.class)
+                                                        .equals(Optional.of(gone)))))
+                        || story.all(Removed.class)
+                                .anyMatch(removed -> removed.noted().equals(gone.event())
+                                        && gone.nodes().size() == 1);
+            case ReplicationClaim.Made _, ReplicationClaim.Holders _ ->
+                story.has(Committed.class) || story.has(Quorum.class);
+            case EventClaim.Disturbed late -> {
+                Disturbance how = late.message().disturbance();
+                yield (how == null || how.effect() != Disturbance.Effect.ALTERED)
+                        && (story.has(Proposed.class)
+                                || story.all(Miscounted.class)
+                                        .anyMatch(miscounted ->
+                                                miscounted.reply().equals(late.message())));
+            }
+            case ReplicationClaim.ElectedWithout _ ->
+                story.all(Elected.class).anyMatch(elected -> elected.lacked() != null);
+            case EventClaim.Outdated _ -> story.has(Miscounted.class) || story.has(Quorum.class);
+            case ReplicationClaim.InPlace _ -> story.has(Quorum.class);
+            default -> false;
+        };
     }
 }

@@ -8,8 +8,8 @@ import dev.anachron.check.lock.Holds.Hold;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.CoordinationClaim;
+import dev.anachron.explain.EventClaim;
 import dev.anachron.explain.NodeClaim;
-import dev.anachron.explain.Step;
 import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.explain.copy.NodeRules;
 import dev.anachron.explain.evidence.Reasons;
@@ -81,20 +81,20 @@ public final class LockStory {
                             && operation.isRead()
                             && operation.command().key().equals(write.command().key()))
                     .findFirst()
-                    .ifPresent(read ->
-                            story.add(new Step.Seen(read.returnedNanos(), read, null, List.of())));
+                    .ifPresent(read -> story.add(
+                            new EventClaim.Seen(read.returnedNanos(), read, null, List.of())));
         }
         tellOtherWrites(write, own, taken, holds, story);
         tellSending(write, late.node(), ended, story);
         new NodeRules(story).tellRuleOf(late);
-        story.add(new Step.TakenLate(late.atNanos(), write, late, newer));
+        story.add(new EventClaim.TakenLate(late.atNanos(), write, late, newer));
         story.goBackFrom(late);
         if (update != null) {
             taking(update.lost().equals(write) ? update.by() : update.lost(), story)
                     .ifPresent(story::add);
         }
         long endNanos = story.latestNanos(0);
-        Optional<Step.Taken> second = Stream.ofNullable(next)
+        Optional<EventClaim.Taken> second = Stream.ofNullable(next)
                 .flatMap(hold -> since(hold, history)
                         .filter(operation -> operation.command() instanceof Command.Write other
                                 && other.token() == hold.token()))
@@ -114,13 +114,13 @@ public final class LockStory {
     }
 
     /** The step in which a storage took a write; empty if none did. */
-    private static Optional<Step.Taken> taking(Operation write, StoryBuilder story) {
+    private static Optional<EventClaim.Taken> taking(Operation write, StoryBuilder story) {
         return story.trace()
                 .of(Noted.class)
                 .filter(noted -> FencedWrites.isTaken(noted)
                         && FencedWrites.command(noted).equals(write.command()))
                 .findFirst()
-                .map(noted -> new Step.Taken(noted.atNanos(), noted, write.client()));
+                .map(noted -> new EventClaim.Taken(noted.atNanos(), noted, write.client()));
     }
 
     /** The operations of a holder since it was given the lock. */
@@ -139,7 +139,7 @@ public final class LockStory {
                     && !other.client().equals(own.client())
                     && noted.atNanos() >= own.given().atNanos()
                     && FencedWrites.command(noted).key().equals(write.command().key())) {
-                others.add(new Step.Taken(noted.atNanos(), noted, other.client()));
+                others.add(new EventClaim.Taken(noted.atNanos(), noted, other.client()));
             }
         }
         others.stream().limit(WRITES_AT_MOST).forEach(story::add);
@@ -155,7 +155,7 @@ public final class LockStory {
                 .mapToLong(Sent::atNanos)
                 .findFirst()
                 .orElse(write.invokedNanos());
-        story.add(new Step.SentUnderLock(
+        story.add(new EventClaim.SentUnderLock(
                 sentNanos, write, ended != null && ended.atNanos() <= sentNanos ? ended : null));
     }
 
@@ -210,7 +210,7 @@ public final class LockStory {
                 Reasons.between(story.trace(), write.invokedNanos(), write.returnedNanos()).stream()
                         .filter(reason -> reason.kind() == Reason.Kind.REFUSES
                                 && reason.party().equals(write.client()))
-                        .reduce((one, later) -> later)
+                        .reduce((_, later) -> later)
                         .orElse(null);
         if (refusal == null) {
             return List.of();

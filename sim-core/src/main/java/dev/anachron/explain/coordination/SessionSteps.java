@@ -4,7 +4,7 @@ import dev.anachron.base.NodeId;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.coordination.Wakings;
 import dev.anachron.explain.Claim;
-import dev.anachron.explain.Step;
+import dev.anachron.explain.EventClaim;
 import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.TraceEvent.Noted;
@@ -35,26 +35,30 @@ public final class SessionSteps {
         }
         // First, since clients react in the same instant.
         run.answer(Wakings.OF)
-                .forEach(waking -> steps.add(new Step.Woken(waking.atNanos(), waking)));
+                .forEach(waking -> steps.add(new EventClaim.Woken(waking.atNanos(), waking)));
         Map<String, NodeId> holders = new TreeMap<>();
         Set<Long> over = new TreeSet<>();
         run.trace().of(Noted.class).forEach(noted -> {
-            if (noted.fact() instanceof Fact.SessionEnds) {
-                steps.add(new Step.Stated(noted.atNanos(), noted));
-            } else if (noted.fact() instanceof Fact.Lease lease
-                    && lease.change() == Fact.Lease.Change.GIVEN) {
-                boolean expired = over.contains(lease.token());
-                NodeId other = expired ? null : holders.put(lease.lock(), lease.client());
-                steps.add(new Step.Holder(
-                        noted.atNanos(),
-                        noted,
-                        expired,
-                        lease.client().equals(other) ? null : other));
-            } else if (noted.fact() instanceof Fact.Lease lease
-                    && over.add(
-                            lease.token())) { // a server that starts again executes its log again
-                holders.remove(lease.lock(), lease.client());
-                steps.add(new Step.Stated(noted.atNanos(), noted));
+            switch (noted.fact()) {
+                case Fact.SessionEnds _ -> steps.add(new EventClaim.Stated(noted.atNanos(), noted));
+                case Fact.Lease lease
+                when lease.change() == Fact.Lease.Change.GIVEN -> {
+                    boolean expired = over.contains(lease.token());
+                    NodeId other = expired ? null : holders.put(lease.lock(), lease.client());
+                    steps.add(new EventClaim.Holder(
+                            noted.atNanos(),
+                            noted,
+                            expired,
+                            lease.client().equals(other) ? null : other));
+                }
+                case Fact.Lease lease -> {
+                    // A server that starts again executes its log again, so a lease may end twice.
+                    if (over.add(lease.token())) {
+                        holders.remove(lease.lock(), lease.client());
+                        steps.add(new EventClaim.Stated(noted.atNanos(), noted));
+                    }
+                }
+                default -> {}
             }
         });
         steps.sort(Comparator.comparingLong(Claim::atNanos));
@@ -65,7 +69,7 @@ public final class SessionSteps {
     public static List<Claim> between(Dossier run, long fromNanos, long toNanos, NodeId client) {
         List<Claim> steps = of(run).stream()
                 .filter(step -> step.atNanos() >= fromNanos && step.atNanos() <= toNanos)
-                .filter(step -> !(step instanceof Step.Woken woken)
+                .filter(step -> !(step instanceof EventClaim.Woken woken)
                         || woken.waking().clients().contains(client))
                 .toList();
         return Stream.concat(

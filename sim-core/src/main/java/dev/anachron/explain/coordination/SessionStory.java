@@ -4,7 +4,7 @@ import dev.anachron.check.coordination.SessionLifetime;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.CoordinationClaim;
-import dev.anachron.explain.Step;
+import dev.anachron.explain.EventClaim;
 import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.SessionMessage;
@@ -34,7 +34,7 @@ public final class SessionStory {
                 .toList();
         List<Claim> recent = StoryBuilder.last(all, STEPS_AT_MOST);
         for (Claim step : all) {
-            if (step instanceof Step.Holder holder && facts.contains(holder.noted())) {
+            if (step instanceof EventClaim.Holder holder && facts.contains(holder.noted())) {
                 if (holder.noted().equals(last) && followsNews(last, story.trace())) {
                     story.add(new CoordinationClaim.Unlisted(last.atNanos(), last.node()));
                 }
@@ -55,7 +55,7 @@ public final class SessionStory {
         return trace.of(Noted.class)
                 .takeWhile(noted -> !noted.equals(taken))
                 .filter(noted -> noted.node().equals(taken.node()))
-                .reduce((one, later) -> later)
+                .reduce((_, later) -> later)
                 .filter(noted ->
                         noted.fact() instanceof Fact.Informed informed && informed.isNews())
                 .isPresent();
@@ -67,7 +67,7 @@ public final class SessionStory {
             if (noted.fact() instanceof Fact.Informed
                     && !links.isEmpty()
                     && links.getFirst().input() instanceof Delivered answer) {
-                story.add(new Step.Informed(noted.atNanos(), noted, answer.from()));
+                story.add(new EventClaim.Informed(noted.atNanos(), noted, answer.from()));
                 story.trace()
                         .of(Delivered.class)
                         .takeWhile(delivered -> delivered.atNanos() < noted.atNanos())
@@ -76,7 +76,7 @@ public final class SessionStory {
                                         && delivered.from().equals(noted.node())
                                         && delivered.to().equals(answer.from())
                                         && delivered.message() instanceof SessionMessage.Connect)
-                        .reduce((one, later) -> later)
+                        .reduce((_, later) -> later)
                         .ifPresent(delivered -> story.add(new CoordinationClaim.Connected(
                                 delivered.atNanos(),
                                 delivered.from(),

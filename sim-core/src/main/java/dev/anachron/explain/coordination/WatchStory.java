@@ -4,7 +4,7 @@ import dev.anachron.base.ZnodeRequest;
 import dev.anachron.check.coordination.Wakings;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.CoordinationClaim;
-import dev.anachron.explain.Step;
+import dev.anachron.explain.EventClaim;
 import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
@@ -46,8 +46,8 @@ public final class WatchStory {
         }
         Operation write = missed.orElseThrow();
         StoryBuilder.last(writes.subList(0, writes.indexOf(write) + 1), 2)
-                .forEach(operation ->
-                        story.add(new Step.Acknowledged(operation.returnedNanos(), operation)));
+                .forEach(operation -> story.add(
+                        new EventClaim.Acknowledged(operation.returnedNanos(), operation)));
         contacts.forEach(story::add);
         story.add(new CoordinationClaim.OldCopy(
                 read.returnedNanos(), read, write, why(read, contacts.getLast())));
@@ -61,7 +61,8 @@ public final class WatchStory {
         for (TraceEvent event : trace.events()) {
             if (event instanceof TraceEvent.Completed end && end.operation() == read.id()) {
                 break;
-            } else if (event instanceof Sent sent
+            }
+            if (event instanceof Sent sent
                     && sent.from().equals(read.client())
                     && sent.message() instanceof Request request
                     && request.command() instanceof ZnodeRequest asked) {
@@ -72,7 +73,7 @@ public final class WatchStory {
                     && informed.path().equals(read.command().key())) {
                 contacts.add(
                         informed.isNews()
-                                ? new Step.Woken(
+                                ? new EventClaim.Woken(
                                         noted.atNanos(),
                                         new Wakings.Waking(
                                                 noted.atNanos(),
@@ -106,7 +107,8 @@ public final class WatchStory {
                 all, Comparator.comparingInt(waking -> waking.clients().size()));
         List<Claim> steps = SessionSteps.of(story.part);
         StoryBuilder.last(
-                        steps.subList(0, steps.indexOf(new Step.Woken(most.atNanos(), most)) + 1),
+                        steps.subList(
+                                0, steps.indexOf(new EventClaim.Woken(most.atNanos(), most)) + 1),
                         STEPS_AT_MOST)
                 .forEach(story::add);
         story.add(new CoordinationClaim.Herd(

@@ -132,10 +132,10 @@ record ChangeMessages(
         return !names(sent)
                 && story.trace()
                         .of(Sent.class)
-                        .takeWhile(one -> one.atNanos() <= sent.atNanos())
-                        .anyMatch(one -> one.cause() == sent.cause()
-                                && one.to().equals(sent.to())
-                                && names(one));
+                        .takeWhile(earlier -> earlier.atNanos() <= sent.atNanos())
+                        .anyMatch(earlier -> earlier.cause() == sent.cause()
+                                && earlier.to().equals(sent.to())
+                                && names(earlier));
     }
 
     /** Tells of the fault that kept the news of a commit from a node which had the entry. */

@@ -7,8 +7,8 @@ import dev.anachron.base.Version;
 import dev.anachron.check.Change;
 import dev.anachron.check.lost.Losses;
 import dev.anachron.explain.Claims;
+import dev.anachron.explain.EventClaim;
 import dev.anachron.explain.ReplicationClaim;
-import dev.anachron.explain.Step;
 import dev.anachron.explain.Tally;
 import dev.anachron.explain.builder.FactStory;
 import dev.anachron.explain.builder.StoryBuilder;
@@ -84,7 +84,7 @@ final class ChangePaths {
         } else {
             leaders.stream()
                     .filter(noted -> made == null || noted.atNanos() <= made.atNanos())
-                    .reduce((one, later) -> later)
+                    .reduce((_, later) -> later)
                     .ifPresent(story::state);
         }
         if (made != null) {
@@ -92,7 +92,7 @@ final class ChangePaths {
         }
         Operation told = change.operation();
         if (told != null && told.returnedNanos() <= untilNanos) {
-            story.add(new Step.Acknowledged(told.returnedNanos(), told));
+            story.add(new EventClaim.Acknowledged(told.returnedNanos(), told));
         }
     }
 
@@ -240,8 +240,8 @@ final class ChangePaths {
         return List.of(how, (loss.atNanos() + SimTime.MILLI / 2) / SimTime.MILLI);
     }
 
-    private static ReplicationClaim together(ReplicationClaim one, ReplicationClaim other) {
-        if (one instanceof ReplicationClaim.Gone gone) {
+    private static ReplicationClaim together(ReplicationClaim first, ReplicationClaim other) {
+        if (first instanceof ReplicationClaim.Gone gone) {
             return new ReplicationClaim.Gone(
                     gone.atNanos(),
                     gone.change(),
@@ -249,7 +249,7 @@ final class ChangePaths {
                     gone.event(),
                     gone.down());
         }
-        ReplicationClaim.Replaced replaced = (ReplicationClaim.Replaced) one;
+        ReplicationClaim.Replaced replaced = (ReplicationClaim.Replaced) first;
         return new ReplicationClaim.Replaced(
                 replaced.atNanos(),
                 replaced.change(),
@@ -297,7 +297,7 @@ final class ChangePaths {
             var hints = versions.older.getOrDefault(noted, Collections.emptySortedSet());
             boolean hint = from != null && hints.contains(from);
             var received = facts.stream().filter(fact -> fact.cause() != TraceEvent.NO_INPUT);
-            boolean first = hint || received.noneMatch(one -> one.node().equals(from));
+            boolean first = hint || received.noneMatch(receipt -> receipt.node().equals(from));
             boolean known = from == null ? noted.cause() == TraceEvent.NO_INPUT : first;
             if (older != null
                     && known

@@ -48,28 +48,31 @@ final class ChangeSpread {
     }
 
     private void take(TraceEvent event) {
-        if (event instanceof TraceEvent.Invoked invoked) {
-            BitSet own = new BitSet();
-            own.set(invoked.operation(), followed.get(invoked.operation()));
-            ofClients.put(invoked.client(), own);
-        } else if (event instanceof Sent sent) {
-            underWay.put(
-                    sent.id(),
-                    ofClients.getOrDefault(sent.from(), ofNodes.getOrDefault(sent.from(), NONE)));
-        } else if (event instanceof TraceEvent.Dropped dropped) {
-            underWay.remove(dropped.id());
-        } else if (event instanceof Delivered got && underWay.containsKey(got.id())) {
-            deliver(got, underWay.remove(got.id()));
+        switch (event) {
+            case TraceEvent.Invoked invoked -> {
+                BitSet own = new BitSet();
+                own.set(invoked.operation(), followed.get(invoked.operation()));
+                ofClients.put(invoked.client(), own);
+            }
+            case Sent sent ->
+                underWay.put(
+                        sent.id(),
+                        ofClients.getOrDefault(
+                                sent.from(), ofNodes.getOrDefault(sent.from(), NONE)));
+            case TraceEvent.Dropped dropped -> underWay.remove(dropped.id());
+            case Delivered got
+            when underWay.containsKey(got.id()) -> deliver(got, underWay.remove(got.id()));
+            default -> {}
         }
     }
 
-    private void deliver(Delivered message, BitSet its) {
+    private void deliver(Delivered message, BitSet carried) {
         BitSet own = ofNodes.getOrDefault(message.to(), NONE);
-        BitSet brought = without(its, own);
+        BitSet brought = without(carried, own);
         if (brought.isEmpty()) {
             return;
         }
-        BitSet held = without(own, its);
+        BitSet held = without(own, carried);
         if (!held.isEmpty()
                 && part.shard().nodes().containsAll(List.of(message.from(), message.to()))) {
             meeting = new Meeting(message, first(brought), first(held));

@@ -1,6 +1,5 @@
 package dev.anachron.explain.copy;
 
-import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.check.Change;
 import dev.anachron.check.Dossier;
@@ -9,7 +8,6 @@ import dev.anachron.check.WrongAnswers;
 import dev.anachron.check.order.WriteOrder;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
-import dev.anachron.explain.NodeClaim;
 import dev.anachron.explain.ReplicationClaim;
 import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.explain.evidence.Copies;
@@ -23,103 +21,74 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 
-/** The story of changes whose answers contradict each other. */
+/** The story of acknowledged changes whose answers contradict each other, such as two increments that both returned 1. */
 public final class ChangesStory {
     private ChangesStory() {}
 
-    /** Tells of the acknowledged changes among the operations of a verdict; there is at least one. */
+    /**
+     * Tells of two concurrent changes that missed each other, or else treats the answer to the last change like a wrong read.
+     *
+     * @param changes the acknowledged changes among the operations of a verdict; there is at least one
+     */
     public static List<Claim> of(List<Operation> changes, StoryBuilder story) {
         Operation last =
                 Collections.max(changes, Comparator.comparingLong(Operation::invokedNanos));
-        Operation first = changes.get(changes.getFirst().equals(last) ? changes.size() - 1 : 0);
-        boolean apart = changes.size() == 2
-                && !first.precedes(last)
-                && WriteOrder.of(story.part).leaderless()
-                && !hadWhenMaking(first, last, story.part)
-                && !hadWhenMaking(last, first, story.part);
-        if (!apart) {
-            boolean missed = first.precedes(last)
-                    && WriteOrder.of(story.part).leaderless()
-                    && !hadWhenMaking(last, first, story.part);
-            return ReadStory.of(
-                    missed
-                            ? new WrongAnswer(
-                                    last,
-                                    Change.of(first),
-                                    first.returnedNanos(),
-                                    null,
-                                    false,
-                                    null,
-                                    changes)
-                            : WrongAnswers.of(last, changes, story.part),
-                    story);
+        Operation first = changes.getFirst().equals(last) ? changes.getLast() : changes.getFirst();
+        if (first.precedes(last)) {
+            if (wasMadeWithout(last, first, story.part)) {
+                return ReadStory.of(answerThatMissed(last, first, changes), story);
+            }
+        } else if (changes.size() == 2
+                && wasMadeWithout(first, last, story.part)
+                && wasMadeWithout(last, first, story.part)) {
+            changes.forEach(
+                    change -> tellMadeWithout(change, change.equals(first) ? last : first, story));
+            long endNanos = story.latestNanos(0);
+            return story.end(
+                    first.invokedNanos(), endNanos, new Conclusion.Apart(endNanos, last, first));
         }
-        for (Operation own : changes) {
-            Change other = Change.of(own.equals(first) ? last : first);
-            Noted made =
-                    Objects.requireNonNull(new VersionPresence(Change.of(own), story.part).made());
-            new ChangePaths(story, Change.of(own), own.returnedNanos()).tellMade();
-            story.add(new ReplicationClaim.Lacked(made.atNanos(), other, made.node()));
-            ChangePaths paths = new ChangePaths(story, other, made.atNanos());
-            paths.tellLosses(made.node()::equals);
-            paths.tellMessages(List.of(made.node()), made.atNanos());
-        }
-        long endNanos = story.latestNanos(0);
-        return story.end(
-                first.invokedNanos(), endNanos, new Conclusion.Apart(endNanos, last, first));
+        return ReadStory.of(WrongAnswers.of(last, changes, story.part), story);
     }
 
-    /** The story of a name that two clients took; empty if none looked first, or if a read was stale. */
-    public static List<Claim> ofDoubleClaim(List<Operation> blamed, StoryBuilder story) {
-        List<Operation> looks = blamed.stream().filter(Operation::isRead).toList();
-        List<Operation> writes =
-                blamed.stream().filter(operation -> !operation.isRead()).toList();
-        if (looks.isEmpty()
-                || writes.size() != 2
-                || looks.stream()
-                        .anyMatch(
-                                look -> writes.stream().anyMatch(write -> write.precedes(look)))) {
-            return List.of();
-        }
-        Operation look = looks.getLast();
-        int own = writes.getFirst().client().equals(look.client()) ? 0 : 1;
-        if (writes.get(own).command().conditional()) {
-            return List.of();
-        }
-        blamed.forEach(operation -> story.add(RetryStory.result(operation)));
-        long endNanos = story.latestNanos(0);
-        return story.end(
-                looks.getFirst().invokedNanos(),
-                endNanos,
-                new Conclusion.BothTook(endNanos, writes.get(own), look, writes.get(1 - own)));
+    private static WrongAnswer answerThatMissed(
+            Operation answer, Operation missed, List<Operation> proof) {
+        return new WrongAnswer(
+                answer,
+                Change.of(missed),
+                missed.returnedNanos(),
+                /* before= */ null,
+                /* older= */ false,
+                /* item= */ null,
+                proof);
     }
 
-    /** Whether the node that made one change had another one then, or this is not known. */
-    private static boolean hadWhenMaking(Operation own, Operation other, Dossier part) {
-        Noted made = new VersionPresence(Change.of(own), part).made();
+    /** Tells where a change was made, and why the other change had not reached that node. */
+    private static void tellMadeWithout(Operation change, Operation other, StoryBuilder story) {
+        Change lacked = Change.of(other);
+        Noted made =
+                Objects.requireNonNull(new VersionPresence(Change.of(change), story.part).made());
+        new ChangePaths(story, Change.of(change), change.returnedNanos()).tellMade();
+        story.add(new ReplicationClaim.Lacked(made.atNanos(), lacked, made.node()));
+        ChangePaths paths = new ChangePaths(story, lacked, made.atNanos());
+        paths.tellLosses(made.node()::equals);
+        paths.tellMessages(List.of(made.node()), made.atNanos());
+    }
+
+    /** Whether the trace shows that a node of a leaderless store made a change while it lacked another, which existed already. */
+    private static boolean wasMadeWithout(Operation change, Operation other, Dossier part) {
+        if (!WriteOrder.of(part).leaderless()) {
+            return false;
+        }
+        Noted made = new VersionPresence(Change.of(change), part).made();
         if (made == null) {
-            return true;
+            return false;
         }
-        Copies before = new Copies(Change.of(other), part, made.atNanos() - 1);
+        Copies otherBefore = new Copies(Change.of(other), part, made.atNanos() - 1);
         List<Version> madeOf = ((Fact.Written) made.fact()).madeOf();
-        return before.presence().made() == null
-                || (madeOf == null
-                        ? before.holders().contains(made.node())
-                        : madeOf.stream().anyMatch(((VersionPresence) before.presence())::covers));
-    }
-
-    /** Tells that a client wrote without having read another write, which is how siblings arise. */
-    static void tellUnread(Operation write, Operation other, StoryBuilder story) {
-        Value value = other.command().appliedTo(Value.NIL);
-        if (story.part
-                .history()
-                .reads()
-                .noneMatch(read -> read.client().owner().equals(write.client().owner())
-                        && read.returnedNanos() <= write.invokedNanos()
-                        && (read.value() instanceof Value.Siblings all
-                                ? all.values().contains(value)
-                                : read.value().equals(value)))) {
-            story.add(new NodeClaim.Unread(write.invokedNanos(), write, other));
-        }
+        return otherBefore.presence().made() != null
+                && (madeOf == null
+                        ? !otherBefore.holders().contains(made.node())
+                        : madeOf.stream()
+                                .noneMatch(((VersionPresence) otherBefore.presence())::covers));
     }
 }

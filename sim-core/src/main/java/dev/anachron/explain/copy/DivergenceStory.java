@@ -4,8 +4,8 @@ import dev.anachron.base.Version;
 import dev.anachron.check.WrongAnswers;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.EventClaim;
 import dev.anachron.explain.ReplicationClaim;
-import dev.anachron.explain.Step;
 import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
@@ -22,53 +22,58 @@ public final class DivergenceStory {
 
     private DivergenceStory() {}
 
-    public static List<Claim> of(Operation one, Operation other, StoryBuilder story) {
-        if (one.servedBy() == null || other.servedBy() == null) {
+    public static List<Claim> of(Operation firstRead, Operation secondRead, StoryBuilder story) {
+        if (firstRead.servedBy() == null || secondRead.servedBy() == null) {
             return List.of();
         }
         long changedNanos = story.part.history().operations().stream()
                 .filter(change -> change.ok()
                         && !change.isRead()
-                        && change.command().key().equals(one.command().key()))
+                        && change.command().key().equals(firstRead.command().key()))
                 .mapToLong(Operation::returnedNanos)
                 .max()
                 .orElse(0);
-        long endNanos = Math.max(one.returnedNanos(), other.returnedNanos());
+        long endNanos = Math.max(firstRead.returnedNanos(), secondRead.returnedNanos());
         Conclusion diverged = new Conclusion.Diverged(
                 endNanos,
-                /* operation= */ other,
-                /* other= */ one,
-                Math.min(one.invokedNanos(), other.invokedNanos()) - changedNanos);
-        Optional<ReplicationClaim.KeptLast> here = keptLast(one, other.version(), story.trace());
-        Optional<ReplicationClaim.KeptLast> there = keptLast(other, one.version(), story.trace());
+                /* operation= */ secondRead,
+                /* other= */ firstRead,
+                Math.min(firstRead.invokedNanos(), secondRead.invokedNanos()) - changedNanos);
+        Optional<ReplicationClaim.KeptLast> here =
+                keptLast(firstRead, secondRead.version(), story.trace());
+        Optional<ReplicationClaim.KeptLast> there =
+                keptLast(secondRead, firstRead.version(), story.trace());
         if (here.isPresent() && there.isPresent()) {
             VersionConflicts.tell(here.get().first(), here.get().last(), story);
-            Stream.of(here.get(), there.get(), seen(one), seen(other)).forEach(story::add);
+            Stream.of(here.get(), there.get(), seen(firstRead), seen(secondRead))
+                    .forEach(story::add);
             return story.end(
                     Math.min(here.get().first().atNanos(), here.get().last().atNanos()),
                     endNanos,
                     diverged);
         }
         Operation wrong =
-                WrongAnswers.of(one, List.of(one), story.part).missed() != null ? one : other;
+                WrongAnswers.of(firstRead, List.of(firstRead), story.part).missed() != null
+                        ? firstRead
+                        : secondRead;
         UnnotedLosses unnoted = new UnnotedLosses(story);
         if (unnoted.applies()
                 && unnoted.tellMerge(
-                        one.command().key(),
+                        firstRead.command().key(),
                         changedNanos,
                         endNanos,
-                        reason -> reason.node().equals(one.servedBy())
-                                || reason.node().equals(other.servedBy()))) {
-            Stream.of(seen(one), seen(other)).forEach(story::add);
+                        reason -> reason.node().equals(firstRead.servedBy())
+                                || reason.node().equals(secondRead.servedBy()))) {
+            Stream.of(seen(firstRead), seen(secondRead)).forEach(story::add);
             return story.end(changedNanos, endNanos, diverged);
         }
-        story.add(seen(wrong.equals(one) ? other : one));
+        story.add(seen(wrong.equals(firstRead) ? secondRead : firstRead));
         return ReadStory.of(
                 WrongAnswers.of(wrong, List.of(wrong), story.part), usual -> diverged, story);
     }
 
     private static Claim seen(Operation read) {
-        return new Step.Seen(read.returnedNanos(), read, null, List.of());
+        return new EventClaim.Seen(read.returnedNanos(), read, null, List.of());
     }
 
     /** How the node of a read took the version that it returned, if it had held the rival one before. */

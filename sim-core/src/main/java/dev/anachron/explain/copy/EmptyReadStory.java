@@ -4,7 +4,7 @@ import dev.anachron.base.Command;
 import dev.anachron.check.WrongAnswers;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
-import dev.anachron.explain.Step;
+import dev.anachron.explain.EventClaim;
 import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.history.Operation;
 
@@ -37,9 +37,9 @@ public final class EmptyReadStory {
         Operation last = writes.getLast();
         story.add(
                 last.invokedNanos() < writes.getFirst().invokedNanos()
-                        ? new Step.Belated(last.returnedNanos(), last, writes.getFirst())
-                        : new Step.Acknowledged(last.returnedNanos(), last));
-        story.add(new Step.Acknowledged(deletion.returnedNanos(), deletion));
+                        ? new EventClaim.Belated(last.returnedNanos(), last, writes.getFirst())
+                        : new EventClaim.Acknowledged(last.returnedNanos(), last));
+        story.add(new EventClaim.Acknowledged(deletion.returnedNanos(), deletion));
         return story.end(
                 last.invokedNanos(),
                 read.returnedNanos(),

@@ -77,31 +77,35 @@ final class Executions {
     }
 
     private void take(TraceEvent event) {
-        if (event instanceof Invoked invoked) {
-            current.put(invoked.client(), invoked.operation());
-        } else if (event instanceof Sent sent) {
-            takeSent(sent);
-        } else if (event instanceof Delivered got && got.message() instanceof Request request) {
-            Attempts its = bySerial.get(List.<Object>of(request.client(), request.serial()));
-            if (its != null) {
-                its.arrivals.add(got);
-                arrived.put(List.of(got.to(), request.client(), request.command()), its);
+        switch (event) {
+            case Invoked invoked -> current.put(invoked.client(), invoked.operation());
+            case Sent sent -> takeSent(sent);
+            case Delivered got
+            when got.message() instanceof Request request -> {
+                Attempts attempts =
+                        bySerial.get(List.<Object>of(request.client(), request.serial()));
+                if (attempts != null) {
+                    attempts.arrivals.add(got);
+                    arrived.put(List.of(got.to(), request.client(), request.command()), attempts);
+                }
             }
-        } else if (event instanceof Noted noted
-                && noted.fact() instanceof Fact.Written written
-                && !written.command().conditional()) {
-            // A conditional command may get a version in each ballot, and still takes effect only
-            // once.
-            add(
-                    arrived.get(List.of(noted.node(), written.client(), written.command())),
-                    new Execution(noted, noted.node(), written.version()));
-        } else if (event instanceof Noted noted
-                && noted.fact() instanceof Fact.Apply apply
-                && noted.node().equals(server)
-                && apply.effective()
-                && changes(apply.command())) {
-            applied.computeIfAbsent(Contents.request(apply), _ -> new TreeMap<>())
-                    .putIfAbsent(apply.entry(), noted);
+            case Noted noted
+            when noted.fact() instanceof Fact.Written written
+                    && !written.command().conditional() -> {
+                // A conditional command may get a version in each ballot, and still takes effect
+                // only once.
+                add(
+                        arrived.get(List.of(noted.node(), written.client(), written.command())),
+                        new Execution(noted, noted.node(), written.version()));
+            }
+            case Noted noted
+            when noted.fact() instanceof Fact.Apply apply
+                    && noted.node().equals(server)
+                    && apply.effective()
+                    && changes(apply.command()) ->
+                applied.computeIfAbsent(Contents.request(apply), _ -> new TreeMap<>())
+                        .putIfAbsent(apply.entry(), noted);
+            default -> {}
         }
     }
 
@@ -117,11 +121,11 @@ final class Executions {
                     .requests
                     .add(sent);
         } else if (message instanceof Response.Done done) {
-            Attempts its = bySerial.get(List.<Object>of(client, done.serial()));
-            if (its != null) {
-                its.answers.add(sent);
-                answered.put(done.version(), its);
-                add(byAnswers ? its : null, new Execution(sent, sent.from(), done.version()));
+            Attempts attempts = bySerial.get(List.<Object>of(client, done.serial()));
+            if (attempts != null) {
+                attempts.answers.add(sent);
+                answered.put(done.version(), attempts);
+                add(byAnswers ? attempts : null, new Execution(sent, sent.from(), done.version()));
             }
         }
     }
@@ -147,7 +151,7 @@ final class Executions {
     private static void add(@Nullable Attempts request, Execution execution) {
         if (request != null
                 && request.executions.stream()
-                        .noneMatch(one -> one.version().equals(execution.version()))) {
+                        .noneMatch(known -> known.version().equals(execution.version()))) {
             request.executions.add(execution);
         }
     }

@@ -4,7 +4,7 @@ import dev.anachron.base.Shards;
 import dev.anachron.base.Version;
 import dev.anachron.check.Dossier;
 import dev.anachron.explain.Claim;
-import dev.anachron.explain.Step;
+import dev.anachron.explain.EventClaim;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Request;
 import dev.anachron.trace.TraceEvent.Sent;
@@ -43,8 +43,8 @@ public final class ForeignMarkers {
                                 .equals(shards.of(read.command().key())))
                 ? Optional.empty()
                 : sources.stream()
-                        .reduce((one, later) -> later)
-                        .map(source -> new Step.ForeignMarker(
+                        .reduce((_, later) -> later)
+                        .map(source -> new EventClaim.ForeignMarker(
                                 read.invokedNanos(), read, demanded, source, shards));
     }
 }

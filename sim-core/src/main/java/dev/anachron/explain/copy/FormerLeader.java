@@ -3,8 +3,8 @@ package dev.anachron.explain.copy;
 import dev.anachron.base.DescriptionSearch;
 import dev.anachron.base.NodeId;
 import dev.anachron.explain.Claim;
+import dev.anachron.explain.EventClaim;
 import dev.anachron.explain.ReplicationClaim;
-import dev.anachron.explain.Step;
 import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.RoleSpan;
@@ -41,7 +41,7 @@ final class FormerLeader {
             story.add(news(node, election, atNanos, story.trace())
                     .<Claim>map(message ->
                             new ReplicationClaim.LedOn(atNanos, own.began(), election, message))
-                    .orElse(new Step.Unaware(atNanos, own.began(), election)));
+                    .orElse(new EventClaim.Unaware(atNanos, own.began(), election)));
         });
         return later.isPresent();
     }

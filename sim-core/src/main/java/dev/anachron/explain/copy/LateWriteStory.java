@@ -4,9 +4,9 @@ import dev.anachron.base.SimTime;
 import dev.anachron.check.Change;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.EventClaim;
 import dev.anachron.explain.ReplicationClaim;
 import dev.anachron.explain.Stamp;
-import dev.anachron.explain.Step;
 import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.explain.evidence.Exchange;
 import dev.anachron.history.Operation;
@@ -24,7 +24,7 @@ public final class LateWriteStory {
 
     public static List<Claim> of(
             Operation write, Operation missed, Operation found, StoryBuilder story) {
-        story.add(new Step.Asked(write.invokedNanos(), write, null));
+        story.add(new EventClaim.Asked(write.invokedNanos(), write, null));
         story.add(new ReplicationClaim.GaveUp(write.returnedNanos(), write));
         Change change = new Change(found.version(), write.command(), null);
         ChangePaths paths = new ChangePaths(story, change, found.returnedNanos());
@@ -50,8 +50,8 @@ public final class LateWriteStory {
                 .min(Comparator.comparingLong(Noted::atNanos))
                 .ifPresent(story::goBackFrom);
         Stream.of(missed, found)
-                .forEach(read ->
-                        story.add(new Step.Seen(read.returnedNanos(), read, null, List.of())));
+                .forEach(read -> story.add(
+                        new EventClaim.Seen(read.returnedNanos(), read, null, List.of())));
         return story.end(
                 write.invokedNanos(),
                 found.returnedNanos(),

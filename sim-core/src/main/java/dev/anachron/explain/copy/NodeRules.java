@@ -41,7 +41,7 @@ public record NodeRules(StoryBuilder story) {
         last(noted.atNanos(), rule -> rule.cause() == noted.cause()).ifPresent(this::tell);
     }
 
-    /** The same, if that rule concerns this party. */
+    /** Tells the rule of the handler that noted a fact, if the rule concerns this party. */
     void tellRuleOf(Noted noted, NodeId party) {
         last(
                         noted.atNanos(),
@@ -66,7 +66,7 @@ public record NodeRules(StoryBuilder story) {
         return story.trace().reasons().stream()
                 .takeWhile(reason -> reason.atNanos() <= untilNanos)
                 .filter(reason -> reason.kind() == Reason.Kind.ACTS && wanted.test(reason))
-                .reduce((one, later) -> later);
+                .reduce((_, later) -> later);
     }
 
     /** A node that stops waiting for others says so, in one of the steps that led to its answer. */

@@ -41,7 +41,7 @@ final class PowerLosses {
                         .findFirst()
                         .map(Span::began)
                         .map(crash -> new Moment(
-                                crash.atNanos(), isPowerCut(story.strike(crash.fault()))))
+                                crash.atNanos(), isPowerCut(story.faults().strike(crash.fault()))))
                         .filter(moment ->
                                 moment.powerCut || story.trace().aftermath().crashesLoseWrites())
                         .ifPresent(

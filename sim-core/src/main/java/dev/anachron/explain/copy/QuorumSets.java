@@ -161,22 +161,26 @@ public record QuorumSets(StoryBuilder story, Change change) {
                 .dropWhile(event -> event.atNanos() < made.atNanos())
                 .takeWhile(event -> !event.equals(acknowledged))
                 .forEach(event -> {
-                    if (event instanceof TimerFired timer && timer.node().equals(coordinator)) {
-                        timers.add(timer.number());
-                    } else if (event instanceof Sent sent
-                            && (sent.cause() == made.cause()
-                                    || (timers.contains(sent.cause())
-                                            && DescriptionSearch.saysVersion(
-                                                    sent.message(), change.version()))
-                                    || (receipts.contains(sent.cause())
-                                            && sent.to().equals(coordinator)))) {
-                        followed.add(sent.id());
-                    } else if (event instanceof Delivered got && followed.contains(got.id())) {
-                        if (got.to().equals(coordinator)) {
-                            replied.add(got.from());
-                        } else {
-                            receipts.add(got.number());
+                    switch (event) {
+                        case TimerFired timer
+                        when timer.node().equals(coordinator) -> timers.add(timer.number());
+                        case Sent sent
+                        when (sent.cause() == made.cause()
+                                || (timers.contains(sent.cause())
+                                        && DescriptionSearch.saysVersion(
+                                                sent.message(), change.version()))
+                                || (receipts.contains(sent.cause())
+                                        && sent.to().equals(coordinator))) ->
+                            followed.add(sent.id());
+                        case Delivered got
+                        when followed.contains(got.id()) -> {
+                            if (got.to().equals(coordinator)) {
+                                replied.add(got.from());
+                            } else {
+                                receipts.add(got.number());
+                            }
                         }
+                        default -> {}
                     }
                 });
         return replied;

@@ -13,8 +13,8 @@ import dev.anachron.check.WrongAnswers;
 import dev.anachron.check.lost.Losses;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.EventClaim;
 import dev.anachron.explain.ReplicationClaim;
-import dev.anachron.explain.Step;
 import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.explain.evidence.Copies;
 import dev.anachron.explain.evidence.EntryPresence;
@@ -56,7 +56,7 @@ public final class ReadStory {
         return of(wrong, UnaryOperator.identity(), story);
     }
 
-    /** The same steps with another conclusion. */
+    /** Tells of a wrong answer, and lets {@code ending} replace the conclusion. */
     static List<Claim> of(WrongAnswer wrong, UnaryOperator<Conclusion> ending, StoryBuilder story) {
         return wrong.answer().servedBy() == null
                 ? List.of()
@@ -108,7 +108,7 @@ public final class ReadStory {
         List<Operation> blamed = wrong.proof();
         long answeredNanos = exchange.answeredNanos();
         if (exchange.wasAltered(story.trace())) {
-            story.add(new Step.Asked(answer.invokedNanos(), answer, null));
+            story.add(new EventClaim.Asked(answer.invokedNanos(), answer, null));
             Stream.ofNullable(exchange.completed()).forEach(story::goBackFrom);
             return story.end(
                     answer.invokedNanos(),
@@ -121,7 +121,7 @@ public final class ReadStory {
                 .reduce(answer.invokedNanos(), Math::min);
         Change change = wrong.missed();
         if (BelievedAnswers.tell(answer, story)) {
-            story.add(new Step.Asked(answer.invokedNanos(), answer, null));
+            story.add(new EventClaim.Asked(answer.invokedNanos(), answer, null));
             return story.end(
                     sinceNanos,
                     answer.returnedNanos(),
@@ -157,8 +157,8 @@ public final class ReadStory {
         if (!server.equals(answer.client())) {
             story.add(
                     asked == null
-                            ? new Step.Asked(answer.invokedNanos(), answer, null)
-                            : new Step.Asked(asked.atNanos(), answer, server));
+                            ? new EventClaim.Asked(answer.invokedNanos(), answer, null)
+                            : new EventClaim.Asked(asked.atNanos(), answer, server));
         }
         boolean logged = answer.isRead()
                 && !story.part.history().circumstances().leaderless()
@@ -172,7 +172,7 @@ public final class ReadStory {
                                                 : noted.fact() instanceof Fact.Apply apply
                                                         ? apply.entry()
                                                         : null));
-        story.add(new Step.Answered(
+        story.add(new EventClaim.Answered(
                 exchange.answeredNanos(),
                 answer,
                 server,
@@ -184,16 +184,16 @@ public final class ReadStory {
 
     /** Tells of another read of the verdict, and from which replicas it had its answer. */
     private void tellOther(Operation read, WrongAnswer wrong) {
-        Exchange its = Exchange.of(read, story.trace());
-        List<NodeId> sources = its.heard().stream()
+        Exchange readExchange = Exchange.of(read, story.trace());
+        List<NodeId> sources = readExchange.heard().stream()
                 .filter(heard -> heard.version().equals(read.version()))
                 .map(Fact.Served.Heard::replica)
                 .toList();
         Change change = wrong.missed();
         if (change != null && change.version().equals(read.version())) {
-            new QuorumSets(story, change).tellHeard(read, its);
+            new QuorumSets(story, change).tellHeard(read, readExchange);
         }
-        story.add(new Step.Seen(read.returnedNanos(), read, wrong.item(), sources));
+        story.add(new EventClaim.Seen(read.returnedNanos(), read, wrong.item(), sources));
     }
 
     /** Follows the change up to the answer; returns when it was made. */
@@ -238,14 +238,16 @@ public final class ReadStory {
                 || !before.version().equals(change.version())) {
             return false;
         }
-        Exchange its = Exchange.of(before, story.trace());
-        List<Fact.Served.Heard> heard = its.heard();
+        Exchange earlierExchange = Exchange.of(before, story.trace());
+        List<Fact.Served.Heard> heard = earlierExchange.heard();
         List<NodeId> nodes = heard.stream()
-                .filter(one -> !versions.covers(one.version()) && unreached.contains(one.replica()))
+                .filter(reply ->
+                        !versions.covers(reply.version()) && unreached.contains(reply.replica()))
                 .map(Fact.Served.Heard::replica)
-                .filter(node -> !sentRepair(before, its, node, versions))
+                .filter(node -> !sentRepair(before, earlierExchange, node, versions))
                 .toList();
-        if (nodes.isEmpty() || heard.stream().noneMatch(one -> versions.covers(one.version()))) {
+        if (nodes.isEmpty()
+                || heard.stream().noneMatch(reply -> versions.covers(reply.version()))) {
             return false;
         }
         story.add(new ReplicationClaim.Unrepaired(answer.invokedNanos(), before, change, nodes));
@@ -254,11 +256,11 @@ public final class ReadStory {
 
     /** Whether the node that served a read sent the change to a replica meanwhile, other than as part of the write itself. */
     private boolean sentRepair(
-            Operation read, Exchange its, NodeId replica, VersionPresence versions) {
+            Operation read, Exchange readExchange, NodeId replica, VersionPresence versions) {
         Noted made = versions.made();
         return story.trace()
                 .of(Sent.class)
-                .takeWhile(sent -> sent.atNanos() <= its.answeredNanos())
+                .takeWhile(sent -> sent.atNanos() <= readExchange.answeredNanos())
                 .anyMatch(sent -> sent.atNanos() >= read.invokedNanos()
                         && sent.from().equals(read.servedBy())
                         && sent.to().equals(replica)
@@ -401,7 +403,7 @@ public final class ReadStory {
                 .filter(operation -> operation.ok()
                         && operation.command().equals(new Command.Delete(key))
                         && operation.precedes(answer))
-                .reduce((one, later) -> later)
+                .reduce((_, later) -> later)
                 .ifPresent(deletion -> Survivors.tell(Change.of(deletion), answer, story));
         List<Value> siblings =
                 answer.value() instanceof Value.Siblings all ? all.values() : List.of();
@@ -411,7 +413,7 @@ public final class ReadStory {
                         && siblings.contains(write.value()))
                 .toList();
         if (writers.size() > 1) {
-            ChangesStory.tellUnread(writers.get(1), writers.get(0), story);
+            UnreadWrites.tell(writers.get(1), writers.get(0), story);
         }
         for (Operation change : Stream.concat(blamed.stream(), writers.stream())
                 .filter(operation ->

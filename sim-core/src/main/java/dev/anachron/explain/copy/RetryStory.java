@@ -4,8 +4,8 @@ import dev.anachron.base.NodeId;
 import dev.anachron.check.Change;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.EventClaim;
 import dev.anachron.explain.ReplicationClaim;
-import dev.anachron.explain.Step;
 import dev.anachron.explain.builder.MessageEnds;
 import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.explain.copy.Executions.Attempts;
@@ -103,11 +103,11 @@ final class RetryStory {
     static Claim result(Operation operation) {
         NodeId server = operation.servedBy();
         if (operation.isRead()) {
-            return new Step.Seen(operation.returnedNanos(), operation, null, List.of());
+            return new EventClaim.Seen(operation.returnedNanos(), operation, null, List.of());
         }
         return operation.command().answers() && server != null
-                ? new Step.Completed(operation.returnedNanos(), operation, server, 0)
-                : new Step.Acknowledged(operation.returnedNanos(), operation);
+                ? new EventClaim.Completed(operation.returnedNanos(), operation, server, 0)
+                : new EventClaim.Acknowledged(operation.returnedNanos(), operation);
     }
 
     private static void tellRepetition(
@@ -122,13 +122,13 @@ final class RetryStory {
             attempts.requests.stream()
                     .filter(sent -> sent.id() == last.id())
                     .forEach(sent -> story.add(
-                            new Step.Disturbed(last.atNanos(), last, sent.atNanos(), null)));
+                            new EventClaim.Disturbed(last.atNanos(), last, sent.atNanos(), null)));
             return;
         }
         attempts.requests.stream()
                 .filter(sent -> sent.atNanos() > attempts.requests.getFirst().atNanos()
                         && arrivals.stream().anyMatch(got -> got.id() == sent.id()))
-                .reduce((one, later) -> later)
+                .reduce((_, later) -> later)
                 .ifPresent(retry -> {
                     tellMissingAnswer(attempts, retry.atNanos(), story);
                     story.add(new ReplicationClaim.Retried(retry.atNanos(), operation, retry.to()));

@@ -5,8 +5,8 @@ import dev.anachron.base.Value;
 import dev.anachron.check.Change;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.EventClaim;
 import dev.anachron.explain.ReplicationClaim;
-import dev.anachron.explain.Step;
 import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.history.Operation;
 
@@ -18,7 +18,7 @@ public final class ReturnedItemStory {
 
     public static List<Claim> of(Operation removal, Operation read, StoryBuilder story) {
         Value item = ((Command.Remove) removal.command()).item();
-        story.add(new Step.Acknowledged(removal.returnedNanos(), removal));
+        story.add(new EventClaim.Acknowledged(removal.returnedNanos(), removal));
         ItemReturn back = new ItemReturn(removal, read.returnedNanos(), story);
         back.find().ifPresent(merge -> {
             story.add(merge);
@@ -30,7 +30,7 @@ public final class ReturnedItemStory {
             story.goBackFrom(merge.message());
         });
         Survivors.tell(Change.of(removal), read, story);
-        story.add(new Step.Seen(read.returnedNanos(), read, item, List.of()));
+        story.add(new EventClaim.Seen(read.returnedNanos(), read, item, List.of()));
         return story.end(
                 removal.invokedNanos(),
                 read.returnedNanos(),

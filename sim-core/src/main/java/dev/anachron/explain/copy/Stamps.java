@@ -119,7 +119,7 @@ final class Stamps {
     static ClockChanged clock(NodeId node, long atNanos, Trace trace) {
         return trace.of(ClockChanged.class)
                 .filter(clock -> clock.node().equals(node) && clock.atNanos() <= atNanos)
-                .reduce((one, later) -> later)
+                .reduce((_, later) -> later)
                 .orElse(new ClockChanged(0, node, ClockLine.TRUE, ClockLine.TRUE, 0));
     }
 }

@@ -3,8 +3,8 @@ package dev.anachron.explain.copy;
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Change;
+import dev.anachron.explain.EventClaim;
 import dev.anachron.explain.ReplicationClaim;
-import dev.anachron.explain.Step;
 import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.explain.evidence.Exchange;
 import dev.anachron.explain.evidence.Reasons;
@@ -69,7 +69,7 @@ record UnnotedLosses(StoryBuilder story) {
                 .map(Span::began)
                 .filter(stop -> stop.node().equals(change.servedBy())
                         && stop.atNanos() < change.invokedNanos())
-                .reduce((one, later) -> later)
+                .reduce((_, later) -> later)
                 .flatMap(stop -> lastChange(change.command().key(), stop.node(), stop.atNanos()));
         return earlier.isPresent() && tellUnsaved(earlier.get(), change.invokedNanos());
     }
@@ -89,8 +89,8 @@ record UnnotedLosses(StoryBuilder story) {
         first.ifPresent(reason -> {
             story.add(new ReplicationClaim.Decided(reason.atNanos(), reason));
             StoryBuilder.last(changes(key, reason.atNanos()).toList(), 2)
-                    .forEach(operation ->
-                            story.add(new Step.Acknowledged(operation.returnedNanos(), operation)));
+                    .forEach(operation -> story.add(
+                            new EventClaim.Acknowledged(operation.returnedNanos(), operation)));
         });
         return first.isPresent();
     }
@@ -138,7 +138,7 @@ record UnnotedLosses(StoryBuilder story) {
     private Optional<Operation> lastChange(String key, NodeId node, long untilNanos) {
         return changes(key, untilNanos)
                 .filter(change -> node.equals(change.servedBy()))
-                .reduce((one, later) -> later);
+                .reduce((_, later) -> later);
     }
 
     private Stream<Operation> changes(String key, long untilNanos) {

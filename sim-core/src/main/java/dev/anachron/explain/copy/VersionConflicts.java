@@ -38,9 +38,9 @@ public record VersionConflicts(StoryBuilder story, Change change) {
         }
     }
 
-    static void tell(Stamp one, Stamp other, StoryBuilder story) {
-        story.add(new ReplicationClaim.Stamped(one.atNanos(), one.comparedWith(other)));
-        story.add(new ReplicationClaim.Stamped(other.atNanos(), other.comparedWith(one)));
+    static void tell(Stamp first, Stamp second, StoryBuilder story) {
+        story.add(new ReplicationClaim.Stamped(first.atNanos(), first.comparedWith(second)));
+        story.add(new ReplicationClaim.Stamped(second.atNanos(), second.comparedWith(first)));
     }
 
     /** If no node has taken the change, tells the version that they kept instead; returns whether it did. */

@@ -10,9 +10,9 @@ import dev.anachron.check.Operations;
 import dev.anachron.check.txn.TransactionNumbers;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.EventClaim;
 import dev.anachron.explain.NodeClaim;
 import dev.anachron.explain.Path;
-import dev.anachron.explain.Step;
 import dev.anachron.explain.builder.MessageEnds;
 import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.explain.evidence.Exchange;
@@ -76,8 +76,8 @@ public final class WorkloadStory {
         long endNanos = operation.returnedNanos();
         if (operation.command() instanceof Command.Read) {
             Exchange exchange = Exchange.of(operation, story.trace());
-            story.add(new Step.Asked(operation.invokedNanos(), operation, server));
-            story.add(new Step.Answered(
+            story.add(new EventClaim.Asked(operation.invokedNanos(), operation, server));
+            story.add(new EventClaim.Answered(
                     exchange.answeredNanos(),
                     operation,
                     server,
@@ -86,11 +86,11 @@ public final class WorkloadStory {
                     item));
         } else if (operation.command() instanceof Command.Transaction) {
             int number = TransactionNumbers.of(story.part).of(operation.id());
-            story.add(new Step.Completed(endNanos, operation, server, number));
+            story.add(new EventClaim.Completed(endNanos, operation, server, number));
         } else if (operation.value().equals(Value.NIL)) {
-            story.add(new Step.Acknowledged(endNanos, operation));
+            story.add(new EventClaim.Acknowledged(endNanos, operation));
         } else {
-            story.add(new Step.Completed(endNanos, operation, server, 0));
+            story.add(new EventClaim.Completed(endNanos, operation, server, 0));
         }
     }
 

@@ -29,14 +29,13 @@ public final class Contents extends SimpleDescriptionVisitor {
 
     /** The entry that a fact stores, decides or executes; null for other facts. */
     public static Fact.@Nullable Append entry(Fact fact) {
-        if (fact instanceof Fact.Accepted accepted) {
-            return new Fact.Append(accepted.proposal(), accepted.value());
-        } else if (fact instanceof Fact.Chosen chosen) {
-            return new Fact.Append(chosen.proposal(), chosen.value());
-        } else if (fact instanceof Fact.Apply apply) {
-            return new Fact.Append(apply.entry(), apply.content());
-        }
-        return fact instanceof Fact.Append append ? append : null;
+        return switch (fact) {
+            case Fact.Accepted accepted -> new Fact.Append(accepted.proposal(), accepted.value());
+            case Fact.Chosen chosen -> new Fact.Append(chosen.proposal(), chosen.value());
+            case Fact.Apply apply -> new Fact.Append(apply.entry(), apply.content());
+            case Fact.Append append -> append;
+            default -> null;
+        };
     }
 
     /** For a fact that has an entry. */
@@ -44,7 +43,7 @@ public final class Contents extends SimpleDescriptionVisitor {
         return Objects.requireNonNull(entry(noted.fact()));
     }
 
-    /** Whether it has the content of an entry, and not for another position. */
+    /** Whether the contents include that of an entry, and not for another position. */
     public boolean has(Fact.Append entry) {
         return parts.stream()
                 .anyMatch(part -> part.content().equals(entry.content())
@@ -52,7 +51,7 @@ public final class Contents extends SimpleDescriptionVisitor {
                                 || part.entry().position() == entry.entry().position()));
     }
 
-    /** The version under which it has this content. */
+    /** The version under which this content appears. */
     public Optional<Version> version(Described content) {
         return parts.stream()
                 .filter(part -> part.content().equals(content))
@@ -60,7 +59,7 @@ public final class Contents extends SimpleDescriptionVisitor {
                 .findFirst();
     }
 
-    /** Its command, if it has exactly one. */
+    /** The command among the contents, if there is exactly one. */
     public Optional<Described> command() {
         List<Described> all = parts.stream()
                 .map(Fact.Append::content)

@@ -83,30 +83,30 @@ public final class EntryPresence implements Copies.Presence {
     @Override
     public void take(Noted noted, ReplicaState state, boolean had) {
         NodeId node = noted.node();
-        if (noted.fact() instanceof Fact.Append append
-                && appended == null
-                && is(append.entry(), append.content())) {
-            appended = noted;
-        } else if (noted.fact() instanceof Fact.Apply apply
-                && apply.entry().position() == entry.position()) {
-            if (is(apply.entry(), apply.content())
-                    || (apply.content().equals(content)
-                            && new Contents(apply.content()).client().isPresent())) {
-                executed.add(node);
-                applied = applied == null ? noted : applied;
-            } else if (inPlace == null && made() != null) {
-                inPlace = noted;
+        switch (noted.fact()) {
+            case Fact.Append append
+            when appended == null && is(append.entry(), append.content()) -> appended = noted;
+            case Fact.Apply apply
+            when apply.entry().position() == entry.position() -> {
+                if (is(apply.entry(), apply.content())
+                        || (apply.content().equals(content)
+                                && new Contents(apply.content()).client().isPresent())) {
+                    executed.add(node);
+                    applied = applied == null ? noted : applied;
+                } else if (inPlace == null && made() != null) {
+                    inPlace = noted;
+                }
             }
-        } else if (noted.fact() instanceof Fact.Truncate truncate
-                && truncate.fromIndex() <= entry.position()) {
-            executed.remove(node);
-        } else if (noted.fact() instanceof Fact.Snapshot snapshot) {
-            take(snapshot, node, had);
-        } else if (noted.fact() instanceof Fact.Recover recover
-                && state.lastEntry().equals(Version.NONE)
-                && recover.lastIndex() >= entry.position()
-                && executedBeforeRestart.contains(node)) {
-            executed.add(node); // a node without a log has saved its state
+            case Fact.Truncate truncate
+            when truncate.fromIndex() <= entry.position() -> executed.remove(node);
+            case Fact.Snapshot snapshot -> take(snapshot, node, had);
+            case Fact.Recover recover
+            when state.lastEntry().equals(Version.NONE)
+                    && recover.lastIndex() >= entry.position()
+                    && executedBeforeRestart.contains(node) -> {
+                executed.add(node); // a node without a log has saved its state
+            }
+            default -> {}
         }
     }
 

@@ -45,18 +45,19 @@ public record Exchange(
             } else if (event.atNanos() < operation.invokedNanos()) {
                 continue;
             }
-            if (event instanceof Sent sent
-                    && sent.from().equals(client)
-                    && sent.to().equals(server)
-                    && completed == null) {
-                requests.add(sent);
-            } else if (event instanceof Noted noted
-                    && noted.node().equals(server)
-                    && noted.fact() instanceof Fact.Served answer
-                    && answer.client().equals(client)) {
-                accounts.add(noted);
-            } else if (event instanceof Completed end && end.operation() == operation.id()) {
-                completed = end;
+            switch (event) {
+                case Sent sent
+                when sent.from().equals(client) && sent.to().equals(server) -> {
+                    if (completed == null) {
+                        requests.add(sent);
+                    }
+                }
+                case Noted noted
+                when noted.node().equals(server)
+                        && noted.fact() instanceof Fact.Served answer
+                        && answer.client().equals(client) -> accounts.add(noted);
+                case Completed end when end.operation() == operation.id() -> completed = end;
+                default -> {}
             }
         }
         // A node may have served several attempts, but the client took only one answer.
@@ -65,12 +66,12 @@ public record Exchange(
                 : answeredNanos(operation, completed, trace);
         Noted served = accounts.stream()
                 .filter(account -> account.atNanos() <= sentNanos)
-                .reduce((one, later) -> later)
+                .reduce((_, later) -> later)
                 .orElse(null);
         long answeredNanos = served == null ? sentNanos : served.atNanos();
         Sent asked = requests.stream()
                 .filter(sent -> sent.atNanos() <= answeredNanos)
-                .reduce((one, later) -> later)
+                .reduce((_, later) -> later)
                 .orElse(null);
         return new Exchange(asked, served, answeredNanos, completed);
     }
@@ -118,7 +119,7 @@ public record Exchange(
                         .map(message -> message instanceof Response.Done done
                                 ? done.context()
                                 : VersionVector.NONE)
-                        .reduce(VersionVector.NONE, (one, later) -> later);
+                        .reduce(VersionVector.NONE, (_, later) -> later);
     }
 
     /** What the replicas answered that the node had asked. */

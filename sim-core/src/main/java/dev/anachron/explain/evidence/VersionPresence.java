@@ -54,7 +54,7 @@ public final class VersionPresence implements Copies.Presence {
                 .takeWhile(noted -> told == null || noted.atNanos() <= told.returnedNanos())
                 .filter(noted -> noted.fact() instanceof Fact.Written written
                         && written.version().equals(change.version()))
-                .reduce((one, later) -> told == null ? one : later)
+                .reduce((earlier, later) -> told == null ? earlier : later)
                 .orElse(null);
     }
 
@@ -91,8 +91,8 @@ public final class VersionPresence implements Copies.Presence {
             // A starting node goes through the versions on its disk, and keeps only the last.
             if (noted.cause() == TraceEvent.NO_INPUT) {
                 older.keySet()
-                        .removeIf(one -> one.node().equals(noted.node())
-                                && one.atNanos() == noted.atNanos());
+                        .removeIf(earlier -> earlier.node().equals(noted.node())
+                                && earlier.atNanos() == noted.atNanos());
             }
             if (had && merges() && noted.cause() != TraceEvent.NO_INPUT) {
                 merged.computeIfAbsent(noted.node(), _ -> new TreeSet<>()).add(version);

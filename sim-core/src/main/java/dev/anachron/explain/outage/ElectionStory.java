@@ -41,7 +41,7 @@ public record ElectionStory(StoryBuilder story, Interval time) {
                 changes.add(change);
             }
         }
-        story.tellDriftingClocks();
+        story.faults().driftingClocks().forEach(story::add);
         return story.end(
                 time.fromNanos(),
                 story.latestNanos(0),
@@ -143,7 +143,8 @@ public record ElectionStory(StoryBuilder story, Interval time) {
                         .mapToLong(Delivered::atNanos)
                         .reduce(Math.min(led.fromNanos(), fired.atNanos()), Math::max),
                 fired.atNanos());
-        // Its last message came from a node that led no more, or a restart has set its timer anew.
+        // The silence explains no timeout if the last message came from a node that led no more,
+        // or if a restart has set the follower's timer anew.
         if (story.timeline().roles().stream()
                         .anyMatch(role -> role.node().equals(led.node())
                                 && role.fromNanos() >= led.toNanos()

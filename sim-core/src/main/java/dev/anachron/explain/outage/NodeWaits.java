@@ -98,8 +98,8 @@ record NodeWaits(StoryBuilder story) {
 
     private Optional<RollCall> rollCallUpToAnswer(Wait wait, List<Reason> reasons) {
         return Optional.of(upToAnswer(wait))
-                .filter(one -> one.time.nanos() > 0)
-                .flatMap(one -> rollCall(one, reasons));
+                .filter(shortened -> shortened.time.nanos() > 0)
+                .flatMap(shortened -> rollCall(shortened, reasons));
     }
 
     private void add(@Nullable Reason reason, long untilNanos, Interval stretch, List<Wait> waits) {
@@ -162,7 +162,8 @@ record NodeWaits(StoryBuilder story) {
                 && peers.stream()
                         .allMatch(peer -> peer.fate() == ReplyStatus.RECEIVED
                                 || peer.fate() == ReplyStatus.SILENT)) {
-            peers = List.of(); // they may have been replies, which need no answer
+            // The messages may have been replies, which need no answer.
+            peers = List.of();
         }
         long obstacles = peers.stream().filter(Peer::isObstacle).count();
         long possible = earlier.size()

@@ -89,7 +89,7 @@ public record OutageStory(
         tellGivingUp();
         SessionSteps.between(story.part, time.fromNanos(), time.toNanos(), client)
                 .forEach(story::add);
-        story.tellDriftingClocks();
+        story.faults().driftingClocks().forEach(story::add);
         // Retries keep a queue long after the fault that began it.
         List<Claim> claims = story.end(
                 queued && story.told().has(Path.Queue.class) ? 0 : time.fromNanos(),
@@ -123,7 +123,7 @@ public record OutageStory(
                 .filter(wait -> 4 * wait.nanos() > 5 * time.nanos());
     }
 
-    /** Those of the outage's kind and keys, on all connections of the client. */
+    /** The requests of the outage's kind and keys, on all connections of the client. */
     private Stream<Operation> requests() {
         return story.part.byClient().getOrDefault(client.owner(), List.of()).stream()
                 .filter(request -> kind.has(request)
@@ -192,8 +192,9 @@ public record OutageStory(
                             .add(stretch));
         }
         return told.values().stream()
-                .sorted(Comparator.comparingLong(alike ->
-                        -alike.stream().mapToLong(one -> one.time().nanos()).sum()))
+                .sorted(Comparator.comparingLong(alike -> -alike.stream()
+                        .mapToLong(stretch -> stretch.time().nanos())
+                        .sum()))
                 .limit(STRETCHES_AT_MOST)
                 .map(alike -> alike.getFirst())
                 .toList();
@@ -295,19 +296,29 @@ public record OutageStory(
         for (TraceEvent event : story.trace().events()) {
             if (event.atNanos() > time.toNanos()) {
                 break;
-            } else if (event instanceof Noted noted && noted.fact() instanceof Fact.Role role) {
-                if (role.stands()) {
-                    candidates.add(noted.node());
-                    bid = noted;
-                } else {
-                    candidates.remove(noted.node());
+            }
+            switch (event) {
+                case Noted noted
+                when noted.fact() instanceof Fact.Role role -> {
+                    if (role.stands()) {
+                        candidates.add(noted.node());
+                        bid = noted;
+                    } else {
+                        candidates.remove(noted.node());
+                    }
                 }
-            } else if (event instanceof Sent sent
-                    && (candidates.contains(sent.from())
-                            || (bid != null && bid.cause() == sent.cause()))) {
-                underWay.add(sent.id());
-            } else if (event instanceof Delivered got && underWay.remove(got.id())) {
-                inputs.add(got.number());
+                case Sent sent -> {
+                    if (candidates.contains(sent.from())
+                            || (bid != null && bid.cause() == sent.cause())) {
+                        underWay.add(sent.id());
+                    }
+                }
+                case Delivered got -> {
+                    if (underWay.remove(got.id())) {
+                        inputs.add(got.number());
+                    }
+                }
+                default -> {}
             }
         }
         return inputs;

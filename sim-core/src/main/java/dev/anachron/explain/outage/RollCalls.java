@@ -182,7 +182,11 @@ final class RollCalls {
         return peers(sent -> false);
     }
 
-    /** The same, given the messages other than requests to which no earlier message can be the answer. */
+    /**
+     * Each peer with the message that came furthest, unless only a needless repetition failed.
+     *
+     * @param isNew selects the messages, other than requests, to which no earlier message can be the answer
+     */
     List<Peer> peers(Predicate<Sent> isNew) {
         Map<Integer, String> refusals = new TreeMap<>();
         long lastNanos = calls.stream()
@@ -198,7 +202,7 @@ final class RollCalls {
         calls.forEach(call -> peers.merge(
                 call.sent.to(),
                 peer(call, refusals, isNew.test(call.sent)),
-                (one, later) -> saysMore(later, one) ? later : one));
+                (earlier, later) -> saysMore(later, earlier) ? later : earlier));
         return peers.values().stream()
                 .filter(peer ->
                         !peer.isObstacle() || !repeated.contains(peer.message().id()))
@@ -206,7 +210,7 @@ final class RollCalls {
     }
 
     private static boolean saysMore(Peer later, Peer first) {
-        // That a client's retry got through does not show why it was needed.
+        // A client's retry that got through does not show why the retry was needed.
         boolean retry = List.of(ReplyStatus.SILENT, ReplyStatus.RECEIVED, ReplyStatus.ANSWERED)
                         .contains(later.fate())
                 && first.fate() != ReplyStatus.LATE
@@ -250,7 +254,7 @@ final class RollCalls {
                                 || (fate == ReplyStatus.DOWN
                                         && disturbance.effect() == Disturbance.Effect.LOST)
                         ? null
-                        : story.strike(disturbance.fault()),
+                        : story.faults().strike(disturbance.fault()),
                 refused || fate == ReplyStatus.LATE ? why : "",
                 refused ? answer : null,
                 fate == ReplyStatus.LATE ? call.delay : null,

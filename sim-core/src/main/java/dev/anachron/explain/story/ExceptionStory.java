@@ -1,8 +1,8 @@
 package dev.anachron.explain.story;
 
 import dev.anachron.explain.Claim;
+import dev.anachron.explain.EventClaim;
 import dev.anachron.explain.NodeClaim;
-import dev.anachron.explain.Step;
 import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.NodeException;
@@ -23,12 +23,12 @@ final class ExceptionStory {
                 .of(Input.class)
                 .filter(input ->
                         input.process().equals(thrown.node()) && input.atNanos() == endNanos)
-                .reduce((one, later) -> later)
+                .reduce((_, later) -> later)
                 .ifPresent(story::goBackFrom);
         story.add(new NodeClaim.Threw(endNanos, thrown));
         // The crash is also in the trace as a fault, with the same sentence.
         return story.end(facts.isEmpty() ? 0 : facts.getFirst().atNanos(), endNanos, null).stream()
-                .filter(claim -> !(claim instanceof Step.Fault fault
+                .filter(claim -> !(claim instanceof EventClaim.Fault fault
                         && fault.event().description().type() == FaultType.EXCEPTION))
                 .toList();
     }

@@ -10,8 +10,8 @@ import dev.anachron.check.Violations;
 import dev.anachron.check.coordination.Wakings;
 import dev.anachron.check.lock.MutualExclusion;
 import dev.anachron.explain.Claim;
+import dev.anachron.explain.EventClaim;
 import dev.anachron.explain.NodeClaim;
-import dev.anachron.explain.Step;
 import dev.anachron.explain.builder.FactStory;
 import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.explain.coordination.LockStory;
@@ -20,6 +20,7 @@ import dev.anachron.explain.coordination.SessionStory;
 import dev.anachron.explain.coordination.WatchStory;
 import dev.anachron.explain.copy.ChangesStory;
 import dev.anachron.explain.copy.DivergenceStory;
+import dev.anachron.explain.copy.DoubleClaimStory;
 import dev.anachron.explain.copy.EmptyReadStory;
 import dev.anachron.explain.copy.ForeignMarkers;
 import dev.anachron.explain.copy.LateWriteStory;
@@ -71,39 +72,49 @@ public final class Explanation {
     }
 
     private static List<Claim> of(Violation violation, Dossier run, StoryBuilder story) {
-        if (violation instanceof Violation.WrongAnswer wrong) {
-            ForeignMarkers.of(wrong.answer(), run).ifPresent(story::add);
-            return ReadStory.of(wrong, story);
-        } else if (violation instanceof Violation.LostWrite lost) {
-            return lost.write().command() instanceof Command.Transaction
-                    ? TransactionStory.of(List.of(lost.write()), story)
-                    : LossStory.of(Change.of(lost.write()), story);
-        } else if (violation instanceof Violation.LostEntry lost) {
-            return LossStory.of(new Change(lost.entry(), null, null), story);
-        } else if (violation instanceof Violation.Divergence reads) {
-            return DivergenceStory.of(reads.first(), reads.other(), story);
-        } else if (violation instanceof Violation.ReturnedItem back) {
-            return ReturnedItemStory.of(back.removal(), back.read(), story);
-        } else if (violation instanceof Violation.LateWrite late) {
-            return LateWriteStory.of(late.write(), late.missed(), late.found(), story);
-        } else if (violation instanceof Violation.Conflict conflict) {
-            return ofConflict(conflict, run, story);
-        } else if (violation instanceof Violation.BrokenInvariant broken) {
-            return isAboutSessions(broken, run)
-                    ? SessionStory.of(broken.facts(), story)
-                    : ofFacts(broken.facts(), story);
-        } else if (violation instanceof Violation.BrokenStep broken) {
-            return FactStory.of(broken, story);
-        } else if (run.trace().events().isEmpty()) {
-            return List.of();
-        } else if (violation instanceof Violation.Outage outage) {
-            return new OutageStory(
-                            story, outage.client(), outage.time(), outage.kind(), outage.replicas())
-                    .tell();
-        } else if (violation instanceof Violation.Elections elections) {
-            return new ElectionStory(story, elections.time()).tell();
-        }
-        return switch ((Violation.Plain) violation) {
+        return switch (violation) {
+            case Violation.WrongAnswer wrong -> {
+                ForeignMarkers.of(wrong.answer(), run).ifPresent(story::add);
+                yield ReadStory.of(wrong, story);
+            }
+            case Violation.LostWrite lost ->
+                lost.write().command() instanceof Command.Transaction
+                        ? TransactionStory.of(List.of(lost.write()), story)
+                        : LossStory.of(Change.of(lost.write()), story);
+            case Violation.LostEntry lost ->
+                LossStory.of(new Change(lost.entry(), null, null), story);
+            case Violation.Divergence reads ->
+                DivergenceStory.of(reads.first(), reads.other(), story);
+            case Violation.ReturnedItem back ->
+                ReturnedItemStory.of(back.removal(), back.read(), story);
+            case Violation.LateWrite late ->
+                LateWriteStory.of(late.write(), late.missed(), late.found(), story);
+            case Violation.Conflict conflict -> ofConflict(conflict, run, story);
+            case Violation.BrokenInvariant broken ->
+                isAboutSessions(broken, run)
+                        ? SessionStory.of(broken.facts(), story)
+                        : ofFacts(broken.facts(), story);
+            case Violation.BrokenStep broken -> FactStory.of(broken, story);
+            case Violation.Outage _, Violation.Elections _, Violation.Plain _, Violation.Exceeded _
+            when run.trace().events().isEmpty() -> List.of();
+            case Violation.Outage outage ->
+                new OutageStory(
+                                story,
+                                outage.client(),
+                                outage.time(),
+                                outage.kind(),
+                                outage.replicas())
+                        .tell();
+            case Violation.Elections elections -> new ElectionStory(story, elections.time()).tell();
+            case Violation.Plain plain -> ofPlain(plain, run, story);
+            case Violation.Exceeded exceeded ->
+                throw new IllegalArgumentException(
+                        "A story needs an example of " + exceeded.measure());
+        };
+    }
+
+    private static List<Claim> ofPlain(Violation.Plain violation, Dossier run, StoryBuilder story) {
+        return switch (violation) {
             case STORM -> StormStory.of(story);
             case EXCEPTION ->
                 ExceptionStory.of(run.trace().aftermath().exceptions().getFirst(), story);
@@ -128,7 +139,7 @@ public final class Explanation {
                         () -> ChangesStory.of(all, story));
             case DOUBLE_CLAIM ->
                 or(
-                        ChangesStory.ofDoubleClaim(all, story),
+                        DoubleClaimStory.of(all, story),
                         () -> of(ProofRoles.among(all, run), run, story));
             case EMPTY_READS -> EmptyReadStory.of(all, story);
             case UNLOCKED_WRITE -> LockStory.of(last, story);
@@ -172,10 +183,10 @@ public final class Explanation {
             run.trace()
                     .of(FaultChanged.class)
                     .filter(fault -> fault.description().type() == FaultType.PARTITION)
-                    .forEach(fault -> steps.add(new Step.Fault(fault.atNanos(), fault)));
+                    .forEach(fault -> steps.add(new EventClaim.Fault(fault.atNanos(), fault)));
             run.trace()
                     .of(ProcessChanged.class)
-                    .forEach(change -> steps.add(new Step.Processes(
+                    .forEach(change -> steps.add(new EventClaim.Processes(
                             change.atNanos(),
                             change.change(),
                             List.of(change.node()),

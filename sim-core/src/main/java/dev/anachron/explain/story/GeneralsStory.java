@@ -3,8 +3,8 @@ package dev.anachron.explain.story;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.OralMessage;
 import dev.anachron.explain.Claim;
+import dev.anachron.explain.EventClaim;
 import dev.anachron.explain.GeneralsClaim;
-import dev.anachron.explain.Step;
 import dev.anachron.explain.builder.FactStory;
 import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.spi.Fact;
@@ -34,10 +34,10 @@ final class GeneralsStory {
         this.story = story;
         this.instance = instance;
         for (TraceEvent event : story.trace().events()) {
-            if (event instanceof Sent one && concerns(one.message())) {
-                sent.add(one);
-            } else if (event instanceof Delivered one && concerns(one.message())) {
-                delivered.add(one);
+            if (event instanceof Sent letter && concerns(letter.message())) {
+                sent.add(letter);
+            } else if (event instanceof Delivered letter && concerns(letter.message())) {
+                delivered.add(letter);
             }
         }
     }
@@ -77,7 +77,7 @@ final class GeneralsStory {
         for (Noted decision : decisions) {
             story.add(
                     decision.node().equals(commander)
-                            ? new Step.Stated(decision.atNanos(), decision)
+                            ? new EventClaim.Stated(decision.atNanos(), decision)
                             : decided(decision));
         }
         return story.end(sent.getFirst().atNanos(), endNanos, FactStory.conclusion(decisions));
@@ -126,11 +126,11 @@ final class GeneralsStory {
     private Claim decided(Noted decision) {
         Map<NodeId, Delivered> bySender = new TreeMap<>();
         boolean deeper = false;
-        for (Delivered one : delivered) {
-            if (one.to().equals(decision.node()) && path(one.message()).size() <= 2) {
-                bySender.putIfAbsent(one.from(), one);
-            } else if (one.to().equals(decision.node())) {
-                deeper |= one.number() < decision.cause();
+        for (Delivered letter : delivered) {
+            if (letter.to().equals(decision.node()) && path(letter.message()).size() <= 2) {
+                bySender.putIfAbsent(letter.from(), letter);
+            } else if (letter.to().equals(decision.node())) {
+                deeper |= letter.number() < decision.cause();
             }
         }
         List<Delivered> reports = bySender.values().stream()

@@ -49,7 +49,7 @@ final class LagStory {
                 .filter(reason -> reason.kind() == Reason.Kind.REFUSES
                         && reason.node().equals(behind.node())
                         && story.part.shard().nodes().contains(reason.party()))
-                .reduce((one, later) -> later)
+                .reduce((_, later) -> later)
                 .ifPresent(reason -> story.add(new NodeClaim.Refusal(reason.atNanos(), reason)));
         story.add(new NodeClaim.Lagging(
                 endNanos, behind.node(), behind.entry(), behind.sinceNanos()));

@@ -5,8 +5,8 @@ import dev.anachron.base.Shards;
 import dev.anachron.check.Dossier;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.ConsensusClaim;
+import dev.anachron.explain.EventClaim;
 import dev.anachron.explain.ReplicationClaim;
-import dev.anachron.explain.Step;
 import dev.anachron.trace.RoleSpan;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
@@ -26,8 +26,8 @@ record LeaderAtFault(List<Claim> story, Claim fault, Dossier run) {
     }
 
     private static boolean beginsFault(Claim step) {
-        return (step instanceof Step.Fault fault && fault.event().began())
-                || (step instanceof Step.Processes some
+        return (step instanceof EventClaim.Fault fault && fault.event().began())
+                || (step instanceof EventClaim.Processes some
                         && (some.change() == ProcessChanged.Change.CRASHED
                                 || some.change() == ProcessChanged.Change.PAUSED));
     }
@@ -41,7 +41,8 @@ record LeaderAtFault(List<Claim> story, Claim fault, Dossier run) {
                 .findFirst()
                 .map(RoleSpan::began)
                 .filter(role -> story.stream().noneMatch(step -> tells(step, role)))
-                .ifPresent(role -> story.add(story.indexOf(fault), new Step.Led(atNanos, role)));
+                .ifPresent(
+                        role -> story.add(story.indexOf(fault), new EventClaim.Led(atNanos, role)));
     }
 
     /** The leaderships of the same shard in later epochs, and those of other nodes in the same one. */
@@ -65,10 +66,11 @@ record LeaderAtFault(List<Claim> story, Claim fault, Dossier run) {
     }
 
     private static boolean isAbout(Claim step, NodeId node) {
-        return (step instanceof Step.Fault fault
+        return (step instanceof EventClaim.Fault fault
                         && fault.event().description().parties().contains(node))
-                || (step instanceof Step.Processes some && some.nodes().contains(node))
-                || (step instanceof Step.Answered answered && answered.server().equals(node))
+                || (step instanceof EventClaim.Processes some && some.nodes().contains(node))
+                || (step instanceof EventClaim.Answered answered
+                        && answered.server().equals(node))
                 || (step instanceof ReplicationClaim.Executed executed
                         && executed.node().equals(node))
                 || (step instanceof ReplicationClaim.Made made
@@ -76,7 +78,7 @@ record LeaderAtFault(List<Claim> story, Claim fault, Dossier run) {
     }
 
     private static boolean tells(Claim step, Noted role) {
-        return (step instanceof Step.Stated stated && stated.noted().equals(role))
+        return (step instanceof EventClaim.Stated stated && stated.noted().equals(role))
                 || (step instanceof ConsensusClaim.Elected elected
                         && elected.noted().equals(role));
     }

@@ -7,6 +7,7 @@ import dev.anachron.explain.Claims;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.ConsensusClaim;
 import dev.anachron.explain.CoordinationClaim;
+import dev.anachron.explain.EventClaim;
 import dev.anachron.explain.HeldVersion;
 import dev.anachron.explain.NodeClaim;
 import dev.anachron.explain.OutageClaim;
@@ -14,7 +15,6 @@ import dev.anachron.explain.Path;
 import dev.anachron.explain.ReplicationClaim;
 import dev.anachron.explain.RollCall;
 import dev.anachron.explain.ShortAnswer;
-import dev.anachron.explain.Step;
 import dev.anachron.explain.TransactionClaim;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.TraceEvent.Noted;
@@ -47,8 +47,8 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
             ReplicationClaim.Decided.class,
             ReplicationClaim.Replaced.class,
             ReplicationClaim.Gone.class,
-            Step.SentUnderLock.class,
-            Step.Belated.class,
+            EventClaim.SentUnderLock.class,
+            EventClaim.Belated.class,
             Path.Stopped.class,
             Path.Leaderless.class,
             OutageClaim.Unheard.class,
@@ -111,25 +111,26 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
 
     /** A mechanism that takes two sentences also has a wording in one. */
     private List<Cause> wordings(Claim mechanism) {
-        if (mechanism instanceof ReplicationClaim.Overlap sets) {
-            return disjointQuorums(sets);
-        } else if (mechanism instanceof ReplicationClaim.Outnumbered lost) {
-            return outnumbered(lost);
-        } else if (mechanism instanceof ReplicationClaim.Merged merged) {
-            return inTwoSentences(
-                    mechanism,
-                    (merged.replaced() ? "Another node's copy" : "A merge")
-                            + " brought a removed item back.");
-        } else if (mechanism instanceof CoordinationClaim.NotDeleted) {
-            return inTwoSentences(mechanism, "The node of a released lock stayed in the queue.");
-        }
-        String text = of(mechanism);
-        return text.isEmpty()
-                ? List.of()
-                : List.of(
-                        mechanism instanceof ReplicationClaim.Rule
-                                ? Cause.design(text)
-                                : Cause.event(text));
+        return switch (mechanism) {
+            case ReplicationClaim.Overlap sets -> disjointQuorums(sets);
+            case ReplicationClaim.Outnumbered lost -> outnumbered(lost);
+            case ReplicationClaim.Merged merged ->
+                inTwoSentences(
+                        mechanism,
+                        (merged.replaced() ? "Another node's copy" : "A merge")
+                                + " brought a removed item back.");
+            case CoordinationClaim.NotDeleted _ ->
+                inTwoSentences(mechanism, "The node of a released lock stayed in the queue.");
+            default -> {
+                String text = of(mechanism);
+                yield text.isEmpty()
+                        ? List.of()
+                        : List.of(
+                                mechanism instanceof ReplicationClaim.Rule
+                                        ? Cause.design(text)
+                                        : Cause.event(text));
+            }
+        };
     }
 
     private List<Cause> inTwoSentences(Claim claim, String summary) {
@@ -177,50 +178,51 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
 
     /** The node of a claim from which a fault kept the news. */
     private Optional<NodeId> uninformed(Claim claim) {
-        List<NodeId> nodes = List.of();
-        if (claim instanceof Step.Unaware unaware) {
-            nodes = List.of(unaware.own().node());
-        } else if (claim instanceof ReplicationClaim.Behind behind) {
-            nodes = List.of(behind.node());
-        } else if (claim instanceof ReplicationClaim.Lacked lacked) {
-            nodes = List.of(lacked.node());
-        } else if (claim instanceof ReplicationClaim.Overlap sets) {
-            nodes = HeldVersion.nodes(sets.read().replicas());
-        } else if (claim instanceof Step.Disturbed woken && woken.next() != null) {
-            nodes = List.of(woken.message().to());
-        }
+        List<NodeId> nodes = switch (claim) {
+            case EventClaim.Unaware unaware -> List.of(unaware.own().node());
+            case ReplicationClaim.Behind behind -> List.of(behind.node());
+            case ReplicationClaim.Lacked lacked -> List.of(lacked.node());
+            case ReplicationClaim.Overlap sets -> HeldVersion.nodes(sets.read().replicas());
+            case EventClaim.Disturbed woken
+            when woken.next() != null -> List.of(woken.message().to());
+            default -> List.of();
+        };
         return nodes.stream().filter(node -> !effects(node, "").isEmpty()).findFirst();
     }
 
     /** The text is empty if the claim has no short sentence. */
     private String of(Claim claim) {
-        if (claim instanceof Step.Unaware unaware) {
-            NodeId node = unaware.own().node();
-            return after(node, onlyLink(node), "still believed that it was the leader");
-        } else if (claim instanceof ReplicationClaim.Behind behind) {
-            return after(
-                    behind.node(),
-                    "answered before it had " + (behind.logged() ? "applied" : "stored")
-                            + " the write");
-        } else if (claim instanceof ReplicationClaim.Lacked lacked) {
-            return after(lacked.node(), "answered from a copy that lacked the write");
-        } else if (claim instanceof Step.Disturbed woken && woken.next() != null) {
-            return after(
-                    woken.message().to().owner(),
-                    "handled " + woken.message().from().owner() + "'s message before "
-                            + woken.next().from() + "'s");
-        } else if (claim instanceof ReplicationClaim.ElectedWithout elected) {
-            return elected.node() + " became the leader without having every write.";
-        } else if (claim instanceof ConsensusClaim.Forgot forgot && forgot.wasInProcess()) {
-            return forgot.noted().node() + " crashed while it had data only in memory.";
-        } else if (claim instanceof RollCall call) {
-            return missingPeers(call);
-        } else if (claim instanceof TransactionClaim.Deadlock) {
-            return "Transactions waited for each other's locks in a deadlock.";
-        }
-        return isQuoted(claim)
-                ? narrator.words(claim)
-                : SUMMARIES.getOrDefault(claim.getClass(), "");
+        return switch (claim) {
+            case EventClaim.Unaware unaware -> {
+                NodeId node = unaware.own().node();
+                yield after(node, onlyLink(node), "still believed that it was the leader");
+            }
+            case ReplicationClaim.Behind behind ->
+                after(
+                        behind.node(),
+                        "answered before it had " + (behind.logged() ? "applied" : "stored")
+                                + " the write");
+            case ReplicationClaim.Lacked lacked ->
+                after(lacked.node(), "answered from a copy that lacked the write");
+            case EventClaim.Disturbed woken
+            when woken.next() != null ->
+                after(
+                        woken.message().to().owner(),
+                        "handled " + woken.message().from().owner() + "'s message before "
+                                + woken.next().from() + "'s");
+            case ReplicationClaim.ElectedWithout elected ->
+                elected.node() + " became the leader without having every write.";
+            case ConsensusClaim.Forgot forgot
+            when forgot.wasInProcess() ->
+                forgot.noted().node() + " crashed while it had data only in memory.";
+            case RollCall call -> missingPeers(call);
+            case TransactionClaim.Deadlock _ ->
+                "Transactions waited for each other's locks in a deadlock.";
+            default ->
+                isQuoted(claim)
+                        ? narrator.words(claim)
+                        : SUMMARIES.getOrDefault(claim.getClass(), "");
+        };
     }
 
     private static boolean isQuoted(Claim claim) {
@@ -229,14 +231,14 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
 
     /** Names the other end if a partition cut only one link of a node. */
     private String onlyLink(NodeId node) {
-        return story.all(Step.Fault.class)
+        return story.all(EventClaim.Fault.class)
                 .map(fault -> fault.event().description())
                 .filter(fault -> fault.type() == FaultType.PARTITION
                         && fault.parties().size() == 2
                         && fault.parties().contains(node))
                 .flatMap(fault -> fault.parties().stream())
                 .filter(other ->
-                        !other.equals(node) && story.all(Step.Fault.class).count() == 1)
+                        !other.equals(node) && story.all(EventClaim.Fault.class).count() == 1)
                 .findFirst()
                 .map(other -> " from " + other)
                 .orElse("");
@@ -261,7 +263,7 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
     }
 
     private String effects(NodeId node, String cutFrom) {
-        Stream<FaultType> stops = story.all(Step.Processes.class)
+        Stream<FaultType> stops = story.all(EventClaim.Processes.class)
                 .filter(processes -> processes.nodes().contains(node)
                         && processes.change() == ProcessChanged.Change.PAUSED)
                 .flatMap(processes -> Stream.of(FaultType.PAUSE, FaultType.GARBAGE_COLLECTION));
@@ -272,7 +274,7 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
         return Stream.concat(stops, links)
                 .filter(blamed)
                 .map(fault -> effect(fault, cutFrom))
-                .filter(one -> !one.isEmpty())
+                .filter(phrase -> !phrase.isEmpty())
                 .distinct()
                 .collect(Collectors.joining(" and "));
     }

@@ -8,7 +8,6 @@ import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.check.invariant.Roles;
 import dev.anachron.check.lock.FencedWrites;
-import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
@@ -19,15 +18,12 @@ import java.util.List;
 /** The sentences with which stories end. */
 record ConclusionSentences(Notation say) {
     String of(Conclusion conclusion) {
-        if (conclusion instanceof Claim.OfOperation one) {
-            return ofOperation(conclusion, one.operation());
-
-        } else if (conclusion instanceof Conclusion.Lost lost) {
-            return lost(lost);
-        } else if (conclusion instanceof Conclusion.Stormed stormed) {
-            return stormed(stormed);
-        }
-        return broken(((Conclusion.Broken) conclusion).facts()) + ".";
+        return switch (conclusion) {
+            case Conclusion.AboutOperation about -> ofOperation(about);
+            case Conclusion.Lost lost -> lost(lost);
+            case Conclusion.Stormed stormed -> stormed(stormed);
+            case Conclusion.Broken broken -> broken(broken.facts()) + ".";
+        };
     }
 
     private static String stormed(Conclusion.Stormed stormed) {
@@ -80,84 +76,87 @@ record ConclusionSentences(Notation say) {
                 + say.name(write.client()) + ", but " + end + ".";
     }
 
-    private String ofOperation(Conclusion conclusion, Operation operation) {
+    private String ofOperation(Conclusion.AboutOperation conclusion) {
+        Operation operation = conclusion.operation();
         String client = say.name(operation.client());
         String key = operation.command().key();
         boolean found = !operation.value().equals(Value.NIL);
-        if (conclusion instanceof Conclusion.Stale stale) {
-            return client + " got "
-                    + (operation.isRead()
-                            ? "a stale read: "
-                            : "an answer that ignored an earlier change: ")
-                    + say.change(stale.change()) + " had been "
-                    + (stale.acknowledged() ? "acknowledged" : "committed")
-                    + " before the " + (operation.isRead() ? "read" : "operation") + " began.";
-        } else if (conclusion instanceof Conclusion.WentBack back) {
-            return client + wentBack(back, operation, back.before()) + ".";
-        } else if (conclusion instanceof Conclusion.TookEffectLate late) {
-            return CommandWords.named(operation.command()) + " appeared after " + client
-                    + " had given up, and after " + say.name(late.missed().client())
-                    + " had not found it.";
-        } else if (conclusion instanceof Conclusion.Diverged diverged) {
-            return "the replicas still disagreed about " + key
-                    + ", in reads that began at least " + SimTime.length(diverged.quietNanos())
-                    + " after its last change.";
-        } else if (conclusion instanceof Conclusion.DoneAgain again) {
-            return say.own(operation) + " took effect " + Counts.times(again.count()) + ".";
-        } else if (conclusion instanceof Conclusion.BothTook both) {
-            return say.names(List.of(both.other().client(), operation.client())) + " both took "
-                    + key + ": " + "checking and writing were two steps, and "
-                    + say.name(both.look().client()) + " looked before "
-                    + say.name(both.other().client()) + "'s write was done.";
-        } else if (conclusion instanceof Conclusion.Apart apart) {
-            return say.own(apart.other()) + " and "
-                    + say.beside(
-                            apart.other().client(),
-                            apart.other().command(),
-                            operation.client(),
-                            operation.command())
-                    + " were each answered by a node that did not have the other.";
-        } else if (conclusion instanceof Conclusion.ShortSum sum) {
-            return client + " read " + Notation.answer(operation, null) + ", although additions of "
-                    + sum.least() + " in all had been acknowledged.";
-        } else if (conclusion instanceof Conclusion.Altered) {
-            return client + " was told " + Notation.answer(operation, null)
-                    + " by an altered message.";
-        } else if (conclusion instanceof Conclusion.Unwritten) {
-            return client + " was told " + Notation.answer(operation, null)
-                    + ", which no client had ever written.";
-        } else if (conclusion instanceof Conclusion.Unexplained) {
-            if (operation.value() instanceof Value.Siblings siblings) {
-                return client + " got " + siblings.values().size() + " values of " + key
-                        + ", where a single copy would have one.";
+        return switch (conclusion) {
+            case Conclusion.Stale stale ->
+                client + " got "
+                        + (operation.isRead()
+                                ? "a stale read: "
+                                : "an answer that ignored an earlier change: ")
+                        + say.change(stale.change()) + " had been "
+                        + (stale.acknowledged() ? "acknowledged" : "committed")
+                        + " before the " + (operation.isRead() ? "read" : "operation") + " began.";
+            case Conclusion.WentBack back ->
+                client + wentBack(back, operation, back.before()) + ".";
+            case Conclusion.TookEffectLate late ->
+                CommandWords.named(operation.command()) + " appeared after " + client
+                        + " had given up, and after " + say.name(late.missed().client())
+                        + " had not found it.";
+            case Conclusion.Diverged diverged ->
+                "the replicas still disagreed about " + key
+                        + ", in reads that began at least " + SimTime.length(diverged.quietNanos())
+                        + " after its last change.";
+            case Conclusion.DoneAgain again ->
+                say.own(operation) + " took effect " + Counts.times(again.count()) + ".";
+            case Conclusion.BothTook both ->
+                say.names(List.of(both.other().client(), operation.client())) + " both took "
+                        + key + ": " + "checking and writing were two steps, and "
+                        + say.name(both.look().client()) + " looked before "
+                        + say.name(both.other().client()) + "'s write was done.";
+            case Conclusion.Apart apart ->
+                say.own(apart.other()) + " and "
+                        + say.beside(
+                                apart.other().client(),
+                                apart.other().command(),
+                                operation.client(),
+                                operation.command())
+                        + " were each answered by a node that did not have the other.";
+            case Conclusion.ShortSum sum ->
+                client + " read " + Notation.answer(operation, null) + ", although additions of "
+                        + sum.least() + " in all had been acknowledged.";
+            case Conclusion.Altered _ ->
+                client + " was told " + Notation.answer(operation, null)
+                        + " by an altered message.";
+            case Conclusion.Unwritten _ ->
+                client + " was told " + Notation.answer(operation, null)
+                        + ", which no client had ever written.";
+            case Conclusion.Unexplained _ -> {
+                if (operation.value() instanceof Value.Siblings siblings) {
+                    yield client + " got " + siblings.values().size() + " values of " + key
+                            + ", where a single copy would have one.";
+                }
+                yield client + " was told "
+                        + (!operation.isRead()
+                                ? CommandWords.of(operation.command()) + " → "
+                                        + Value.brief(operation.value())
+                                : found
+                                        ? Notation.answer(operation, null)
+                                        : "that " + key + " had no value")
+                        + ", which does not fit the other answers.";
             }
-            return client + " was told "
-                    + (!operation.isRead()
-                            ? CommandWords.of(operation.command()) + " → "
-                                    + Value.brief(operation.value())
-                            : found
-                                    ? Notation.answer(operation, null)
-                                    : "that " + key + " had no value")
-                    + ", which does not fit the other answers.";
-        } else if (conclusion instanceof Conclusion.Empty empty) {
-            return client + " found no " + key + ": "
-                    + say.name(empty.deletion().client()) + " had deleted it.";
-        } else if (conclusion instanceof Conclusion.Returned returned) {
-            return returned.item().text() + " came back: "
-                    + say.name(returned.removal().client())
-                    + " had removed it, and no client added it again.";
-        } else if (conclusion instanceof Conclusion.SharedLock shared) {
-            return sharedLock(shared, client);
-        } else if (conclusion instanceof Conclusion.Furthest furthest) {
-            return "The furthest that a read went back: after "
-                    + Value.brief(furthest.before().value()) + ", " + client + " read "
-                    + Notation.answer(operation, null) + ".";
-        }
-        Conclusion.Stalest stalest = (Conclusion.Stalest) conclusion;
-        return "The stalest of " + stalest.count() + " stale reads" + say.inWholeRun() + ": "
-                + client + " got "
-                + (found ? Notation.answer(operation, null) : "no value of " + key) + ", at least "
-                + SimTime.length(stalest.staleNanos()) + " out of date.";
+            case Conclusion.Empty empty ->
+                client + " found no " + key + ": " + say.name(empty.deletion().client())
+                        + " had deleted it.";
+            case Conclusion.Returned returned ->
+                returned.item().text() + " came back: "
+                        + say.name(returned.removal().client())
+                        + " had removed it, and no client added it again.";
+            case Conclusion.SharedLock shared -> sharedLock(shared, client);
+            case Conclusion.Furthest furthest ->
+                "The furthest that a read went back: after "
+                        + Value.brief(furthest.before().value()) + ", " + client + " read "
+                        + Notation.answer(operation, null) + ".";
+            case Conclusion.Stalest stalest ->
+                "The stalest of " + stalest.count() + " stale reads" + say.inWholeRun() + ": "
+                        + client + " got "
+                        + (found ? Notation.answer(operation, null) : "no value of " + key)
+                        + ", at least "
+                        + SimTime.length(stalest.staleNanos()) + " out of date.";
+        };
     }
 
     private String wentBack(Conclusion.WentBack back, Operation read, Operation before) {
@@ -201,30 +200,28 @@ record ConclusionSentences(Notation say) {
         Noted noted = facts.getLast();
         Fact last = noted.fact();
         boolean several = facts.size() > 1;
-        if (last instanceof Fact.Role role) {
-            return Roles.reign(role) + " had two leaders, "
-                    + say.names(facts.stream().map(Noted::node).distinct().toList());
-        } else if (last instanceof Fact.Chosen) {
-            return several
-                    ? "one instance has two values"
-                    : "the decision of " + say.name(noted.node()) + " violates the promise";
-        } else if (last instanceof Fact.Apply) {
-            return "the state of " + say.name(noted.node()) + " is no longer what the log says";
-        } else if (last instanceof Fact.Lease lease) {
-            return "two clients "
-                    + (lease.lock().equals(Command.Acquire.ELECTION)
-                            ? "led"
-                            : "had the " + lease.lock())
-                    + " at the same time";
-        } else if (last instanceof Fact.Snapshot) {
-            return "the state of " + say.name(noted.node()) + " went back";
-        } else if (last instanceof Fact.Informed) {
-            return say.name(noted.node()) + " saw an older state than before";
-        } else if (last instanceof Fact.Append && several) {
-            return "two logs differ where they must be the same";
-        }
-        return last instanceof Fact.Append || last instanceof Fact.Truncate
-                ? "the log of " + say.name(noted.node()) + " did not only grow at its end"
-                : "this violates the promise";
+        return switch (last) {
+            case Fact.Role role ->
+                Roles.reign(role) + " had two leaders, "
+                        + say.names(facts.stream().map(Noted::node).distinct().toList());
+            case Fact.Chosen _ ->
+                several
+                        ? "one instance has two values"
+                        : "the decision of " + say.name(noted.node()) + " violates the promise";
+            case Fact.Apply _ ->
+                "the state of " + say.name(noted.node()) + " is no longer what the log says";
+            case Fact.Lease lease ->
+                "two clients "
+                        + (lease.lock().equals(Command.Acquire.ELECTION)
+                                ? "led"
+                                : "had the " + lease.lock())
+                        + " at the same time";
+            case Fact.Snapshot _ -> "the state of " + say.name(noted.node()) + " went back";
+            case Fact.Informed _ -> say.name(noted.node()) + " saw an older state than before";
+            case Fact.Append _ when several -> "two logs differ where they must be the same";
+            case Fact.Append _, Fact.Truncate _ ->
+                "the log of " + say.name(noted.node()) + " did not only grow at its end";
+            default -> "this violates the promise";
+        };
     }
 }

@@ -38,7 +38,6 @@ import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.FaultChanged;
 import dev.anachron.trace.TraceEvent.Noted;
 
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The sentences for each {@link ConsensusClaim}. */
@@ -58,78 +57,122 @@ record ConsensusSentences(Notation say) {
 
     /** A step, beginning with a node's name. */
     private String clause(ConsensusClaim claim) {
-        if (claim instanceof Reported report) {
-            return message(report.reply()) + (report.listed() ? " told " : " did not tell ")
-                    + say.name(report.reply().to()) + " that "
-                    + say.name(report.reply().from()) + " had accepted " + value(report.accepted())
-                    + " in " + era(BallotSteps.ballot(report.accepted()))
-                    + (report.listed()
-                            ? ". A proposer must adopt the reported value of the highest "
-                                    + say.era()
-                            : "");
-        } else if (claim instanceof Proposed proposed) {
-            return say.name(proposed.proposer()) + " proposed " + value(proposed.noted())
-                    + instance(proposed.noted()) + " in "
-                    + era(BallotSteps.ballot(proposed.noted()))
-                    + (proposed.heard().isEmpty()
-                            ? ""
-                            : ", after hearing from " + say.names(proposed.heard()));
-        } else if (claim instanceof Quorum quorum) {
-            return quorum(quorum);
-        }
-        Noted noted = ((Decision) claim).noted();
-        return say.name(noted.node()) + ofVotes(claim, noted).orElseGet(() -> ofLog(claim, noted));
+        return switch (claim) {
+            case Reported report ->
+                message(report.reply()) + (report.listed() ? " told " : " did not tell ")
+                        + say.name(report.reply().to()) + " that "
+                        + say.name(report.reply().from()) + " had accepted "
+                        + value(report.accepted())
+                        + " in " + era(BallotSteps.ballot(report.accepted()))
+                        + (report.listed()
+                                ? ". A proposer must adopt the reported value of the highest "
+                                        + say.era()
+                                : "");
+            case Proposed proposed ->
+                say.name(proposed.proposer()) + " proposed " + value(proposed.noted())
+                        + instance(proposed.noted()) + " in "
+                        + era(BallotSteps.ballot(proposed.noted()))
+                        + (proposed.heard().isEmpty()
+                                ? ""
+                                : ", after hearing from " + say.names(proposed.heard()));
+            case Quorum quorum -> quorum(quorum);
+            default -> {
+                Noted noted = ((Decision) claim).noted();
+                yield say.name(noted.node()) + predicate(claim, noted);
+            }
+        };
     }
 
-    private Optional<String> ofVotes(ConsensusClaim claim, Noted noted) {
-        String words = null;
-        if (claim instanceof Elected elected) {
-            Fact.Append lacked = elected.lacked();
-            words = " became " + Roles.told((Fact.Role) noted.fact())
-                    + (elected.voters().isEmpty()
-                            ? ""
-                            : ", elected by " + say.names(elected.voters())
-                                    + share(
-                                            "with itself ",
-                                            elected.voters().size() + 1,
-                                            elected.nodes()))
-                    + (lacked == null ? "" : ". Its log lacked " + say.entry(lacked.entry()));
-        } else if (claim instanceof VotedTwice twice) {
-            words = " voted for " + candidate(noted) + " in " + era(NodeFacts.epoch(noted))
-                    + ", although it had voted for " + candidate(twice.first()) + " in that "
-                    + say.era() + (twice.restarted() ? " before its restart" : "");
-        } else if (claim instanceof VotedForOlderLog vote) {
-            words = " voted for " + candidate(noted) + ", whose log was behind its own: it "
-                    + (vote.candidates().equals(Version.NONE)
-                            ? "was empty"
-                            : "ended with " + say.entry(vote.candidates()))
-                    + ", and its own ended with " + say.entry(vote.own());
-        } else if (claim instanceof PassedOver over) {
-            words = " was chosen to lead with a log up to index " + over.own().position() + " of "
-                    + era(over.own().epoch()) + ", although the voter " + say.name(over.voter())
-                    + " had a newer one, up to index " + over.voters().position() + " of "
-                    + era(over.voters().epoch());
-        } else if (claim instanceof Miscounted wrong) {
-            words = miscounted(wrong)
-                    + (wrong.flaw() == Miscounted.Flaw.OLD
-                            ? " (" + say.name(noted.node()) + " had asked at "
-                                    + SimTime.moment(wrong.askedNanos()) + ")"
-                            : "");
-        } else if (claim instanceof Members members) {
-            words = members(members) + ", by the last change of members in its log";
-        } else if (claim instanceof BrokePromise broke) {
-            words = " accepted " + value(noted) + " in " + era(BallotSteps.ballot(noted))
-                    + ", although it had promised to accept nothing below " + era(broke.ballot())
-                    + " at "
-                    + SimTime.moment(broke.promisedNanos())
-                    + (broke.restarted() ? ", before its restart" : "");
-        } else if (claim instanceof SameBallot same) {
-            boolean own = same.first().node().equals(noted.node());
-            words = " began " + era(NodeFacts.epoch(noted)) + ", which "
-                    + (own ? "it" : say.name(same.first().node())) + " had already used"
-                    + (own && same.restarted() ? " before its restart" : "");
-        }
-        return Optional.ofNullable(words);
+    private String predicate(ConsensusClaim claim, Noted noted) {
+        return switch (claim) {
+            case Elected elected -> {
+                Fact.Append lacked = elected.lacked();
+                yield " became " + Roles.told((Fact.Role) noted.fact())
+                        + (elected.voters().isEmpty()
+                                ? ""
+                                : ", elected by " + say.names(elected.voters())
+                                        + share(
+                                                "with itself ",
+                                                elected.voters().size() + 1,
+                                                elected.nodes()))
+                        + (lacked == null ? "" : ". Its log lacked " + say.entry(lacked.entry()));
+            }
+            case VotedTwice twice ->
+                " voted for " + candidate(noted) + " in " + era(NodeFacts.epoch(noted))
+                        + ", although it had voted for " + candidate(twice.first()) + " in that "
+                        + say.era() + (twice.restarted() ? " before its restart" : "");
+            case VotedForOlderLog vote ->
+                " voted for " + candidate(noted) + ", whose log was behind its own: it "
+                        + (vote.candidates().equals(Version.NONE)
+                                ? "was empty"
+                                : "ended with " + say.entry(vote.candidates()))
+                        + ", and its own ended with " + say.entry(vote.own());
+            case PassedOver over ->
+                " was chosen to lead with a log up to index " + over.own().position() + " of "
+                        + era(over.own().epoch()) + ", although the voter " + say.name(over.voter())
+                        + " had a newer one, up to index " + over.voters().position() + " of "
+                        + era(over.voters().epoch());
+            case Miscounted wrong ->
+                miscounted(wrong)
+                        + (wrong.flaw() == Miscounted.Flaw.OLD
+                                ? " (" + say.name(noted.node()) + " had asked at "
+                                        + SimTime.moment(wrong.askedNanos()) + ")"
+                                : "");
+            case Members members -> members(members) + ", by the last change of members in its log";
+            case BrokePromise broke ->
+                " accepted " + value(noted) + " in " + era(BallotSteps.ballot(noted))
+                        + ", although it had promised to accept nothing below "
+                        + era(broke.ballot())
+                        + " at "
+                        + SimTime.moment(broke.promisedNanos())
+                        + (broke.restarted() ? ", before its restart" : "");
+            case SameBallot same -> {
+                boolean own = same.first().node().equals(noted.node());
+                yield " began " + era(NodeFacts.epoch(noted)) + ", which "
+                        + (own ? "it" : say.name(same.first().node())) + " had already used"
+                        + (own && same.restarted() ? " before its restart" : "");
+            }
+            case Committed commit ->
+                " committed " + entry(commit.entry()) + " when "
+                        + (commit.byTooFew() ? "only " : "") + say.names(commit.holders())
+                        + " had it" + (commit.nodes() < 2 ? "" : " (" + share(commit) + ")")
+                        + (commit.old()
+                                ? ", without committing an entry of its own " + era(commit.epoch())
+                                : "");
+            case Forgot forgot -> " acknowledged " + value(noted) + forgetting(forgot);
+            case Removed removed -> " removed " + entry(removed.entry()) + removal(removed);
+            case KeptConflictingEntry kept ->
+                " kept its old " + say.entry(kept.entry().entry()) + ", which "
+                        + say.name(kept.message().from()) + " did not have, and "
+                        + (kept.noted().fact() instanceof Fact.Append
+                                ? "appended behind it"
+                                : "committed it")
+                        + " on " + message(kept.message());
+            case Misplaced wrong ->
+                " appended " + value(noted) + " at index "
+                        + Contents.entry(noted).entry().position() + ", although "
+                        + message(wrong.message()) + " had it at index " + wrong.index();
+            case OutOfOrder wrong ->
+                noted.fact() instanceof Fact.Snapshot snapshot
+                        ? " installed an old snapshot that ended at index "
+                                + snapshot.last().position()
+                                + ", although it had executed its log up to index "
+                                + wrong.applied()
+                        : " executed " + value(noted) + " at index "
+                                + Contents.entry(noted).entry().position() + ", although index "
+                                + (wrong.applied() + 1) + " was next";
+            case Unready unready ->
+                " answered a read as the new leader before it had executed an entry of its own "
+                        + era(unready.epoch());
+            case Restored restored ->
+                " had installed a snapshot at "
+                        + SimTime.moment(restored.snapshot().atNanos()) + " that included "
+                        + value(noted)
+                        + " as " + say.entry(restored.first())
+                        + ", but it executed that request again";
+            case Reported _, Proposed _, Quorum _, Disagreed _, RuleBroken _ ->
+                throw new IllegalArgumentException("This claim has a clause of its own: " + claim);
+        };
     }
 
     private String members(Members known) {
@@ -150,47 +193,6 @@ record ConsensusSentences(Notation say) {
                     case REFUSAL ->
                         wrong.decided() ? " as consent, although it was a refusal" : ", a refusal";
                 };
-    }
-
-    private String ofLog(ConsensusClaim claim, Noted noted) {
-        if (claim instanceof Committed commit) {
-            return " committed " + entry(commit.entry()) + " when "
-                    + (commit.byTooFew() ? "only " : "") + say.names(commit.holders())
-                    + " had it" + (commit.nodes() < 2 ? "" : " (" + share(commit) + ")")
-                    + (commit.old()
-                            ? ", without committing an entry of its own " + era(commit.epoch())
-                            : "");
-        } else if (claim instanceof Forgot forgot) {
-            return " acknowledged " + value(noted) + forgetting(forgot);
-        } else if (claim instanceof Removed removed) {
-            return " removed " + entry(removed.entry()) + removal(removed);
-        } else if (claim instanceof KeptConflictingEntry kept) {
-            return " kept its old " + say.entry(kept.entry().entry()) + ", which "
-                    + say.name(kept.message().from()) + " did not have, and "
-                    + (kept.noted().fact() instanceof Fact.Append
-                            ? "appended behind it"
-                            : "committed it")
-                    + " on " + message(kept.message());
-        } else if (claim instanceof Misplaced wrong) {
-            return " appended " + value(noted) + " at index "
-                    + Contents.entry(noted).entry().position() + ", although "
-                    + message(wrong.message()) + " had it at index " + wrong.index();
-        } else if (claim instanceof OutOfOrder wrong) {
-            return noted.fact() instanceof Fact.Snapshot snapshot
-                    ? " installed an old snapshot that ended at index "
-                            + snapshot.last().position()
-                            + ", although it had executed its log up to index " + wrong.applied()
-                    : " executed " + value(noted) + " at index "
-                            + Contents.entry(noted).entry().position() + ", although index "
-                            + (wrong.applied() + 1) + " was next";
-        } else if (claim instanceof Unready unready) {
-            return " answered a read as the new leader before it had executed an entry of its own "
-                    + era(unready.epoch());
-        }
-        Restored restored = (Restored) claim;
-        return " had installed a snapshot at "
-                + SimTime.moment(restored.snapshot().atNanos()) + " that included " + value(noted)
-                + " as " + say.entry(restored.first()) + ", but it executed that request again";
     }
 
     private static String forgetting(Forgot forgot) {
@@ -243,8 +245,8 @@ record ConsensusSentences(Notation say) {
     }
 
     private String disagreed(Disagreed two) {
-        Fact.Append one = Contents.entry(two.first());
-        Fact.Append other = Contents.entry(two.second());
+        Fact.Append firstEntry = Contents.entry(two.first());
+        Fact.Append secondEntry = Contents.entry(two.second());
         String who = say.names(
                 Stream.of(two.first().node(), two.second().node()).distinct().toList());
         String values = value(two.first()).equals(value(two.second()))
@@ -253,11 +255,12 @@ record ConsensusSentences(Notation say) {
         if (two.second().fact() instanceof Fact.Chosen) {
             return who + " decided different values" + instance(two.second()) + ": " + values;
         }
-        return who + " executed different entries at index " + one.entry().position() + ": "
-                + (one.entry().epoch() != other.entry().epoch()
-                        ? value(two.first()) + " of " + era(one.entry().epoch()) + ", and "
+        return who + " executed different entries at index "
+                + firstEntry.entry().position() + ": "
+                + (firstEntry.entry().epoch() != secondEntry.entry().epoch()
+                        ? value(two.first()) + " of " + era(firstEntry.entry().epoch()) + ", and "
                                 + value(two.second()) + " of "
-                                + era(other.entry().epoch())
+                                + era(secondEntry.entry().epoch())
                         : values);
     }
 

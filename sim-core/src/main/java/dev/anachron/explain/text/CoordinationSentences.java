@@ -14,45 +14,48 @@ import java.util.Objects;
 /** The sentences for locks, sessions and watches. */
 record CoordinationSentences(Notation say) {
     String of(CoordinationClaim claim) {
-        if (claim instanceof CoordinationClaim.WrongRelease wrong) {
-            Fact.Lease lease = (Fact.Lease) wrong.ended().fact();
-            return say.name(wrong.ended().node()) + " got a release from "
-                    + say.name(wrong.client()) + " with token " + wrong.token()
-                    + ", and freed the lock that " + say.name(lease.client()) + " had with token "
-                    + lease.token() + ".";
-        } else if (claim instanceof CoordinationClaim.Forgotten forgotten) {
-            return "after its restart " + say.name(forgotten.again().node())
-                    + " gave the lock away, although " + holder(forgotten.given())
-                    + "'s hold had not ended.";
-        } else if (claim instanceof CoordinationClaim.EndedEarly early) {
-            return "the session ended too early: " + tooEarly(early) + ".";
-        } else if (claim instanceof CoordinationClaim.Unlisted unlisted) {
-            return say.name(unlisted.client())
-                    + " did not list the nodes again to see whether its own was the lowest.";
-        } else if (claim instanceof CoordinationClaim.Connected connected) {
-            return say.name(connected.client()) + " connected to " + say.name(connected.server())
-                    + ", and said that it had seen entry " + connected.seen() + ".";
-        } else if (claim instanceof CoordinationClaim.SecondNode second) {
-            return say.name(second.client()) + " created a second node in /" + second.parent()
-                    + " while its first one stayed in the queue.";
-        } else if (claim instanceof CoordinationClaim.NotDeleted left) {
-            return say.name(left.operation().client())
-                    + " regarded the lock as released although its node stayed in the queue"
-                    + ". The node was still there at "
-                    + SimTime.moment(left.untilNanos()) + ".";
-        } else if (claim instanceof CoordinationClaim.SilentOwner silent) {
-            return say.name(silent.client()) + " stayed first in the queue /" + silent.parent()
-                    + " until its session timeout of " + SimTime.length(silent.timeoutNanos())
-                    + " had passed.";
-        } else if (claim instanceof CoordinationClaim.Fetched fetched) {
-            Fact.Informed answer = (Fact.Informed) fetched.answer().fact();
-            return say.name(fetched.answer().node()) + " got " + answer.path() + " = "
-                    + Value.brief(Objects.requireNonNull(answer.seen())) + " from the service, "
-                    + (fetched.watch() ? "and set a watch." : "without setting a watch.");
-        } else if (claim instanceof CoordinationClaim.OldCopy old) {
-            return used(old) + ": " + why(old) + ".";
-        }
-        return herd((CoordinationClaim.Herd) claim) + ".";
+        return switch (claim) {
+            case CoordinationClaim.WrongRelease wrong -> {
+                Fact.Lease lease = (Fact.Lease) wrong.ended().fact();
+                yield say.name(wrong.ended().node()) + " got a release from "
+                        + say.name(wrong.client()) + " with token " + wrong.token()
+                        + ", and freed the lock that " + say.name(lease.client())
+                        + " had with token "
+                        + lease.token() + ".";
+            }
+            case CoordinationClaim.Forgotten forgotten ->
+                "after its restart " + say.name(forgotten.again().node())
+                        + " gave the lock away, although " + holder(forgotten.given())
+                        + "'s hold had not ended.";
+            case CoordinationClaim.EndedEarly early ->
+                "the session ended too early: " + tooEarly(early) + ".";
+            case CoordinationClaim.Unlisted unlisted ->
+                say.name(unlisted.client())
+                        + " did not list the nodes again to see whether its own was the lowest.";
+            case CoordinationClaim.Connected connected ->
+                say.name(connected.client()) + " connected to " + say.name(connected.server())
+                        + ", and said that it had seen entry " + connected.seen() + ".";
+            case CoordinationClaim.SecondNode second ->
+                say.name(second.client()) + " created a second node in /" + second.parent()
+                        + " while its first one stayed in the queue.";
+            case CoordinationClaim.NotDeleted left ->
+                say.name(left.operation().client())
+                        + " regarded the lock as released although its node stayed in the queue"
+                        + ". The node was still there at "
+                        + SimTime.moment(left.untilNanos()) + ".";
+            case CoordinationClaim.SilentOwner silent ->
+                say.name(silent.client()) + " stayed first in the queue /" + silent.parent()
+                        + " until its session timeout of " + SimTime.length(silent.timeoutNanos())
+                        + " had passed.";
+            case CoordinationClaim.Fetched fetched -> {
+                Fact.Informed answer = (Fact.Informed) fetched.answer().fact();
+                yield say.name(fetched.answer().node()) + " got " + answer.path() + " = "
+                        + Value.brief(Objects.requireNonNull(answer.seen())) + " from the service, "
+                        + (fetched.watch() ? "and set a watch." : "without setting a watch.");
+            }
+            case CoordinationClaim.OldCopy old -> used(old) + ": " + why(old) + ".";
+            case CoordinationClaim.Herd herd -> herd(herd) + ".";
+        };
     }
 
     private String holder(Noted lease) {

@@ -18,60 +18,58 @@ record FactSentences(Notation say) {
             return lease(lease, noted.node());
         }
         String node = say.name(noted.node());
-        if (fact instanceof Fact.Role role) {
-            return node + " became " + Roles.told(role);
-        } else if (fact instanceof Fact.Voted vote) {
-            return node + " voted for " + say.name(vote.candidate()) + " in " + vote.era() + " "
-                    + vote.epoch();
-        } else if (fact instanceof Fact.Append append) {
-            return node + " put " + say.entry(append.entry()) + " into its log: "
-                    + CommandWords.of(
-                            new Contents(append.content()).command().orElse(append.content()));
-        } else if (fact instanceof Fact.Apply apply) {
-            return node + " applied " + say.entry(apply.entry()) + ": " + Notation.content(apply);
-        } else if (fact instanceof Fact.Chosen chosen) {
-            return node + " took this to be chosen for instance "
-                    + chosen.proposal().position() + ": " + CommandWords.of(chosen.value());
-        } else if (fact instanceof Fact.Accepted accepted) {
-            return node + " accepted " + CommandWords.named(accepted.value()) + " for instance "
-                    + accepted.proposal().position() + " in " + say.era() + " "
-                    + accepted.proposal().epoch();
-        } else if (fact instanceof Fact.Commit commit) {
-            return node + " committed its log up to index " + commit.index();
-        } else if (fact instanceof Fact.Recover recover) {
-            return node
-                    + (recover.lastIndex() == 0
-                            ? " found no entry on its disk"
-                            : " found its log on its disk up to index " + recover.lastIndex());
-        } else if (fact instanceof Fact.Served served) {
-            return node + " answered a read of " + say.name(served.client()) + " from "
-                    + served.how().prose();
-        } else if (fact instanceof Fact.Truncate truncate) {
-            return node + " removed the end of its log from index " + truncate.fromIndex() + " on";
-        } else if (fact instanceof Fact.Snapshot snapshot) {
-            return node + " took over the snapshot of " + snapshot.last();
-        } else if (fact instanceof Fact.Ring ring) {
-            return "The ring was changing, which gives keys other replicas. By its own clock, "
-                    + node + " now "
-                    + switch (ring.step()) {
-                        case WRITES_TO_BOTH -> "wrote to the old and the new ones";
-                        case READS_FROM_NEW -> "read from the new ones";
-                        case WRITES_TO_NEW -> "used only the new ones, for reads and writes";
-                    };
-        } else if (fact instanceof Fact.Event event) {
-            return node
-                    + switch (event.kind()) {
-                        case WORKS -> " took a step of its own";
-                        case SENDS -> " sent a message";
-                        case RECEIVES -> " received a message";
-                    }
-                    + " at logical time " + event.time();
-        } else if (fact instanceof Fact.SessionEnds end) {
-            return node + " counted " + SimTime.length(end.silentNanos())
-                    + " without a sign of life from " + say.name(Znodes.client(end.session()))
-                    + ", and ended its session";
-        }
-        return node + " noted: " + CommandWords.of(fact);
+        return switch (fact) {
+            case Fact.Role role -> node + " became " + Roles.told(role);
+            case Fact.Voted vote ->
+                node + " voted for " + say.name(vote.candidate()) + " in " + vote.era() + " "
+                        + vote.epoch();
+            case Fact.Append append ->
+                node + " put " + say.entry(append.entry()) + " into its log: "
+                        + CommandWords.of(
+                                new Contents(append.content()).command().orElse(append.content()));
+            case Fact.Apply apply ->
+                node + " applied " + say.entry(apply.entry()) + ": " + Notation.content(apply);
+            case Fact.Chosen chosen ->
+                node + " took this to be chosen for instance "
+                        + chosen.proposal().position() + ": " + CommandWords.of(chosen.value());
+            case Fact.Accepted accepted ->
+                node + " accepted " + CommandWords.named(accepted.value()) + " for instance "
+                        + accepted.proposal().position() + " in " + say.era() + " "
+                        + accepted.proposal().epoch();
+            case Fact.Commit commit -> node + " committed its log up to index " + commit.index();
+            case Fact.Recover recover ->
+                node
+                        + (recover.lastIndex() == 0
+                                ? " found no entry on its disk"
+                                : " found its log on its disk up to index " + recover.lastIndex());
+            case Fact.Served served ->
+                node + " answered a read of " + say.name(served.client()) + " from "
+                        + served.how().prose();
+            case Fact.Truncate truncate ->
+                node + " removed the end of its log from index " + truncate.fromIndex() + " on";
+            case Fact.Snapshot snapshot -> node + " took over the snapshot of " + snapshot.last();
+            case Fact.Ring ring ->
+                "The ring was changing, which gives keys other replicas. By its own clock, "
+                        + node + " now "
+                        + switch (ring.step()) {
+                            case WRITES_TO_BOTH -> "wrote to the old and the new ones";
+                            case READS_FROM_NEW -> "read from the new ones";
+                            case WRITES_TO_NEW -> "used only the new ones, for reads and writes";
+                        };
+            case Fact.Event event ->
+                node
+                        + switch (event.kind()) {
+                            case WORKS -> " took a step of its own";
+                            case SENDS -> " sent a message";
+                            case RECEIVES -> " received a message";
+                        }
+                        + " at logical time " + event.time();
+            case Fact.SessionEnds end ->
+                node + " counted " + SimTime.length(end.silentNanos())
+                        + " without a sign of life from " + say.name(Znodes.client(end.session()))
+                        + ", and ended its session";
+            default -> node + " noted: " + CommandWords.of(fact);
+        };
     }
 
     private String lease(Fact.Lease lease, NodeId node) {

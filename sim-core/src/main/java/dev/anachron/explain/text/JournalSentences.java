@@ -20,6 +20,7 @@ import dev.anachron.spi.internal.TransactionStep.Guard;
 import dev.anachron.spi.internal.TransactionStep.Inquired;
 import dev.anachron.spi.internal.TransactionStep.Prepared;
 import dev.anachron.spi.internal.TransactionStep.PresumedAbort;
+import dev.anachron.spi.internal.TransactionStep.RolledBack;
 import dev.anachron.spi.internal.TransactionStep.Slept;
 import dev.anachron.spi.internal.TransactionStep.Snapshot;
 import dev.anachron.spi.internal.TransactionStep.Victim;
@@ -32,80 +33,78 @@ import java.util.List;
 record JournalSentences(Notation say) {
     String of(TransactionStepClaim took) {
         TransactionStep step = took.step();
-        if (step instanceof Snapshot snapshot) {
-            return who(took)
-                    + switch (snapshot.source()) {
-                        case ORACLE -> " took its snapshot";
-                        case CLOCK ->
-                            " took its snapshot, with the timestamp "
-                                    + SimTime.moment(Math.max(0, snapshot.time()))
-                                    + " from the clock of " + node(took);
-                        case PARTICIPANT -> " took a snapshot of " + node(took) + " alone";
-                    };
-        } else if (step instanceof Executed done) {
-            return who(took) + " " + did(done.actions())
-                    + (done.guard() == Guard.SHORT_LOCK
-                            ? ", and released the read lock at once"
-                            : "");
-        } else if (step instanceof Compared test) {
-            return who(took) + " needed a sum of at "
-                    + (test.condition().least() ? "least " : "most ")
-                    + test.condition().bound() + ", found " + test.sum()
-                    + (test.condition().allows(test.sum())
-                            ? ", and went on"
-                            : ", and skipped the rest");
-        } else if (step instanceof Slept sleep) {
-            return who(took) + " began its own wait of " + SimTime.length(sleep.nanos());
-        } else if (step instanceof Waited wait) {
-            return who(took) + " waited at " + node(took) + " for the lock on " + wait.target()
-                    + (wait.held()
-                            ? ", which " + others(took) + " held"
-                            : ", for which " + others(took) + " had asked first");
-        } else if (step instanceof Victim) {
-            return node(took) + " found a deadlock, and aborted " + who(took);
-        } else if (step instanceof Aborted) {
-            return who(took) + " was aborted, since " + ground(took);
-        } else if (step instanceof Committed commit) {
-            return switch (commit.decision()) {
-                case NOT_NEEDED -> who(took) + " committed";
-                case LOG -> node(took) + " decided to commit " + who(took);
-                case MEMORY ->
-                    node(took) + " decided to commit " + who(took)
-                            + ", without logging the decision";
-                case MAJORITY ->
-                    node(took) + " learned that a majority had decided to commit " + who(took);
-            };
-        }
-        return node(took) + ofCommit(step, who(took));
-    }
-
-    private static String ofCommit(TransactionStep step, String who) {
-        if (step instanceof Prepared prepare) {
-            return ", the coordinator of " + who + ", asked " + NodeId.list(prepare.participants())
-                    + " to prepare";
-        } else if (step instanceof Voted vote) {
-            return " voted to commit " + who + (vote.logged() ? "" : ", without logging its vote");
-        } else if (step instanceof Inquired asked) {
-            return " asked " + (asked.ofMajority() ? "the other nodes" : "the coordinator")
-                    + " for the decision on " + who;
-        } else if (step instanceof CommitWait wait) {
-            return " held " + who + " back for " + SimTime.length(wait.nanos())
-                    + ", to let its timestamp pass (commit wait)";
-        } else if (step instanceof Applied applied) {
-            return " applied the commit of " + who
-                    + (applied.writes().isEmpty() ? "" : ": " + values(applied.writes()));
-        } else if (step instanceof CommitIgnored) {
-            return " was told to commit " + who + ", but had no record of it";
-        } else if (step instanceof PresumedAbort answer) {
-            return " had no record of a decision on " + who + ", and told " + answer.participant()
-                    + " to abort";
-        } else if (step instanceof AbortChosen) {
-            return " learned that a majority had decided to abort " + who;
-        } else if (step instanceof Abandoned given) {
-            return " dropped " + who + ", since it had heard nothing about it from its coordinator "
-                    + given.coordinator() + " for too long";
-        }
-        return " rolled " + who + " back, and released its locks";
+        return switch (step) {
+            case Snapshot snapshot ->
+                who(took)
+                        + switch (snapshot.source()) {
+                            case ORACLE -> " took its snapshot";
+                            case CLOCK ->
+                                " took its snapshot, with the timestamp "
+                                        + SimTime.moment(Math.max(0, snapshot.time()))
+                                        + " from the clock of " + node(took);
+                            case PARTICIPANT -> " took a snapshot of " + node(took) + " alone";
+                        };
+            case Executed done ->
+                who(took) + " " + did(done.actions())
+                        + (done.guard() == Guard.SHORT_LOCK
+                                ? ", and released the read lock at once"
+                                : "");
+            case Compared test ->
+                who(took) + " needed a sum of at "
+                        + (test.condition().least() ? "least " : "most ")
+                        + test.condition().bound() + ", found " + test.sum()
+                        + (test.condition().allows(test.sum())
+                                ? ", and went on"
+                                : ", and skipped the rest");
+            case Slept sleep ->
+                who(took) + " began its own wait of " + SimTime.length(sleep.nanos());
+            case Waited wait ->
+                who(took) + " waited at " + node(took) + " for the lock on " + wait.target()
+                        + (wait.held()
+                                ? ", which " + others(took) + " held"
+                                : ", for which " + others(took) + " had asked first");
+            case Victim _ -> node(took) + " found a deadlock, and aborted " + who(took);
+            case Aborted _ -> who(took) + " was aborted, since " + ground(took);
+            case Committed commit ->
+                switch (commit.decision()) {
+                    case NOT_NEEDED -> who(took) + " committed";
+                    case LOG -> node(took) + " decided to commit " + who(took);
+                    case MEMORY ->
+                        node(took) + " decided to commit " + who(took)
+                                + ", without logging the decision";
+                    case MAJORITY ->
+                        node(took) + " learned that a majority had decided to commit " + who(took);
+                };
+            case Prepared prepare ->
+                node(took) + ", the coordinator of " + who(took) + ", asked "
+                        + NodeId.list(prepare.participants()) + " to prepare";
+            case Voted vote ->
+                node(took) + " voted to commit " + who(took)
+                        + (vote.logged() ? "" : ", without logging its vote");
+            case Inquired asked ->
+                node(took) + " asked "
+                        + (asked.ofMajority() ? "the other nodes" : "the coordinator")
+                        + " for the decision on " + who(took);
+            case CommitWait wait ->
+                node(took) + " held " + who(took) + " back for " + SimTime.length(wait.nanos())
+                        + ", to let its timestamp pass (commit wait)";
+            case Applied applied ->
+                node(took) + " applied the commit of " + who(took)
+                        + (applied.writes().isEmpty() ? "" : ": " + values(applied.writes()));
+            case CommitIgnored _ ->
+                node(took) + " was told to commit " + who(took) + ", but had no record of it";
+            case PresumedAbort answer ->
+                node(took) + " had no record of a decision on " + who(took) + ", and told "
+                        + answer.participant() + " to abort";
+            case AbortChosen _ ->
+                node(took) + " learned that a majority had decided to abort " + who(took);
+            case Abandoned given ->
+                node(took) + " dropped " + who(took)
+                        + ", since it had heard nothing about it from its coordinator "
+                        + given.coordinator() + " for too long";
+            case RolledBack _ ->
+                node(took) + " rolled " + who(took) + " back, and released its locks";
+        };
     }
 
     /** Why an attempt was aborted, as a clause. */

@@ -7,13 +7,13 @@ import dev.anachron.explain.Claims;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.ConsensusClaim;
 import dev.anachron.explain.CoordinationClaim;
+import dev.anachron.explain.EventClaim;
 import dev.anachron.explain.GeneralsClaim;
 import dev.anachron.explain.NodeClaim;
 import dev.anachron.explain.OutageClaim;
 import dev.anachron.explain.Path;
 import dev.anachron.explain.ReplicationClaim;
 import dev.anachron.explain.ShortAnswer;
-import dev.anachron.explain.Step;
 import dev.anachron.explain.TransactionClaim;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.CriticalPaths;
@@ -42,34 +42,27 @@ public final class Narrator {
     public Evidence sentence(Claim claim) {
         notation.beginSentence();
         String text = (ShortAnswer.concludes(claim) ? "So " : "") + words(claim);
-        Operation operation = claim instanceof Claim.OfOperation one
-                ? one.operation()
+        Operation operation = claim instanceof Claim.OfOperation about
+                ? about.operation()
                 : claim instanceof Conclusion.Lost lost ? lost.change().operation() : null;
         return new Evidence(
                 operation == null ? -1 : operation.id(), claim.atNanos(), text, notation.named());
     }
 
     String words(Claim claim) {
-        if (claim instanceof Step step) {
-            return new StepSentences(notation).of(step);
-        } else if (claim instanceof CoordinationClaim one) {
-            return new CoordinationSentences(notation).of(one);
-        } else if (claim instanceof GeneralsClaim one) {
-            return new GeneralsSentences(notation).of(one);
-        } else if (claim instanceof NodeClaim one) {
-            return new NodeSentences(notation).of(one);
-        } else if (claim instanceof ReplicationClaim copy) {
-            return new CopySentences(notation).of(copy);
-        } else if (claim instanceof Path path) {
-            return new PathSentences(notation).of(path);
-        } else if (claim instanceof ConsensusClaim one) {
-            return new ConsensusSentences(notation).of(one);
-        } else if (claim instanceof TransactionClaim one) {
-            return new TransactionSentences(notation).of(one);
-        } else if (claim instanceof OutageClaim one) {
-            return new OutageSentences(notation).of(one) + ".";
-        }
-        return new ConclusionSentences(notation).of((Conclusion) claim);
+        return switch (claim) {
+            case EventClaim event -> new EventSentences(notation).of(event);
+            case CoordinationClaim coordination ->
+                new CoordinationSentences(notation).of(coordination);
+            case GeneralsClaim generals -> new GeneralsSentences(notation).of(generals);
+            case NodeClaim node -> new NodeSentences(notation).of(node);
+            case ReplicationClaim copy -> new CopySentences(notation).of(copy);
+            case Path path -> new PathSentences(notation).of(path);
+            case ConsensusClaim consensus -> new ConsensusSentences(notation).of(consensus);
+            case TransactionClaim transaction -> new TransactionSentences(notation).of(transaction);
+            case OutageClaim outage -> new OutageSentences(notation).of(outage) + ".";
+            case Conclusion conclusion -> new ConclusionSentences(notation).of(conclusion);
+        };
     }
 
     /** Whether the sentence of a claim has the number of an entry, which only a story explains. */

@@ -21,48 +21,48 @@ import java.util.stream.Collectors;
 /** The sentences for the behaviour of nodes of any protocol. */
 record NodeSentences(Notation say) {
     String of(NodeClaim claim) {
-        if (claim instanceof NodeClaim.Misordered events) {
-            return misordered(events) + ": " + why(events) + ".";
-        } else if (claim instanceof NodeClaim.Loop loop) {
-            return Notation.capitalised(loop(loop)) + ".";
-        } else if (claim instanceof NodeClaim.Threw threw) {
-            say.name(threw.exception().node());
-            return threw.exception().sentence();
-        } else if (claim instanceof NodeClaim.Refusal refusal) {
-            return refusal(refusal) + ".";
-        } else if (claim instanceof NodeClaim.Unreached unreached) {
-            return server(unreached.operation()) + " had heard from no other node since "
-                    + say.own(unreached.earlier()) + " went to " + server(unreached.earlier())
-                    + ".";
-        } else if (claim instanceof NodeClaim.Unread unread) {
-            return say.name(unread.operation().client()) + " sent "
-                    + CommandWords.named(unread.operation().command()) + " without having read "
-                    + say.own(unread.other()) + ".";
-        } else if (claim instanceof NodeClaim.SameId same) {
-            return "the id " + Value.brief(same.operation().value()) + " was given twice.";
-        } else if (claim instanceof NodeClaim.Lagging lagging) {
-            return say.name(lagging.node()) + " had still not applied entry " + lagging.entry()
-                    + " when the run ended, "
-                    + SimTime.length(lagging.atNanos() - lagging.sinceNanos())
-                    + " after another node had.";
-        }
-        return traffic((NodeClaim.Traffic) claim) + ".";
+        return switch (claim) {
+            case NodeClaim.Misordered events -> misordered(events) + ": " + why(events) + ".";
+            case NodeClaim.Loop loop -> Notation.capitalised(loop(loop)) + ".";
+            case NodeClaim.Threw threw -> {
+                say.name(threw.exception().node());
+                yield threw.exception().sentence();
+            }
+            case NodeClaim.Refusal refusal -> refusal(refusal) + ".";
+            case NodeClaim.Unreached unreached ->
+                server(unreached.operation()) + " had heard from no other node since "
+                        + say.own(unreached.earlier()) + " went to " + server(unreached.earlier())
+                        + ".";
+            case NodeClaim.Unread unread ->
+                say.name(unread.operation().client()) + " sent "
+                        + CommandWords.named(unread.operation().command()) + " without having read "
+                        + say.own(unread.other()) + ".";
+            case NodeClaim.SameId same ->
+                "the id " + Value.brief(same.operation().value()) + " was given twice.";
+            case NodeClaim.Lagging lagging ->
+                say.name(lagging.node()) + " had still not applied entry " + lagging.entry()
+                        + " when the run ended, "
+                        + SimTime.length(lagging.atNanos() - lagging.sinceNanos())
+                        + " after another node had.";
+            case NodeClaim.Traffic traffic -> traffic(traffic) + ".";
+        };
     }
 
     private String misordered(NodeClaim.Misordered events) {
         String first = say.name(events.first().node());
         String second = say.name(events.second().node());
-        LogicalTime one = ClockStory.event(events.first()).time();
-        LogicalTime other = ClockStory.event(events.second()).time();
+        LogicalTime firstTime = ClockStory.event(events.first()).time();
+        LogicalTime secondTime = ClockStory.event(events.second()).time();
         return switch (events.relation()) {
             case SAME_NODE ->
-                "an event of " + first + " had logical time " + one + ", and its next one " + other;
+                "an event of " + first + " had logical time " + firstTime + ", and its next one "
+                        + secondTime;
             case MESSAGE ->
-                "a message left " + first + " at logical time " + one + ", and reached " + second
-                        + " at " + other;
+                "a message left " + first + " at logical time " + firstTime + ", and reached "
+                        + second + " at " + secondTime;
             case CONCURRENT ->
-                first + "'s event at logical time " + one + " seems to precede " + second + "'s at "
-                        + other + ", although no chain of messages links them";
+                first + "'s event at logical time " + firstTime + " seems to precede " + second
+                        + "'s at " + secondTime + ", although no chain of messages links them";
         };
     }
 

@@ -46,47 +46,49 @@ record OutageSentences(Notation say) {
     }
 
     String of(OutageClaim claim) {
-        if (claim instanceof RollCall call) {
-            return rollCall(call);
-        } else if (claim instanceof OutageClaim.Outage outage) {
-            return outage(outage);
-        } else if (claim instanceof OutageClaim.TimeSpent spent) {
-            return sum(spent);
-        } else if (claim instanceof OutageClaim.Outlasted wait) {
-            Operation request = wait.operation();
-            return "But " + say.own(request) + " of " + SimTime.moment(request.invokedNanos())
-                    + " waited " + SimTime.length(wait.nanos()) + (request.ok() ? "" : " in vain");
-        } else if (claim instanceof OutageClaim.TimedOut late) {
-            return say.name(late.node()) + " stood for election after a timeout of "
-                    + SimTime.length(late.nanos());
-        } else if (claim instanceof OutageClaim.Candidacies bids) {
-            return "Until " + SimTime.moment(bids.untilNanos()) + ", " + say.names(bids.nodes())
-                    + (bids.proposers()
-                            ? " began " + Counts.of(bids.count(), "ballot")
-                            : " made " + Counts.of(bids.count(), "attempt") + " to become leader");
-        } else if (claim instanceof OutageClaim.HeartbeatsWentOn beats) {
-            return "The heartbeats of " + say.name(beats.leader()) + " went on, and "
-                    + say.names(beats.followers()) + " did not stand for election";
-        } else if (claim instanceof OutageClaim.Unheard silence) {
-            Part delay = silence.delay();
-            return say.name(silence.node()) + " timed out when it had gone "
-                    + SimTime.length(silence.nanos())
-                    + " without a message from the leader " + say.name(silence.leader())
-                    + (silence.sent() ? "" : ", which had sent it none")
-                    + (delay == null ? "" : " (" + part(delay) + ")");
-        } else if (claim instanceof OutageClaim.SteppedDown end) {
-            return say.name(end.role().node()) + " stepped down on "
-                    + (end.input() instanceof Delivered message
-                            ? "receiving " + say.name(message.from()) + "'s "
-                                    + message.message().type()
-                            : "its own timeout")
-                    + ", and became "
-                    + Roles.told((Fact.Role) end.role().fact());
-        }
-        OutageClaim.Elections all = (OutageClaim.Elections) claim;
-        return "there were " + all.count() + " elections "
-                + (all.shard().isEmpty() ? "" : "in " + all.shard() + " ") + "within "
-                + SimTime.length(all.atNanos() - all.fromNanos());
+        return switch (claim) {
+            case RollCall call -> rollCall(call);
+            case OutageClaim.Outage outage -> outage(outage);
+            case OutageClaim.TimeSpent spent -> sum(spent);
+            case OutageClaim.Outlasted wait -> {
+                Operation request = wait.operation();
+                yield "But " + say.own(request) + " of " + SimTime.moment(request.invokedNanos())
+                        + " waited " + SimTime.length(wait.nanos())
+                        + (request.ok() ? "" : " in vain");
+            }
+            case OutageClaim.TimedOut late ->
+                say.name(late.node()) + " stood for election after a timeout of "
+                        + SimTime.length(late.nanos());
+            case OutageClaim.Candidacies bids ->
+                "Until " + SimTime.moment(bids.untilNanos()) + ", " + say.names(bids.nodes())
+                        + (bids.proposers()
+                                ? " began " + Counts.of(bids.count(), "ballot")
+                                : " made " + Counts.of(bids.count(), "attempt")
+                                        + " to become leader");
+            case OutageClaim.HeartbeatsWentOn beats ->
+                "The heartbeats of " + say.name(beats.leader()) + " went on, and "
+                        + say.names(beats.followers()) + " did not stand for election";
+            case OutageClaim.Unheard silence -> {
+                Part delay = silence.delay();
+                yield say.name(silence.node()) + " timed out when it had gone "
+                        + SimTime.length(silence.nanos())
+                        + " without a message from the leader " + say.name(silence.leader())
+                        + (silence.sent() ? "" : ", which had sent it none")
+                        + (delay == null ? "" : " (" + part(delay) + ")");
+            }
+            case OutageClaim.SteppedDown end ->
+                say.name(end.role().node()) + " stepped down on "
+                        + (end.input() instanceof Delivered message
+                                ? "receiving " + say.name(message.from()) + "'s "
+                                        + message.message().type()
+                                : "its own timeout")
+                        + ", and became "
+                        + Roles.told((Fact.Role) end.role().fact());
+            case OutageClaim.Elections all ->
+                "there were " + all.count() + " elections "
+                        + (all.shard().isEmpty() ? "" : "in " + all.shard() + " ") + "within "
+                        + SimTime.length(all.atNanos() - all.fromNanos());
+        };
     }
 
     private String outage(OutageClaim.Outage outage) {
@@ -265,16 +267,16 @@ record OutageSentences(Notation say) {
     }
 
     private String answer(Response response) {
-        if (response instanceof Response.Redirect redirect) {
-            NodeId leader = redirect.leader();
-            return leader == null ? "I know no leader" : "ask " + say.name(leader);
-        } else if (response instanceof Response.Busy busy) {
-            return "not now, " + busy.why().text();
-        } else if (response instanceof Response.Unavailable unavailable) {
-            return "no, " + unavailable.why().text();
-        } else if (response instanceof Response.Refused refused) {
-            return "no, " + refused.why().text();
-        }
-        return response instanceof Response.Behind ? "I am behind" : "what you have seen is lost";
+        return switch (response) {
+            case Response.Redirect redirect -> {
+                NodeId leader = redirect.leader();
+                yield leader == null ? "I know no leader" : "ask " + say.name(leader);
+            }
+            case Response.Busy busy -> "not now, " + busy.why().text();
+            case Response.Unavailable unavailable -> "no, " + unavailable.why().text();
+            case Response.Refused refused -> "no, " + refused.why().text();
+            case Response.Behind _ -> "I am behind";
+            case Response.Lost _, Response.Done _ -> "what you have seen is lost";
+        };
     }
 }

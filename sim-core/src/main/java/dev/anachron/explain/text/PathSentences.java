@@ -19,42 +19,44 @@ record PathSentences(Notation say) {
         String until = SimTime.moment(path.untilNanos()).equals(SimTime.moment(path.atNanos()))
                 ? ""
                 : " until " + SimTime.moment(path.untilNanos());
-        if (path instanceof Path.Messages messages) {
-            return Notation.capitalised((until.isEmpty() ? "" : "from then" + until + ", ")
-                            + (messages.count() == 1 ? "one" : Digits.grouped(messages.count()))
-                            + " " + messages(messages, messages.by().equals(messages.to())))
-                    + ".";
-        } else if (path instanceof Path.Refused refused) {
-            return refusal(refused)
-                    + (refused.count() == 1
-                            ? ""
-                            : (refused.by().size() > 1
-                                            ? ", " + Counts.grouped(refused.count(), "refusal")
-                                                    + " in all"
-                                            : " " + Counts.times(refused.count()))
-                                    + until)
-                    + (refused.always() ? ": " : ", for example: ") + refused.why() + ".";
-        } else if (path instanceof Path.Queue queue) {
-            return "Messages waited at " + say.name(queue.node()) + ", one of them for "
-                    + SimTime.length(queue.longestNanos())
-                    + (queue.outdated() == 0
-                            ? "."
-                            : "; of the " + Counts.grouped(queue.taken(), "request")
-                                    + " that it took up" + until + ", "
-                                    + Digits.grouped(queue.outdated())
-                                    + Notation.were(queue.outdated())
-                                    + " outdated: the client had asked again by then.");
-        } else if (path instanceof Path.Waited waited) {
-            return say.names(waited.by()) + " waited for " + waited.what() + ".";
-        } else if (path instanceof Path.Stopped stopped) {
-            return Stream.of(
-                                    stopped(stopped.down(), " still down"),
-                                    stopped(stopped.paused(), " still paused"))
-                            .filter(one -> !one.isEmpty())
-                            .collect(Collectors.joining(", and "))
-                    + ".";
-        }
-        return "No node led for " + SimTime.length(path.untilNanos() - path.atNanos()) + ".";
+        return switch (path) {
+            case Path.Messages messages ->
+                Notation.capitalised((until.isEmpty() ? "" : "from then" + until + ", ")
+                                + (messages.count() == 1 ? "one" : Digits.grouped(messages.count()))
+                                + " " + messages(messages, messages.by().equals(messages.to())))
+                        + ".";
+            case Path.Refused refused ->
+                refusal(refused)
+                        + (refused.count() == 1
+                                ? ""
+                                : (refused.by().size() > 1
+                                                ? ", " + Counts.grouped(refused.count(), "refusal")
+                                                        + " in all"
+                                                : " " + Counts.times(refused.count()))
+                                        + until)
+                        + (refused.always() ? ": " : ", for example: ") + refused.why() + ".";
+            case Path.Queue queue ->
+                "Messages waited at " + say.name(queue.node()) + ", one of them for "
+                        + SimTime.length(queue.longestNanos())
+                        + (queue.outdated() == 0
+                                ? "."
+                                : "; of the " + Counts.grouped(queue.taken(), "request")
+                                        + " that it took up" + until + ", "
+                                        + Digits.grouped(queue.outdated())
+                                        + Notation.were(queue.outdated())
+                                        + " outdated: the client had asked again by then.");
+            case Path.Waited waited ->
+                say.names(waited.by()) + " waited for " + waited.what() + ".";
+            case Path.Stopped stopped ->
+                Stream.of(
+                                        stopped(stopped.down(), " still down"),
+                                        stopped(stopped.paused(), " still paused"))
+                                .filter(phrase -> !phrase.isEmpty())
+                                .collect(Collectors.joining(", and "))
+                        + ".";
+            case Path.Leaderless _ ->
+                "No node led for " + SimTime.length(path.untilNanos() - path.atNanos()) + ".";
+        };
     }
 
     /** Continues a number; mutual messages are told without their directions. */
@@ -75,15 +77,15 @@ record PathSentences(Notation say) {
             case OTHER ->
                 (some.types().size() == 1 ? some.types().getFirst() + " " : "") + "message";
         };
-        boolean one = some.count() == 1;
+        boolean single = some.count() == 1;
         String were = Notation.were(some.count());
         String receivers = Notation.count(some.to()) == 1 ? "which was " : "which were ";
         FaultChanged fault = some.fault();
-        String took = SimTime.length(some.tookNanos()) + (one ? "" : " on average");
-        String needed = one ? " when it was needed" : " when they were needed";
+        String took = SimTime.length(some.tookNanos()) + (single ? "" : " on average");
+        String needed = single ? " when it was needed" : " when they were needed";
         String handled = say.names(some.to()) + ", and" + were + " handled after " + took;
         return noun
-                + (one ? "" : "s")
+                + (single ? "" : "s")
                 + route
                 + switch (some.end()) {
                     case RECEIVER_DOWN ->
@@ -102,13 +104,13 @@ record PathSentences(Notation say) {
                         to
                                 + (some.tookNanos() == 0
                                         ? were + " delayed"
-                                        : (one ? "" : " were sent, and") + " took " + took);
+                                        : (single ? "" : " were sent, and") + " took " + took);
                     // The trace does not show whether a message that was never handled had arrived.
                     case UNDER_WAY ->
                         to
                                 + (some.tookNanos() == 0
                                         ? " had not been handled" + needed
-                                        : were + " still on " + (one ? "its" : "their") + " way"
+                                        : were + " still on " + (single ? "its" : "their") + " way"
                                                 + needed + ", and took " + took);
                     case QUEUED -> " waited in the queue of " + handled;
                     case BEHIND_DISK -> " waited for the disk of " + handled;

@@ -14,23 +14,24 @@ record RequestSentences(Notation say) {
         Operation operation = claim.operation();
         String client = say.name(operation.client());
         String command = CommandWords.named(operation.command());
-        if (claim instanceof ReplicationClaim.Executed executed) {
-            return say.name(executed.node()) + " executed " + say.own(operation)
-                    + (executed.again() ? " again, as if it were a new request." : ".");
-        } else if (claim instanceof ReplicationClaim.Retried retried) {
-            return client + " had no result yet, and sent " + command + " again, to "
-                    + say.name(retried.node()) + ".";
-        } else if (claim instanceof ReplicationClaim.GaveUp) {
-            return client + " gave up on " + command + " after "
-                    + SimTime.length(operation.latencyNanos())
-                    + (operation.isRead() ? "." : ", without knowing its outcome.");
-        } else if (claim instanceof ReplicationClaim.Believed believed) {
-            return client + " got " + answer(operation, operation.value()) + " from the Byzantine "
-                    + say.names(believed.nodes()) + ", and believed " + replies(believed) + ".";
-        }
-        ReplicationClaim.Contradicted late = (ReplicationClaim.Contradicted) claim;
-        return client + " had not waited for the honest " + say.names(late.nodes())
-                + ", which gave " + answer(operation, late.value()) + ".";
+        return switch (claim) {
+            case ReplicationClaim.Executed executed ->
+                say.name(executed.node()) + " executed " + say.own(operation)
+                        + (executed.again() ? " again, as if it were a new request." : ".");
+            case ReplicationClaim.Retried retried ->
+                client + " had no result yet, and sent " + command + " again, to "
+                        + say.name(retried.node()) + ".";
+            case ReplicationClaim.GaveUp _ ->
+                client + " gave up on " + command + " after "
+                        + SimTime.length(operation.latencyNanos())
+                        + (operation.isRead() ? "." : ", without knowing its outcome.");
+            case ReplicationClaim.Believed believed ->
+                client + " got " + answer(operation, operation.value()) + " from the Byzantine "
+                        + say.names(believed.nodes()) + ", and believed " + replies(believed) + ".";
+            case ReplicationClaim.Contradicted late ->
+                client + " had not waited for the honest " + say.names(late.nodes())
+                        + ", which gave " + answer(operation, late.value()) + ".";
+        };
     }
 
     private static String replies(ReplicationClaim.Believed believed) {

@@ -59,96 +59,105 @@ final class TransactionSentences {
     }
 
     String of(TransactionClaim claim) {
-        if (claim instanceof TransactionStepClaim took) {
-            return steps.of(took) + ".";
-        } else if (claim instanceof Reported step) {
-            return steps.who(step) + " "
-                    + ((Fact.Progress) step.noted().fact()).what().text() + ".";
-        } else if (claim instanceof Retried retry) {
-            return steps.who(retry) + " began again, after " + Counts.of(retry.aborts(), "abort")
-                    + (retry.afterOthers() ? ". Other transactions had committed meanwhile." : ".");
-        } else if (claim instanceof GaveUp end) {
-            return say.name(end.operation().client()) + " gave up on "
-                    + end.who().name()
-                    + (end.aborts() > 1 ? ", after " + end.aborts() + " aborts." : ".");
-        } else if (claim instanceof Undelivered lost) {
-            return Notation.capitalised("the "
-                            + (lost.step().entry().is(Voted.class) ? "vote" : "decision") + " of "
-                            + say.name(lost.message().from()) + " did not reach "
-                            + say.name(lost.message().to()))
-                    + ".";
-        }
-        return conclusion(claim) + ".";
+        return switch (claim) {
+            case TransactionStepClaim took -> steps.of(took) + ".";
+            case Reported step ->
+                steps.who(step) + " "
+                        + ((Fact.Progress) step.noted().fact()).what().text() + ".";
+            case Retried retry ->
+                steps.who(retry) + " began again, after " + Counts.of(retry.aborts(), "abort")
+                        + (retry.afterOthers()
+                                ? ". Other transactions had committed meanwhile."
+                                : ".");
+            case GaveUp end ->
+                say.name(end.operation().client()) + " gave up on "
+                        + end.who().name()
+                        + (end.aborts() > 1 ? ", after " + end.aborts() + " aborts." : ".");
+            case Undelivered lost ->
+                Notation.capitalised("the "
+                                + (lost.step().entry().is(Voted.class) ? "vote" : "decision")
+                                + " of "
+                                + say.name(lost.message().from()) + " did not reach "
+                                + say.name(lost.message().to()))
+                        + ".";
+            default -> conclusion(claim) + ".";
+        };
     }
 
     private String conclusion(TransactionClaim claim) {
-        if (claim instanceof NoSerialOrder order) {
-            return "the results fit " + noOrder(order) + textbookName(order.cycle()) + ": "
-                    + dependencies(order);
-        } else if (claim instanceof Missed missed) {
-            return Notation.capitalised(rule(missed));
-        } else if (claim instanceof SkewedSnapshot skew) {
-            return skew.snapshot().who().name() + " took its snapshot after "
-                    + skew.commit().who().name() + "'s commit, but " + clocks(skew);
-        } else if (claim instanceof SplitSnapshot split) {
-            return split.first().who().name() + " had no common snapshot: "
-                    + steps.node(split.second())
-                    + " took its part "
-                    + SimTime.length(split.second().atNanos() - split.first().atNanos())
-                    + " later than " + steps.node(split.first());
-        } else if (claim instanceof Unchecked passed) {
-            return passed.commit().who().name() + " could commit, since " + validation(passed);
-        } else if (claim instanceof DirtyRead dirty) {
-            return steps.who(dirty.read()) + " read " + JournalSentences.write(dirty.write())
-                    + (dirty.replaced()
-                            ? ", which " + dirty.write().who().name()
-                                    + " changed again before its commit"
-                            : ", from an attempt that never committed")
-                    + ": at read uncommitted, reads ignore the locks of writers";
-        } else if (claim instanceof Forgotten lost) {
-            return JournalSentences.write(lost.write()) + " was lost after the commit"
-                    + (lost.partly() ? ", while another of its writes took effect" : "") + ": "
-                    + forgetting(lost);
-        } else if (claim instanceof CommittedTwice twice) {
-            return twice.first().who().name() + " was committed twice: "
-                    + steps.node(twice.second())
-                    + (LostCommitStory.isLogged(twice.first().entry())
-                                    || !twice.first()
-                                            .entry()
-                                            .node()
-                                            .equals(twice.second().entry().node())
-                            ? " did not know of the first commit, and ran the request again"
-                            : " had not logged its first decision, and ran the request again");
-        } else if (claim instanceof Unvoted unvoted) {
-            return unvoted(unvoted) + ": " + EVERY_VOTE;
-        } else if (claim instanceof Deadlock deadlock) {
-            return "there was a deadlock: " + waits(deadlock)
-                    + (isDistributed(deadlock)
-                            ? ". No node saw the whole cycle, so only a timeout ended it"
-                            : isGivenUp(deadlock)
-                                    ? ". No node broke it before a client gave up"
-                                    : "");
-        } else if (claim instanceof Blocked blocked) {
-            return say.name(blocked.first().operation().client()) + " was blocked for "
-                    + SimTime.length(blocked.untilNanos() - blocked.first().atNanos())
-                    + (blocked.attempts() > 1 ? ", over " + blocked.attempts() + " attempts," : "")
-                    + " by the locks of " + steps.who(blocked.holder()) + ": " + obstacle(blocked);
-        } else if (claim instanceof OwnWait own) {
-            return say.name(own.sleep().operation().client()) + " waited "
-                    + SimTime.length(own.waitedNanos()) + " for "
-                    + own.sleep().who().name() + ": " + "one of its own statements is a wait of "
-                    + SimTime.length(((Slept) own.sleep().step()).nanos());
-        }
-        AbortCount count = (AbortCount) claim;
-        return "The run had " + Counts.grouped(count.total(), "abort") + ", "
-                + (count.alike() == count.total()
-                        ? "each"
-                        : Digits.grouped(count.alike()) + " of them")
-                + switch (((Aborted) count.example().step()).ground()) {
-                    case DEADLOCK -> " to end a deadlock";
-                    case TIME_OUT -> " after a timeout";
-                    default -> " for the same kind of reason";
-                };
+        return switch (claim) {
+            case NoSerialOrder order ->
+                "the results fit " + noOrder(order) + textbookName(order.cycle()) + ": "
+                        + dependencies(order);
+            case Missed missed -> Notation.capitalised(rule(missed));
+            case SkewedSnapshot skew ->
+                skew.snapshot().who().name() + " took its snapshot after "
+                        + skew.commit().who().name() + "'s commit, but " + clocks(skew);
+            case SplitSnapshot split ->
+                split.first().who().name() + " had no common snapshot: "
+                        + steps.node(split.second())
+                        + " took its part "
+                        + SimTime.length(
+                                split.second().atNanos() - split.first().atNanos())
+                        + " later than " + steps.node(split.first());
+            case Unchecked passed ->
+                passed.commit().who().name() + " could commit, since " + validation(passed);
+            case DirtyRead dirty ->
+                steps.who(dirty.read()) + " read " + JournalSentences.write(dirty.write())
+                        + (dirty.replaced()
+                                ? ", which " + dirty.write().who().name()
+                                        + " changed again before its commit"
+                                : ", from an attempt that never committed")
+                        + ": at read uncommitted, reads ignore the locks of writers";
+            case Forgotten lost ->
+                JournalSentences.write(lost.write()) + " was lost after the commit"
+                        + (lost.partly() ? ", while another of its writes took effect" : "") + ": "
+                        + forgetting(lost);
+            case CommittedTwice twice ->
+                twice.first().who().name() + " was committed twice: "
+                        + steps.node(twice.second())
+                        + (LostCommitStory.isLogged(twice.first().entry())
+                                        || !twice.first()
+                                                .entry()
+                                                .node()
+                                                .equals(twice.second().entry().node())
+                                ? " did not know of the first commit, and ran the request again"
+                                : " had not logged its first decision, and ran the request again");
+            case Unvoted unvoted -> unvoted(unvoted) + ": " + EVERY_VOTE;
+            case Deadlock deadlock ->
+                "there was a deadlock: " + waits(deadlock)
+                        + (isDistributed(deadlock)
+                                ? ". No node saw the whole cycle, so only a timeout ended it"
+                                : isGivenUp(deadlock)
+                                        ? ". No node broke it before a client gave up"
+                                        : "");
+            case Blocked blocked ->
+                say.name(blocked.first().operation().client()) + " was blocked for "
+                        + SimTime.length(blocked.untilNanos() - blocked.first().atNanos())
+                        + (blocked.attempts() > 1
+                                ? ", over " + blocked.attempts() + " attempts,"
+                                : "")
+                        + " by the locks of " + steps.who(blocked.holder()) + ": "
+                        + obstacle(blocked);
+            case OwnWait own ->
+                say.name(own.sleep().operation().client()) + " waited "
+                        + SimTime.length(own.waitedNanos()) + " for "
+                        + own.sleep().who().name() + ": "
+                        + "one of its own statements is a wait of "
+                        + SimTime.length(((Slept) own.sleep().step()).nanos());
+            case AbortCount count ->
+                "The run had " + Counts.grouped(count.total(), "abort") + ", "
+                        + (count.alike() == count.total()
+                                ? "each"
+                                : Digits.grouped(count.alike()) + " of them")
+                        + switch (((Aborted) count.example().step()).ground()) {
+                            case DEADLOCK -> " to end a deadlock";
+                            case TIME_OUT -> " after a timeout";
+                            default -> " for the same kind of reason";
+                        };
+            case TransactionStepClaim _, Reported _, Retried _, GaveUp _, Undelivered _ ->
+                throw new IllegalArgumentException("This claim is no conclusion: " + claim);
+        };
     }
 
     private String unvoted(Unvoted claim) {
@@ -321,25 +330,27 @@ final class TransactionSentences {
         String state = stop == null
                 ? ""
                 : stop.change() == ProcessChanged.Change.PAUSED ? " was paused" : " had crashed";
-        if (step instanceof Voted) {
-            return "in two-phase commit " + steps.node(blocked.holder()) + " had voted for "
-                    + holder
-                    + " and could not unlock without the decision"
-                    + (stop == null
-                            ? ""
-                            : ", but the coordinator " + say.name(stop.node()) + state);
-        } else if (step instanceof Abandoned given) {
-            return steps.node(blocked.holder()) + " kept them while it heard nothing more about "
-                    + holder + " from the coordinator " + given.coordinator()
-                    + (stop == null ? "" : ", which" + state);
-        } else if (step instanceof Slept sleep) {
-            return holder + " kept them during its own wait of " + SimTime.length(sleep.nanos());
-        } else if (step instanceof CommitWait wait) {
-            return holder + " kept them during its commit wait of " + SimTime.length(wait.nanos());
-        } else if (step instanceof Waited wait) {
-            return holder + " kept them while it waited for the lock on " + wait.target();
-        }
-        return holder + " had locked " + ((Waited) blocked.first().step()).target()
-                + " first, and a transaction keeps its locks until it ends";
+        return switch (step) {
+            case Voted _ ->
+                "in two-phase commit " + steps.node(blocked.holder()) + " had voted for "
+                        + holder
+                        + " and could not unlock without the decision"
+                        + (stop == null
+                                ? ""
+                                : ", but the coordinator " + say.name(stop.node()) + state);
+            case Abandoned given ->
+                steps.node(blocked.holder()) + " kept them while it heard nothing more about "
+                        + holder + " from the coordinator " + given.coordinator()
+                        + (stop == null ? "" : ", which" + state);
+            case Slept sleep ->
+                holder + " kept them during its own wait of " + SimTime.length(sleep.nanos());
+            case CommitWait wait ->
+                holder + " kept them during its commit wait of " + SimTime.length(wait.nanos());
+            case Waited wait ->
+                holder + " kept them while it waited for the lock on " + wait.target();
+            default ->
+                holder + " had locked " + ((Waited) blocked.first().step()).target()
+                        + " first, and a transaction keeps its locks until it ends";
+        };
     }
 }

@@ -18,33 +18,31 @@ record VersionSentences(Notation say) {
     private static final long VISIBLE_DELAY_NANOS = 2 * SimTime.MILLI;
 
     String of(ReplicationClaim.OfVersions claim) {
-        if (claim instanceof ReplicationClaim.Stamped stamped) {
-            return stamped(stamped.stamp());
-        } else if (claim instanceof ReplicationClaim.Outnumbered lost) {
-            return outnumbered(lost, lost.winner(), lost.loser());
-        } else if (claim instanceof ReplicationClaim.Survived survived) {
-            return survived(survived);
-        } else if (claim instanceof ReplicationClaim.KeptLast kept) {
-            return say.name(kept.node()) + " got " + write(kept.last()) + " after "
-                    + write(kept.first()) + ", and kept the one that came last.";
-        } else if (claim instanceof ReplicationClaim.Confirmed confirmed) {
-            return confirmed(confirmed);
-        } else if (claim instanceof ReplicationClaim.Overlap sets) {
-            List<NodeId> read = HeldVersion.nodes(sets.read().replicas());
-            List<NodeId> both =
-                    read.stream().filter(sets.write().replicas()::contains).toList();
-            return "The write quorum (" + say.names(sets.write().replicas())
-                    + ") and the read quorum (" + say.names(read)
-                    + (both.isEmpty()
-                            ? ") did not overlap."
-                            : ") overlapped in " + say.names(both) + ".");
-        } else if (claim instanceof ReplicationClaim.Heard heard) {
-            return heard(heard);
-        }
-        ReplicationClaim.HintDiscarded discarded = (ReplicationClaim.HintDiscarded) claim;
-        return say.name(discarded.node()) + " discarded its hint of "
-                + CommandWords.named(discarded.write().command())
-                + " before any replica had stored it.";
+        return switch (claim) {
+            case ReplicationClaim.Stamped stamped -> stamped(stamped.stamp());
+            case ReplicationClaim.Outnumbered lost ->
+                outnumbered(lost, lost.winner(), lost.loser());
+            case ReplicationClaim.Survived survived -> survived(survived);
+            case ReplicationClaim.KeptLast kept ->
+                say.name(kept.node()) + " got " + write(kept.last()) + " after "
+                        + write(kept.first()) + ", and kept the one that came last.";
+            case ReplicationClaim.Confirmed confirmed -> confirmed(confirmed);
+            case ReplicationClaim.Overlap sets -> {
+                List<NodeId> read = HeldVersion.nodes(sets.read().replicas());
+                List<NodeId> both =
+                        read.stream().filter(sets.write().replicas()::contains).toList();
+                yield "The write quorum (" + say.names(sets.write().replicas())
+                        + ") and the read quorum (" + say.names(read)
+                        + (both.isEmpty()
+                                ? ") did not overlap."
+                                : ") overlapped in " + say.names(both) + ".");
+            }
+            case ReplicationClaim.Heard heard -> heard(heard);
+            case ReplicationClaim.HintDiscarded discarded ->
+                say.name(discarded.node()) + " discarded its hint of "
+                        + CommandWords.named(discarded.write().command())
+                        + " before any replica had stored it.";
+        };
     }
 
     /** {@code ann's write x=1}. */
@@ -55,11 +53,11 @@ record VersionSentences(Notation say) {
     private String survived(ReplicationClaim.Survived claim) {
         Fact.Written removal = (Fact.Written) claim.removal().fact();
         Fact.Written survivor = (Fact.Written) claim.survivor().fact();
-        String one = say.request(removal.client(), removal.command());
-        String other = say.request(survivor.client(), survivor.command());
+        String removing = say.request(removal.client(), removal.command());
+        String surviving = say.request(survivor.client(), survivor.command());
         String unseen = claim.survivor().atNanos() <= claim.removal().atNanos()
-                ? one + " had not seen " + other
-                : one + " and " + other + " had not seen each other";
+                ? removing + " had not seen " + surviving
+                : removing + " and " + surviving + " had not seen each other";
         if (!(removal.command() instanceof Command.Remove remove)) {
             return unseen + ", so " + Value.brief(survivor.value()) + " stayed as a sibling.";
         }

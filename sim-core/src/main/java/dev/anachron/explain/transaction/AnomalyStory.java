@@ -71,10 +71,10 @@ final class AnomalyStory {
                 .flatMap(entry -> entry.actions().stream())
                 .toList();
         Set<List<Object>> beside = new LinkedHashSet<>();
-        for (TransactionAttempt one : some) {
-            one.writes().map(TransactionCycle::key).forEach(key -> {
-                beside.add(List.of(key, one.version(key) - 1));
-                beside.add(List.of(key, one.version(key) + 1));
+        for (TransactionAttempt attempt : some) {
+            attempt.writes().map(TransactionCycle::key).forEach(key -> {
+                beside.add(List.of(key, attempt.version(key) - 1));
+                beside.add(List.of(key, attempt.version(key) + 1));
             });
         }
         actions.stream()
@@ -118,7 +118,7 @@ final class AnomalyStory {
                         && !write.attempt().equals(read.attempt()))
                 .filter(write ->
                         write.isBefore(read) && TransactionCycle.key(write).equals(seen.key()))
-                .reduce((one, later) -> later)
+                .reduce((_, later) -> later)
                 .filter(write -> !index.attempt(write).committed()
                         || write.isBefore(
                                 index.attempt(write).lastWrite(seen.key()).orElseThrow()));

@@ -101,8 +101,8 @@ final class BlockingStory {
                         .filter(end -> end.is(Abandoned.class)));
     }
 
-    private boolean isSamePlace(NodeId one, NodeId other) {
-        return place(one).equals(place(other));
+    private boolean isSamePlace(NodeId node, NodeId other) {
+        return place(node).equals(place(other));
     }
 
     /** Locks belong to a shard, or else to a node. */
@@ -177,7 +177,7 @@ final class BlockingStory {
             steps.tell(release);
             holder.all(PresumedAbort.class)
                     .filter(entry -> entry.isBefore(release) && holder.abort().isEmpty())
-                    .reduce((one, later) -> later)
+                    .reduce((_, later) -> later)
                     .ifPresent(steps::tell);
         });
     }

@@ -116,6 +116,6 @@ record LockWaits(TransactionIndex index, Dossier run) {
                         && entry.actions().stream()
                                 .anyMatch(action -> TransactionCycle.covers(target, action.key())
                                         || TransactionCycle.covers(action.key(), target)))
-                .reduce((one, later) -> one.write().isPresent() ? one : later);
+                .reduce((earlier, later) -> earlier.write().isPresent() ? earlier : later);
     }
 }

@@ -35,7 +35,7 @@ public record LostCommitStory(TransactionSteps steps) {
     /**
      * Tells the first such commit; false if there is none.
      *
-     * @param witnesses those whose statements may show the damage
+     * @param witnesses the attempts whose statements may show the damage
      */
     boolean tell(List<TransactionAttempt> suspects, List<TransactionAttempt> witnesses) {
         for (TransactionAttempt suspect : suspects) {
@@ -142,7 +142,7 @@ public record LostCommitStory(TransactionSteps steps) {
     }
 
     private boolean isPowerCut(ProcessChanged crash) {
-        FaultChanged strike = steps.story.strike(crash.fault());
+        FaultChanged strike = steps.story.faults().strike(crash.fault());
         return strike != null && strike.description().type() == FaultType.POWER_CUT;
     }
 

@@ -72,7 +72,7 @@ final class TransactionAttempt {
 
     Optional<JournalEntry> lastWrite(String key) {
         return writes().filter(entry -> entry.write().orElseThrow().key().equals(key))
-                .reduce((one, later) -> later);
+                .reduce((_, later) -> later);
     }
 
     /** The number of its last version of an object; 0 if it made none. */
@@ -85,7 +85,7 @@ final class TransactionAttempt {
                         all(Applied.class)
                                 .flatMap(entry -> ((Applied) entry.step()).writes().stream()))
                 .filter(write -> write.kind().writes() && write.key().equals(key))
-                .reduce((one, later) -> later)
+                .reduce((_, later) -> later)
                 .map(Action::version)
                 .orElse(0L);
     }

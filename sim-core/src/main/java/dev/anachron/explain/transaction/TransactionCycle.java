@@ -30,7 +30,7 @@ public final class TransactionCycle {
         if (edges.isEmpty() || edges.size() < all.size()) {
             return List.of();
         }
-        // It begins with its earliest step, so that all verdicts about it have the same story.
+        // The cycle begins with its earliest step, so that all its verdicts have the same story.
         int first = edges.indexOf(edges.stream()
                 .min(Comparator.comparingInt(edge -> edge.from().index()))
                 .orElseThrow());
@@ -112,7 +112,8 @@ public final class TransactionCycle {
             TransactionAttempt writer,
             String key) {
         Action first = statement.actions().getFirst();
-        if (first.kind() == Action.Kind.APPEND) { // it extends the list of its snapshot
+        if (first.kind() == Action.Kind.APPEND) {
+            // An append extends the list that its snapshot shows.
             return first.key().equals(key)
                     && writer.version(key) < reader.version(key)
                     && reader.snapshot(statement)

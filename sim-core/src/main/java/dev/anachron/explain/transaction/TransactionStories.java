@@ -44,16 +44,15 @@ public final class TransactionStories {
             return List.of();
         }
         TransactionSteps steps = steps(run);
-        if (violation == Violation.Plain.ABORTS) {
-            new AbortStory(steps).tellCommonest();
-        } else if (violation == Violation.Plain.MISSING_MONEY) {
-            tellMissingMoney(steps);
-        } else if (violation instanceof Violation.Outage outage) {
-            tellWait(outage.client(), outage.time(), steps);
-        } else if (violation instanceof Violation.Conflict conflict) {
-            tellAnomaly(conflict.kind(), conflict.operations(), steps);
-        } else if (violation instanceof Violation.LostWrite lost) {
-            tellAnomaly(Violation.Conflict.Kind.CYCLE, List.of(lost.write()), steps);
+        switch (violation) {
+            case Violation.Plain.ABORTS -> new AbortStory(steps).tellCommonest();
+            case Violation.Plain.MISSING_MONEY -> tellMissingMoney(steps);
+            case Violation.Outage outage -> tellWait(outage.client(), outage.time(), steps);
+            case Violation.Conflict conflict ->
+                tellAnomaly(conflict.kind(), conflict.operations(), steps);
+            case Violation.LostWrite lost ->
+                tellAnomaly(Violation.Conflict.Kind.CYCLE, List.of(lost.write()), steps);
+            default -> {}
         }
         return steps.end();
     }
@@ -216,15 +215,18 @@ public final class TransactionStories {
                 .filter(nanos -> 2 * nanos >= wait.nanos())
                 .max()
                 .orElse(wait.nanos());
-        Optional<BlockingStory.Queue> queue =
-                blocking.longest(own.stream()).filter(one -> 2 * one.nanos() >= explainedNanos);
+        Optional<BlockingStory.Queue> queue = blocking.longest(own.stream())
+                .filter(longest -> 2 * longest.nanos() >= explainedNanos);
         if (!steps.index.covers(wait.toNanos())
                 || tellConflicts(own, wait, explainedNanos, steps)) {
             return;
         }
         if (queue.isPresent()
                 && (blocking.explains(queue.get())
-                        || steps.story.strikes(wait.fromNanos(), wait.toNanos()).isEmpty())) {
+                        || steps.story
+                                .faults()
+                                .strikes(wait.fromNanos(), wait.toNanos())
+                                .isEmpty())) {
             blocking.tell(queue.get());
         } else if (!new AbortStory(steps).tellMissingVotes(own, explainedNanos)) {
             own.stream()
@@ -245,13 +247,13 @@ public final class TransactionStories {
         AbortStory aborts = new AbortStory(steps);
         LockWaits locks = new LockWaits(steps.index, steps.run);
         boolean undisturbed =
-                steps.story.strikes(wait.fromNanos(), wait.toNanos()).isEmpty();
+                steps.story.faults().strikes(wait.fromNanos(), wait.toNanos()).isEmpty();
         Map<TransactionAttempt, Long> lostNanos = new LinkedHashMap<>();
         for (int i = 0; i < own.size(); i++) {
-            TransactionAttempt one = own.get(i);
-            Optional<TransactionAttempt> loser = aborts.isConflict(one)
-                    ? Optional.of(one)
-                    : one.all(Waited.class)
+            TransactionAttempt current = own.get(i);
+            Optional<TransactionAttempt> loser = aborts.isConflict(current)
+                    ? Optional.of(current)
+                    : current.all(Waited.class)
                             .flatMap(entry -> steps.index
                                     .others(entry)
                                     .filter(other -> locks.deadlock(other).contains(entry)))
@@ -261,9 +263,9 @@ public final class TransactionStories {
                 long nextNanos = i + 1 < own.size()
                         ? own.get(i + 1).entries.getFirst().atNanos()
                         : wait.toNanos();
-                long nanos = undisturbed && !one.committed()
-                        ? nextNanos - one.entries.getFirst().atNanos()
-                        : one.all(Waited.class)
+                long nanos = undisturbed && !current.committed()
+                        ? nextNanos - current.entries.getFirst().atNanos()
+                        : current.all(Waited.class)
                                 .mapToLong(entry -> locks.endNanos(entry) - entry.atNanos())
                                 .sum();
                 lostNanos.merge(loser.get(), nanos, Long::sum);

@@ -17,10 +17,10 @@ import dev.anachron.explain.ConsensusClaim.Reported;
 import dev.anachron.explain.ConsensusClaim.SameBallot;
 import dev.anachron.explain.ConsensusClaim.VotedForOlderLog;
 import dev.anachron.explain.ConsensusClaim.VotedTwice;
+import dev.anachron.explain.EventClaim;
 import dev.anachron.explain.GeneralsClaim;
 import dev.anachron.explain.Path;
 import dev.anachron.explain.ReplicationClaim;
-import dev.anachron.explain.Step;
 import dev.anachron.explain.evidence.Contents;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.TraceEvent.Noted;
@@ -63,13 +63,13 @@ final class LogMoments {
                 story.first(ReplicationClaim.Gone.class).equals(Optional.of(step)) ? 3 : NOT_SHOWN;
             case Path.Messages _ ->
                 story.first(Path.Messages.class).equals(Optional.of(step)) ? 4 : NOT_SHOWN;
-            case Step.Stated stated ->
+            case EventClaim.Stated stated ->
                 stated.noted().fact() instanceof Fact.Role ? roleRank(stated, story) : 2;
             default -> NOT_SHOWN;
         };
     }
 
-    private static int roleRank(Step.Stated role, Claims story) {
+    private static int roleRank(EventClaim.Stated role, Claims story) {
         return story.has(VotedTwice.class)
                         || story.has(SameBallot.class)
                         || story.all(KeptConflictingEntry.class)
@@ -87,7 +87,7 @@ final class LogMoments {
             case Reported report -> Optional.of(report.accepted());
             case ReplicationClaim.Made made -> Optional.of(made.noted());
             case ReplicationClaim.InPlace other -> Optional.of(other.noted());
-            case Step.Stated stated -> Optional.of(stated.noted());
+            case EventClaim.Stated stated -> Optional.of(stated.noted());
             default -> Optional.empty();
         };
     }

@@ -3,7 +3,7 @@ package dev.anachron.picture.view.story;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.explain.Claim;
-import dev.anachron.explain.Step;
+import dev.anachron.explain.EventClaim;
 import dev.anachron.explain.TransactionClaim.Blocked;
 import dev.anachron.explain.TransactionClaim.Forgotten;
 import dev.anachron.explain.TransactionClaim.Named;
@@ -170,9 +170,9 @@ final class Schedule {
         Claim last = null;
         for (Claim claim : story) {
             if (isCell(claim)
-                    || claim instanceof Step.Fault
-                    || claim instanceof Step.Processes
-                    || claim instanceof Step.Clock
+                    || claim instanceof EventClaim.Fault
+                    || claim instanceof EventClaim.Processes
+                    || claim instanceof EventClaim.Clock
                     || claim instanceof Undelivered
                     || claim instanceof Forgotten) {
                 if (staggered
@@ -234,7 +234,7 @@ final class Schedule {
             band(
                     fitting(claim, row),
                     Role.FAULT,
-                    claim instanceof Step.Processes some ? some.nodes() : List.of(),
+                    claim instanceof EventClaim.Processes some ? some.nodes() : List.of(),
                     row);
         }
     }
@@ -242,11 +242,11 @@ final class Schedule {
     /** The sentence of a fault, or else its label, or else its kind. */
     private String fitting(Claim claim, Box row) {
         List<String> texts = new ArrayList<>(List.of(narrator.sentence(claim).text()));
-        if (claim instanceof Step.Fault fault) {
+        if (claim instanceof EventClaim.Fault fault) {
             String end = fault.event().began() ? "" : "over: ";
             texts.add(end + fault.event().description().label());
             texts.add(end + fault.event().description().type().noun());
-        } else if (claim instanceof Step.Clock wrong) {
+        } else if (claim instanceof EventClaim.Clock wrong) {
             texts.add("wrong clock of " + wrong.clock().node());
         }
         return texts.stream()

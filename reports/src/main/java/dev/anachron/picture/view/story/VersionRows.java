@@ -9,11 +9,11 @@ import dev.anachron.base.Version;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Claims;
 import dev.anachron.explain.Conclusion;
+import dev.anachron.explain.EventClaim;
 import dev.anachron.explain.HeldVersion;
 import dev.anachron.explain.Path;
 import dev.anachron.explain.ReplicationClaim;
 import dev.anachron.explain.Stamp;
-import dev.anachron.explain.Step;
 import dev.anachron.explain.text.Narrator;
 import dev.anachron.history.Operation;
 import dev.anachron.picture.layout.TextWidth;
@@ -62,7 +62,7 @@ final class VersionRows {
                 .or(() -> story.first(Conclusion.Stale.class)
                         .map(stale -> stale.change().version()))
                 .or(() -> stamps.stream().map(Stamp::version).findFirst())
-                .or(() -> story.first(Step.Acknowledged.class)
+                .or(() -> story.first(EventClaim.Acknowledged.class)
                         .map(told -> told.operation().version()))
                 .orElse(Version.NONE);
     }
@@ -90,13 +90,13 @@ final class VersionRows {
                             : null);
         } else if (isPartitionWithoutArrow(claim) || isLoweredGuarantee(claim)) {
             return message(claim, null);
-        } else if (claim instanceof Step.Disturbed late) {
+        } else if (claim instanceof EventClaim.Disturbed late) {
             return message(
                     claim, new Arrow(late.message().from(), late.message().to()));
-        } else if (claim instanceof Step.Answered
-                || claim instanceof Step.Seen
-                || claim instanceof Step.Completed
-                || (claim instanceof Step.Acknowledged
+        } else if (claim instanceof EventClaim.Answered
+                || claim instanceof EventClaim.Seen
+                || claim instanceof EventClaim.Completed
+                || (claim instanceof EventClaim.Acknowledged
                         && !story.has(ReplicationClaim.Made.class)
                         && stamps.isEmpty())) {
             return answer(claim, ((Claim.OfOperation) claim).operation());
@@ -105,7 +105,7 @@ final class VersionRows {
     }
 
     private boolean isPartitionWithoutArrow(Claim claim) {
-        return claim instanceof Step.Fault fault
+        return claim instanceof EventClaim.Fault fault
                 && fault.event().began()
                 && fault.event().description().type() == FaultType.PARTITION
                 && !story.has(Path.Messages.class);
@@ -381,7 +381,7 @@ final class VersionRows {
 
     /** Of a larger set, only the item that the story follows. */
     private Line value(Command command, Value value) {
-        Command change = story.first(Step.Acknowledged.class)
+        Command change = story.first(EventClaim.Acknowledged.class)
                 .map(told -> told.operation().command())
                 .orElse(command);
         Value item = change instanceof Command.Insert insert

@@ -5,8 +5,8 @@ import dev.anachron.explain.Claim;
 import dev.anachron.explain.Claims;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.CoordinationClaim;
+import dev.anachron.explain.EventClaim;
 import dev.anachron.explain.ReplicationClaim;
-import dev.anachron.explain.Step;
 import dev.anachron.history.Operation;
 import dev.anachron.picture.view.summary.FilmRecords.DrawnOperation;
 import dev.anachron.player.Film;
@@ -48,7 +48,10 @@ record KeyEvents(
                 .flatMap(claim -> operations(records, claim))
                 .forEach(operation -> records.call(operation.id()).ifPresent(calls::add));
         List<Noted> facts = Stream.concat(
-                        new Claims(claims).first(Step.Taken.class).map(Step.Taken::noted).stream(),
+                        new Claims(claims)
+                                        .first(EventClaim.Taken.class)
+                                        .map(EventClaim.Taken::noted)
+                                        .stream(),
                         claims.stream().flatMap(claim -> fact(claim).stream()))
                 .toList();
         Set<DrawnOperation> named = new LinkedHashSet<>(calls);
@@ -93,7 +96,7 @@ record KeyEvents(
 
     private static Stream<Operation> operations(FilmRecords records, Claim claim) {
         return switch (claim) {
-            case Step.Belated belated -> Stream.of(belated.operation(), belated.newer());
+            case EventClaim.Belated belated -> Stream.of(belated.operation(), belated.newer());
             case Conclusion.SharedLock shared ->
                 Stream.ofNullable(shared.update())
                         .flatMap(update -> Stream.of(update.lost(), update.by()));
@@ -113,10 +116,11 @@ record KeyEvents(
 
     /** The fact of a claim that tells of an operation from the side of its node, such as the grant of a lock. */
     private static Optional<Noted> fact(Claim claim) {
-        if (claim instanceof Step.Holder holder) {
+        if (claim instanceof EventClaim.Holder holder) {
             return Optional.of(holder.noted());
         }
-        return claim instanceof Step.Stated stated && !(stated.noted().fact() instanceof Fact.Role)
+        return claim instanceof EventClaim.Stated stated
+                        && !(stated.noted().fact() instanceof Fact.Role)
                 ? Optional.of(stated.noted())
                 : Optional.empty();
     }
@@ -136,7 +140,8 @@ record KeyEvents(
 
     /** Whether the story tells of the moment at which a fault struck. */
     boolean tells(Film.Fault fault) {
-        return Stream.<Claim>concat(claims(Step.Fault.class), claims(Step.Processes.class))
+        return Stream.<Claim>concat(
+                        claims(EventClaim.Fault.class), claims(EventClaim.Processes.class))
                 .anyMatch(claim -> claim.atNanos() == fault.atNanos());
     }
 

@@ -3,8 +3,8 @@ package dev.anachron.picture.view.summary;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Change;
+import dev.anachron.explain.EventClaim;
 import dev.anachron.explain.ReplicationClaim;
-import dev.anachron.explain.Step;
 import dev.anachron.spi.Fact;
 
 import java.util.List;
@@ -87,7 +87,7 @@ record MissingCopy(int party, Change change, long atNanos, boolean logged, long 
 
     private static Optional<String> source(KeyEvents keyEvents) {
         return keyEvents
-                .claims(Step.Answered.class)
+                .claims(EventClaim.Answered.class)
                 .filter(answer -> !keyEvents.has(ReplicationClaim.Behind.class))
                 .flatMap(answer -> Stream.ofNullable(answer.served()))
                 .filter(served -> !served.how().equals(Fact.Served.OWN_COPY))

@@ -6,10 +6,10 @@ import dev.anachron.base.OralMessage;
 import dev.anachron.base.SimTime;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.ConsensusClaim;
+import dev.anachron.explain.EventClaim;
 import dev.anachron.explain.GeneralsClaim;
 import dev.anachron.explain.Path;
 import dev.anachron.explain.ReplicationClaim;
-import dev.anachron.explain.Step;
 import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.report.messages.Arrow;
 import dev.anachron.report.messages.MessageLog;
@@ -48,18 +48,18 @@ record NamedMessages(KeyEvents keyEvents) {
             case Path.Refused refused ->
                 keyEvents.messages().firstRefused(refused).stream()
                         .map(arrow -> new Named(arrow, name(arrow), "is refused"));
-            case Step.Disturbed late ->
+            case EventClaim.Disturbed late ->
                 delivery(late.message())
                         .map(arrow -> new Named(
                                 arrow, name(arrow), fate(arrow, late.message().disturbance())));
-            case Step.Outdated outdated ->
+            case EventClaim.Outdated outdated ->
                 delivery(outdated.message())
                         .map(arrow -> new Named(
                                 arrow, "outdated " + arrow.message().type(), takes(arrow)));
             case ConsensusClaim.Miscounted miscounted ->
                 delivery(miscounted.reply())
                         .map(arrow -> new Named(arrow, name(arrow), "is wrongly counted"));
-            case Step.Stated stated
+            case EventClaim.Stated stated
             when stated.noted().fact() instanceof Fact.Voted vote ->
                 log.causedBy(stated.noted().cause()).stream()
                         .filter(arrow -> arrow.sent().to().equals(vote.candidate()))

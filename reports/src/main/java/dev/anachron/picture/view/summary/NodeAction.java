@@ -5,9 +5,9 @@ import dev.anachron.base.OralMessage;
 import dev.anachron.base.SimTime;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.CoordinationClaim;
+import dev.anachron.explain.EventClaim;
 import dev.anachron.explain.GeneralsClaim;
 import dev.anachron.explain.ReplicationClaim;
-import dev.anachron.explain.Step;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Delivered;
@@ -42,7 +42,7 @@ record NodeAction(NodeId party, int cause, String does) {
                     "fetches the value " + (fetched.watch() ? "with" : "without") + " a watch");
         } else if (claim instanceof CoordinationClaim.Connected connected) {
             return of(connected.client(), "connects to " + connected.server().name());
-        } else if (claim instanceof Step.Stated stated
+        } else if (claim instanceof EventClaim.Stated stated
                 && stated.noted().fact() instanceof Fact.SessionEnds end) {
             return of(
                     stated.noted(),

@@ -3,9 +3,9 @@ package dev.anachron.picture.view.summary;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.explain.Claim;
+import dev.anachron.explain.EventClaim;
 import dev.anachron.explain.Path;
 import dev.anachron.explain.ReplicationClaim;
-import dev.anachron.explain.Step;
 import dev.anachron.picture.view.summary.FilmRecords.DrawnOperation;
 import dev.anachron.picture.view.summary.Moment.Weight;
 import dev.anachron.picture.view.summary.NamedMessages.Named;
@@ -39,12 +39,12 @@ final class NodeMoments {
     NodeMoments(FilmRecords records, KeyEvents keyEvents) {
         this.records = records;
         this.keyEvents = keyEvents;
-        keyEvents.claims(Step.Stated.class).forEach(stated -> addElection(stated.noted()));
+        keyEvents.claims(EventClaim.Stated.class).forEach(stated -> addElection(stated.noted()));
         addLoss();
         addFeats();
         keyEvents.claims().forEach(this::addAction);
         keyEvents.claims().forEach(this::addMessages);
-        keyEvents.claims(Step.Processes.class).forEach(this::addStop);
+        keyEvents.claims(EventClaim.Processes.class).forEach(this::addStop);
         records.film().faults().stream()
                 .filter(fault -> fault.type() == FaultType.POWER_CUT && keyEvents.tells(fault))
                 .forEach(this::addPowerCut);
@@ -192,7 +192,7 @@ final class NodeMoments {
                     " " + first.fate());
             add(
                     message.handledNanos(),
-                    claim instanceof Step ? Weight.MESSAGE : Weight.EXTRA,
+                    claim instanceof EventClaim ? Weight.MESSAGE : Weight.EXTRA,
                     to + " gets the " + first.name()
                             + (new NamedMessages(keyEvents).isRepeatedCopy(message)
                                     ? " again"
@@ -213,7 +213,7 @@ final class NodeMoments {
         moments.add(new Moment(atNanos, atNanos, weight, caption, end, "", List.of()));
     }
 
-    private void addStop(Step.Processes stop) {
+    private void addStop(EventClaim.Processes stop) {
         boolean one = stop.nodes().size() == 1;
         String does = switch (stop.change()) {
             case CRASHED -> one ? " crashes" : " crash";

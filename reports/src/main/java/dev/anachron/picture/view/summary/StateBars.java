@@ -4,7 +4,7 @@ import dev.anachron.base.Command;
 import dev.anachron.base.CommandWords;
 import dev.anachron.base.NodeId;
 import dev.anachron.explain.CoordinationClaim;
-import dev.anachron.explain.Step;
+import dev.anachron.explain.EventClaim;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Overlaps;
 import dev.anachron.picture.layout.Canvas;
@@ -163,7 +163,7 @@ final class StateBars {
     /** Marks the crashes of the story that are too short for stripes. */
     private void drawRestarts(int panel, int party) {
         keyEvents
-                .claims(Step.Processes.class)
+                .claims(EventClaim.Processes.class)
                 .filter(processes -> processes.change() == ProcessChanged.Change.CRASHED
                         && axis.panel(processes.atNanos()) == panel)
                 .filter(processes -> processes.nodes().contains(new NodeId(records.name(party))))
@@ -425,7 +425,7 @@ final class StateBars {
     /** Whether the story tells of an answer that the node gave under its lease in this time. */
     private boolean usesLease(int party, long fromNanos, long toNanos) {
         return keyEvents
-                .claims(Step.Answered.class)
+                .claims(EventClaim.Answered.class)
                 .anyMatch(answered -> records.party(answered.server()) == party
                         && fromNanos <= answered.atNanos()
                         && answered.atNanos() < toNanos

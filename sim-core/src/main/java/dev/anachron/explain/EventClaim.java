@@ -15,26 +15,29 @@ import dev.anachron.trace.TraceEvent.ProcessChanged;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A claim that something happened. */
-public sealed interface Step extends Claim {
+/** A claim that one event happened: a fault struck, a node noted a fact, or a client sent a request or got an answer. */
+public sealed interface EventClaim extends Claim {
+    /** An event in the course of one operation of a client. */
+    sealed interface AboutOperation extends EventClaim, OfOperation {}
+
     /** A fault struck or healed. */
-    record Fault(long atNanos, FaultChanged event) implements Step {}
+    record Fault(long atNanos, FaultChanged event) implements EventClaim {}
 
     /** A fault changed processes in the same way at one moment. */
     record Processes(long atNanos, ProcessChanged.Change change, List<NodeId> nodes, int fault)
-            implements Step {}
+            implements EventClaim {}
 
     /** A clock was wrong from the start. */
-    record Clock(long atNanos, ClockChanged clock) implements Step {}
+    record Clock(long atNanos, ClockChanged clock) implements EventClaim {}
 
     /** A node recorded a fact. */
-    record Stated(long atNanos, Noted noted) implements Step {}
+    record Stated(long atNanos, Noted noted) implements EventClaim {}
 
     /** A node had led since it took this role, and no other had taken over, when the first fault of the story began. */
-    record Led(long atNanos, Noted role) implements Step {}
+    record Led(long atNanos, Noted role) implements EventClaim {}
 
     /** A node still led, and did not know of a later leader. */
-    record Unaware(long atNanos, Noted own, Noted later) implements Step {}
+    record Unaware(long atNanos, Noted own, Noted later) implements EventClaim {}
 
     /**
      * A node acted on a message that a fault had held, copied or altered, or that had waited while it was paused.
@@ -45,13 +48,14 @@ public sealed interface Step extends Claim {
             long atNanos,
             Delivered message,
             long sentNanos,
-            @Nullable Delivered next) implements Step {}
+            @Nullable Delivered next) implements EventClaim {}
 
     /** A node acted on a message of an earlier epoch than that of its own role. */
-    record Outdated(long atNanos, Delivered message, Fact.Role own, long epoch) implements Step {}
+    record Outdated(long atNanos, Delivered message, Fact.Role own, long epoch)
+            implements EventClaim {}
 
     /** A client was told that its change had been done. */
-    record Acknowledged(long atNanos, Operation operation) implements Step, OfOperation {}
+    record Acknowledged(long atNanos, Operation operation) implements AboutOperation {}
 
     /**
      * A client read something.
@@ -60,7 +64,7 @@ public sealed interface Step extends Claim {
      * @param sources the replicas that had given its node this version; empty if that asked none
      */
     record Seen(long atNanos, Operation operation, @Nullable Value item, List<NodeId> sources)
-            implements Step, OfOperation {}
+            implements AboutOperation {}
 
     /**
      * A client sent an operation.
@@ -68,8 +72,7 @@ public sealed interface Step extends Claim {
      * @param server null if others passed it on
      */
     record Asked(
-            long atNanos, Operation operation, @Nullable NodeId server)
-            implements Step, OfOperation {}
+            long atNanos, Operation operation, @Nullable NodeId server) implements AboutOperation {}
 
     /**
      * A node answered.
@@ -84,16 +87,15 @@ public sealed interface Step extends Claim {
             Fact.@Nullable Served served,
             Version entry,
             @Nullable Value item)
-            implements Step, OfOperation {}
+            implements AboutOperation {}
 
     /** A read demanded a place in the log of another shard, which its client had from an earlier operation. */
     record ForeignMarker(
             long atNanos, Operation operation, Version demanded, Operation source, Shards shards)
-            implements Step, OfOperation {}
+            implements AboutOperation {}
 
     /** A write took effect after one that had begun later. */
-    record Belated(long atNanos, Operation operation, Operation newer)
-            implements Step, OfOperation {}
+    record Belated(long atNanos, Operation operation, Operation newer) implements AboutOperation {}
 
     /**
      * The holder of a lock sent a write.
@@ -101,10 +103,10 @@ public sealed interface Step extends Claim {
      * @param lost how it had lost the lock before; null if it still had it
      */
     record SentUnderLock(
-            long atNanos, Operation operation, @Nullable Noted lost) implements Step, OfOperation {}
+            long atNanos, Operation operation, @Nullable Noted lost) implements AboutOperation {}
 
     /** A storage took the write of a lock's holder. */
-    record Taken(long atNanos, Noted noted, NodeId client) implements Step {}
+    record Taken(long atNanos, Noted noted, NodeId client) implements EventClaim {}
 
     /**
      * A storage took a write with a token that was too old.
@@ -115,7 +117,7 @@ public sealed interface Step extends Claim {
             long atNanos,
             Operation operation,
             Noted noted,
-            @Nullable Noted newer) implements Step, OfOperation {}
+            @Nullable Noted newer) implements AboutOperation {}
 
     /**
      * A client of a coordination service got a lock or an office.
@@ -127,19 +129,19 @@ public sealed interface Step extends Claim {
             long atNanos,
             Noted noted,
             boolean expired,
-            @Nullable NodeId other) implements Step {}
+            @Nullable NodeId other) implements EventClaim {}
 
     /** Clients of a coordination service were told of a change. */
-    record Woken(long atNanos, Wakings.Waking waking) implements Step {}
+    record Woken(long atNanos, Wakings.Waking waking) implements EventClaim {}
 
     /** A server answered a client of a coordination service. */
-    record Informed(long atNanos, Noted noted, NodeId server) implements Step {}
+    record Informed(long atNanos, Noted noted, NodeId server) implements EventClaim {}
 
     /**
      * A node answered an operation that has a result and is no plain read.
      *
-     * @param number that of a transaction in the verdict; otherwise 0
+     * @param number the number that the verdict gives to a transaction, as in T2; otherwise 0
      */
     record Completed(long atNanos, Operation operation, NodeId server, int number)
-            implements Step, OfOperation {}
+            implements AboutOperation {}
 }

@@ -1,0 +1,90 @@
+package dev.anachron.explain.builder;
+
+import dev.anachron.base.DescriptionSearch;
+import dev.anachron.explain.Claim;
+import dev.anachron.explain.Claims;
+import dev.anachron.explain.EventClaim;
+import dev.anachron.trace.CausalGraph;
+import dev.anachron.trace.CausalGraph.Link;
+import dev.anachron.trace.Disturbance;
+import dev.anachron.trace.RoleSpan;
+import dev.anachron.trace.Span;
+import dev.anachron.trace.TraceEvent;
+import dev.anachron.trace.TraceEvent.Delivered;
+import dev.anachron.trace.TraceEvent.FaultChanged;
+import dev.anachron.trace.TraceEvent.ProcessChanged;
+import dev.anachron.trace.TraceEvent.Sent;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Finds the unusual messages among the causes of a story's decisive events: outdated ones, and ones that a fault held up or altered. */
+record DisturbedCauses(StoryBuilder story) {
+    private static final int MESSAGES_AT_MOST = 3;
+
+    /** How many causes of an event are examined: the request, its answer, and one exchange between nodes. */
+    private static final int NEAR_CAUSES = 4;
+
+    /** Tells at most one unusual message for each decisive event, and the message that overtook it at a woken node. */
+    void tell(List<TraceEvent> decisive) {
+        Set<Claim> found = new LinkedHashSet<>();
+        for (List<Link> links :
+                CausalGraph.causes(story.trace().events(), decisive).values()) {
+            Optional<Claim> outdated = links.stream()
+                    .limit(1)
+                    .flatMap(link -> outdated(link).stream())
+                    .findFirst();
+            outdated.or(() -> links.stream()
+                            .limit(NEAR_CAUSES)
+                            .flatMap(link -> disturbed(link).stream())
+                            .findFirst())
+                    .ifPresent(found::add);
+        }
+        Claims kept = new Claims(found.stream().limit(MESSAGES_AT_MOST).toList());
+        kept.list().forEach(story::add);
+        kept.all(EventClaim.Disturbed.class)
+                .flatMap(late -> WakeOrder.of(late.message(), story).overtaker().stream())
+                .filter(order -> kept.all(EventClaim.Disturbed.class)
+                        .noneMatch(disturbed -> disturbed.message().equals(order.message())))
+                .forEach(story::add);
+    }
+
+    /** The claim that a message came from an earlier epoch than its receiver's. A message names its epoch with the protocol's word, such as "term". */
+    private Optional<Claim> outdated(Link link) {
+        if (link.input() instanceof Delivered message) {
+            RoleSpan own = story.timeline().role(message.to(), message.atNanos() - 1);
+            if (own != null) {
+                long epoch = DescriptionSearch.number(
+                                message.message(), own.role().era())
+                        .orElse(own.epoch());
+                if (epoch < own.epoch()) {
+                    return Optional.of(
+                            new EventClaim.Outdated(message.atNanos(), message, own.role(), epoch));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The claim that a fault affected a message, or that a woken node handled the message before another that had waited. */
+    private Optional<Claim> disturbed(Link link) {
+        Sent sent = link.sent();
+        if (sent == null || !(link.input() instanceof Delivered message)) {
+            return Optional.empty();
+        }
+        Disturbance disturbance = message.disturbance();
+        Span<ProcessChanged> stop = story.timeline().stop(message.to(), message.arrivedNanos());
+        FaultChanged fault = story.faults()
+                .strike(
+                        disturbance != null
+                                ? disturbance.fault()
+                                : stop != null ? stop.began().fault() : TraceEvent.NO_FAULT);
+        Delivered next = WakeOrder.of(message, story).next().orElse(null);
+        return fault != null || next != null
+                ? Optional.of(
+                        new EventClaim.Disturbed(message.atNanos(), message, sent.atNanos(), next))
+                : Optional.empty();
+    }
+}
