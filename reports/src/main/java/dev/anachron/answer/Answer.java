@@ -48,7 +48,7 @@ public record Answer(String word, List<Part> parts, String more) {
         return (word + " " + parts.stream().map(Part::text).collect(Collectors.joining())).strip();
     }
 
-    /** The same without what the table above it says; empty if the table is the answer. */
+    /** The answer without what the table above it says; empty if the table is the answer. */
     public String belowTable() {
         return new Answer(
                         word,

@@ -103,8 +103,8 @@ record AnswerReasons(Judged judged, Claims story, Narrator narrator) {
     private Optional<String> bottleneck(TimeSpent spent) {
         Kind kind = spent.parts().stream()
                 .map(AnswerReasons::resource)
-                .max(Comparator.comparingLong(
-                        one -> parts(spent, one).mapToLong(Part::nanos).sum()))
+                .max(Comparator.comparingLong(resource ->
+                        parts(spent, resource).mapToLong(Part::nanos).sum()))
                 .orElse(Kind.OTHER);
         if (kind == Kind.TIMER || kind == Kind.OTHER) {
             return Optional.empty();

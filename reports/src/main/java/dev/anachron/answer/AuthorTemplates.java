@@ -72,13 +72,13 @@ public record AuthorTemplates(Report report) {
         }
         List<Part> parts = new ArrayList<>();
         for (Sentence.Part part : sentence.parts()) {
-            Optional<Part> filled = part instanceof Words words
-                    ? Optional.of(new Part(words.text(), ""))
-                    : part instanceof Named named
-                            ? ran(named.variant())
-                                    .map(judged ->
-                                            new Part("‘" + judged.variant().name() + "’", ""))
-                            : part instanceof Blank blank ? value(blank) : Optional.empty();
+            Optional<Part> filled = switch (part) {
+                case Words words -> Optional.of(new Part(words.text(), ""));
+                case Named named ->
+                    ran(named.variant())
+                            .map(judged -> new Part("‘" + judged.variant().name() + "’", ""));
+                case Blank blank -> value(blank);
+            };
             if (filled.isEmpty()) {
                 return List.of();
             }

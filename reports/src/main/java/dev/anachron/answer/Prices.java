@@ -65,10 +65,10 @@ record Prices(String answers, String latency) {
                 .anyMatch(theirs.stream().map(Row::phase).toList()::contains);
         List<Compared> all = rows.stream()
                 .flatMap(row -> theirs.stream()
-                        .filter(its -> its.clients().equals(row.clients())
-                                && correspond(row.phase(), its.phase(), shareFault))
-                        .flatMap(its -> RequestColumn.ALL.stream()
-                                .map(column -> new Compared(column, row, its))))
+                        .filter(theirRow -> theirRow.clients().equals(row.clients())
+                                && correspond(row.phase(), theirRow.phase(), shareFault))
+                        .flatMap(theirRow -> RequestColumn.ALL.stream()
+                                .map(column -> new Compared(column, row, theirRow))))
                 // The subject's value would only be repeated.
                 .filter(compared -> rows.size() > 1
                         || theirs.size() > 1
@@ -95,10 +95,12 @@ record Prices(String answers, String latency) {
     }
 
     /** Settings that share no fault compare the times of their own, and the only row of a control stands for each time. */
-    private static boolean correspond(Phase one, Phase other, boolean shareFault) {
+    private static boolean correspond(Phase phase, Phase other, boolean shareFault) {
         return shareFault
-                ? one.equals(other)
-                : one.part() == other.part() || one.equals(Phase.ALL) || other.equals(Phase.ALL);
+                ? phase.equals(other)
+                : phase.part() == other.part()
+                        || phase.equals(Phase.ALL)
+                        || other.equals(Phase.ALL);
     }
 
     /** For short scripts, the step whose wait grew most. */
@@ -108,8 +110,8 @@ record Prices(String answers, String latency) {
         double greatest = Findings.CLEARLY_WORSE;
         for (Operation step : Steps.operations(own)) {
             Operation same = theirs.stream()
-                    .filter(their -> their.client().equals(step.client())
-                            && their.command().equals(step.command()))
+                    .filter(theirStep -> theirStep.client().equals(step.client())
+                            && theirStep.command().equals(step.command()))
                     .findFirst()
                     .orElse(null);
             long nanos = RequestAccount.waitNanos(step, own.dossier().endNanos());

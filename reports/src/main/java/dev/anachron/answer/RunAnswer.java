@@ -138,7 +138,7 @@ final class RunAnswer {
                                 : Findings.number(variant, harm) == 0
                                         && variant.run().history().reads().anyMatch(Operation::ok)))
                 .map(harm -> ResultSentences.clause(report.main(), harm))
-                .reduce((one, other) -> one + ", and " + other);
+                .reduce((joined, next) -> joined + ", and " + next);
     }
 
     private List<String> attempts(Judged judged) {

@@ -62,13 +62,15 @@ record StepTable(Report report) {
         Iterator<StepResult> others = Steps.results(right).iterator();
         List<List<Cell>> rows = new ArrayList<>();
         for (StepResult step : Steps.results(left)) {
-            Cell one = result(step, left);
-            Cell other = result(others.next(), right);
+            Cell leftCell = result(step, left);
+            Cell rightCell = result(others.next(), right);
             rows.add(List.of(
                     Cell.of(SimTime.moment(step.atNanos())),
                     Cell.of(step.caption()),
-                    one,
-                    other.equals(one) ? new Cell("The same.", one.harm()) : other));
+                    leftCell,
+                    rightCell.equals(leftCell)
+                            ? new Cell("The same.", leftCell.harm())
+                            : rightCell));
         }
         return Table.ofWords(
                 rows, "at", "step", left.variant().name(), right.variant().name());

@@ -63,8 +63,8 @@ public record SweepAnswer(Summary summary) {
     public List<String> caveats() {
         Map<Warning, List<Tally>> having = new HashMap<>();
         for (Tally tally : summary.tallies()) {
-            for (Warning one : tally.caveats().keySet()) {
-                having.computeIfAbsent(one, _ -> new ArrayList<>()).add(tally);
+            for (Warning caveat : tally.caveats().keySet()) {
+                having.computeIfAbsent(caveat, _ -> new ArrayList<>()).add(tally);
             }
         }
         Map<Warning, Warning> counted = new HashMap<>();

@@ -56,14 +56,14 @@ record SweepFacts(Summary summary) {
                 .ifPresent(worded::add);
         List<String> sentences = new ArrayList<>();
         Outcome before = worded.getFirst();
-        for (Outcome one : new LinkedHashSet<>(worded)) {
+        for (Outcome outcome : new LinkedHashSet<>(worded)) {
             // As in a run, the costliest setting is priced beside the one that it is compared with.
-            boolean costliest = one.equals(before)
+            boolean costliest = outcome.equals(before)
                     && summary.variables().axis().isEmpty()
-                    && one.status(tables.subject()) == Status.UNKNOWN;
-            sentences.addAll(words(one, before, costliest ? worded.getLast() : before)
-                    .sentences(SettingNames.opening(tables, one.setting())));
-            before = one;
+                    && outcome.status(tables.subject()) == Status.UNKNOWN;
+            sentences.addAll(words(outcome, before, costliest ? worded.getLast() : before)
+                    .sentences(SettingNames.opening(tables, outcome.setting())));
+            before = outcome;
         }
         return sentences.stream().map(Texts::sentence).collect(Collectors.joining(" "));
     }
@@ -89,18 +89,18 @@ record SweepFacts(Summary summary) {
     }
 
     /** Variants are compared at the same values. Without variants, the values themselves compete, except that on the axis. */
-    private boolean areRivals(Outcome one, Outcome other) {
-        List<String> values = one.setting().values();
+    private boolean areRivals(Outcome outcome, Outcome other) {
+        List<String> values = outcome.setting().values();
         return summary.table().namesVariants()
                 ? values.equals(other.setting().values())
                 : summary.variables().axis().isEmpty()
                         || values.getLast().equals(other.setting().values().getLast());
     }
 
-    private static boolean isOnLine(Outcome one, Outcome other) {
-        int others = one.setting().values().size() - 1;
-        return one.setting().variant().equals(other.setting().variant())
-                && one.setting()
+    private static boolean isOnLine(Outcome outcome, Outcome other) {
+        int others = outcome.setting().values().size() - 1;
+        return outcome.setting().variant().equals(other.setting().variant())
+                && outcome.setting()
                         .values()
                         .subList(0, others)
                         .equals(other.setting().values().subList(0, others));

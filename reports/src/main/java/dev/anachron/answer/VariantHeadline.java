@@ -35,7 +35,7 @@ import java.util.regex.Pattern;
  *
  * @param value a number with its unit; empty if nothing is counted
  * @param what the unit of the number, or the state of a promise
- * @param but its cost or another error; often empty
+ * @param but the variant's cost or another error; often empty
  * @param style {@code good}, {@code bad}, {@code plain} for a neutral number, {@code warning} if
  *     grave harm happened that the question is not about, {@code open} if
  *     nothing is decided
@@ -47,7 +47,7 @@ public record VariantHeadline(String value, String what, String but, String styl
     private static final String WARNING = "warning";
     private static final String OPEN = "open";
 
-    /** These measure an amount, so one addition of 50 must not read as 50 additions. */
+    /** The subjects that measure an amount, so that one addition of 50 must not read as 50 additions. */
     private static final List<Subject> SUMS =
             List.of(Known.LOST_ADDITIONS, Known.SURPLUS_ADDITIONS);
 
@@ -115,10 +115,10 @@ public record VariantHeadline(String value, String what, String but, String styl
                 VariantWords.otherHarm(Harm.named(judged), subject, shown.status(), Prices.NONE);
         String but = Texts.joined(
                 " and ",
-                harm.map(one -> one.is(Known.OUTAGE)
-                                ? "an outage of " + Findings.text(judged, one)
-                                        + Outcome.whose(judged, one)
-                                : result(judged, one).brief())
+                harm.map(harmed -> harmed.is(Known.OUTAGE)
+                                ? "an outage of " + Findings.text(judged, harmed)
+                                        + Outcome.whose(judged, harmed)
+                                : result(judged, harmed).brief())
                         .orElse(""),
                 ResultSentences.reservation(judged, shown).orElse(result.but));
         String style = shown.wrong()

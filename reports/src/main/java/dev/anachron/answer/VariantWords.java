@@ -47,7 +47,7 @@ record VariantWords(List<String> value, String cause, String harm, Prices prices
                 sentences.add(sentences.isEmpty() ? Texts.joined(", ", opening, clause) : clause));
         sentences.add(cause);
         List<String> rest = Stream.of(harm, prices.answers(), prices.latency())
-                .filter(one -> !one.isEmpty())
+                .filter(part -> !part.isEmpty())
                 .toList();
         for (int i = 0; i < rest.size(); i++) {
             sentences.add(

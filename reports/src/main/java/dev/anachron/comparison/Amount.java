@@ -57,7 +57,7 @@ public record Amount(double value, String unit, Mark mark, double low, double hi
                 : exists() ? (atLeast() ? "> " : "") + text(value) : "";
     }
 
-    /** The same in a sentence. */
+    /** The amount as a sentence says it: a lower bound begins with "over". */
     public String words() {
         return atLeast() ? "over " + text(value) : text();
     }

@@ -117,7 +117,7 @@ public record ComparisonTable(
         return Texts.capital(when(phase));
     }
 
-    /** The same within a sentence. */
+    /** The phase within a sentence: {@code during the partition}; empty for the only phase. */
     public String when(Phase phase) {
         String gaps = phase.equals(Phase.AFTER) && faults.equals(SEVERAL) ? "between or " : "";
         return phase.equals(Phase.ALL) ? "" : gaps + phase.key() + " the " + fault(phase);
@@ -138,7 +138,7 @@ public record ComparisonTable(
         return Texts.joined(", ", namesVariants() ? setting.variant() : "", values(setting));
     }
 
-    /** The same without the variant. */
+    /** The varied values of a setting, without the name of its variant: {@code 500/s}. */
     public String values(Setting setting) {
         return IntStream.range(0, varied.size())
                 .mapToObj(i ->

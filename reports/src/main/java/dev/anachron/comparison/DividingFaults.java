@@ -37,7 +37,8 @@ final class DividingFaults {
                 .toList();
         List<PlannedFault> shared = (own.isEmpty() && !all.isEmpty() ? all.getFirst() : own)
                 .stream()
-                        .filter(fault -> !drawn && all.stream().allMatch(its -> has(its, fault)))
+                        .filter(fault ->
+                                !drawn && all.stream().allMatch(planned -> has(planned, fault)))
                         .toList();
         boolean control = own.isEmpty() && variant.drawn().isNothing();
         if (control && (drawn || !shared.stream().allMatch(DividingFaults::isFixed))) {

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A row of the table of variants: what the whole runs of one setting came to.
  *
- * @param runs those that finished
+ * @param runs the runs that finished
  * @param numbers by measure; a count of errors is the sum of all runs
  * @param harms the gravest first
  * @param outage the longest of all runs; null if outages mean nothing for these clients
@@ -177,7 +177,7 @@ public record Outcome(
                 .toList();
     }
 
-    /** Whether it has the error that the subject names; unknown for a cost. */
+    /** Whether this outcome has the error that the subject names; unknown for a cost. */
     public Status status(Subject subject) {
         Verdicts verdicts = promises.get(subject.key());
         if (verdicts != null || !subject.countsErrors() || !number(subject).exists()) {

@@ -35,16 +35,16 @@ public final class PooledRuns {
     public void add(RunCounts run) {
         faults.addAll(run.faults());
         transactions |= run.transactions();
-        for (InPhase one : run.phases()) {
+        for (InPhase counts : run.phases()) {
             byClients
-                    .computeIfAbsent(one.clients(), _ -> new LinkedHashMap<>())
-                    .computeIfAbsent(one.phase(), _ -> new Sums())
-                    .add(one, run.knowsLosses());
-            Stream.of("", one.clients())
+                    .computeIfAbsent(counts.clients(), _ -> new LinkedHashMap<>())
+                    .computeIfAbsent(counts.phase(), _ -> new Sums())
+                    .add(counts, run.knowsLosses());
+            Stream.of("", counts.clients())
                     .distinct()
                     .forEach(clients -> wholeRuns
                             .computeIfAbsent(clients, _ -> new Sums())
-                            .add(one, run.knowsLosses()));
+                            .add(counts, run.knowsLosses()));
         }
     }
 
@@ -131,16 +131,16 @@ public final class PooledRuns {
         private long lostWrites;
         private boolean knowsLosses;
 
-        void add(InPhase one, boolean withLosses) {
+        void add(InPhase counts, boolean withLosses) {
             runs++;
-            reads.add(one.reads());
-            writes.add(one.writes());
-            locks.add(one.locks());
-            staleness.add(one.staleness());
-            judgedReads += one.judgedReads();
-            unsent += one.unsent();
-            pending += one.pending();
-            lostWrites += one.lostWrites();
+            reads.add(counts.reads());
+            writes.add(counts.writes());
+            locks.add(counts.locks());
+            staleness.add(counts.staleness());
+            judgedReads += counts.judgedReads();
+            unsent += counts.unsent();
+            pending += counts.pending();
+            lostWrites += counts.lostWrites();
             knowsLosses |= withLosses;
         }
 

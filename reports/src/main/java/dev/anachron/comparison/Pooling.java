@@ -85,10 +85,10 @@ public enum Pooling {
         return !areAlike(
                 setup.clients(),
                 setup,
-                (one, _) -> List.of(
-                        one.settings().sees(),
-                        one.settings().policy(),
-                        one.settings().rules()));
+                (client, _) -> List.of(
+                        client.settings().sees(),
+                        client.settings().policy(),
+                        client.settings().rules()));
     }
 
     private boolean suits(Setup setup) {

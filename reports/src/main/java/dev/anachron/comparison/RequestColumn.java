@@ -84,7 +84,7 @@ public record RequestColumn(OperationKind kind, Statistic statistic) {
         return statistic == Statistic.STALE || statistic == Statistic.STALENESS;
     }
 
-    /** Whether it shows this measure, for whichever clients. */
+    /** Whether this column shows this measure, for whichever clients. */
     public boolean shows(Subject measure) {
         Percentile own = statistic == Statistic.MEDIAN ? Percentile.P50 : Percentile.P99;
         return switch (statistic) {
@@ -133,8 +133,8 @@ public record RequestColumn(OperationKind kind, Statistic statistic) {
     }
 
     /** Whether two rows differ too little to tell them apart. A missing number differs from none. */
-    public boolean isAlike(Row one, Row other, boolean asked) {
-        Amount first = in(one);
+    public boolean isAlike(Row row, Row other, boolean asked) {
+        Amount first = in(row);
         Amount second = in(other);
         double low = Math.min(first.value(), second.value());
         double high = Math.max(first.value(), second.value());

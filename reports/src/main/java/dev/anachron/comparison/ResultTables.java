@@ -61,7 +61,7 @@ public record ResultTables(
             "convergence",
             "durability");
 
-    /** They are computed once, when they are first needed. */
+    /** The tables of a report, which are computed once, when they are first needed. */
     public static ResultTables of(Report report) {
         return report.derived().get(OF_REPORT, report);
     }
@@ -148,15 +148,15 @@ public record ResultTables(
                         outcomes.stream()
                                 .flatMap(
                                         outcome -> BrokenPromises.named(
-                                                outcome.promises(its -> its.violated() > 0))
+                                                outcome.promises(counts -> counts.violated() > 0))
                                                 .stream())
                                 .distinct()
                                 .sorted(BrokenPromises.gravestFirst()),
                         outcomes.stream()
-                                .filter(outcome -> outcome.promises(its -> its.violated() > 0)
+                                .filter(outcome -> outcome.promises(counts -> counts.violated() > 0)
                                         .isEmpty())
-                                .flatMap(outcome -> mostKnown(
-                                        outcome.promises(its -> its.status() == Status.UNKNOWN))))
+                                .flatMap(outcome -> mostKnown(outcome.promises(
+                                        counts -> counts.status() == Status.UNKNOWN))))
                 .flatMap(some -> some)
                 .distinct()
                 .filter(name ->

@@ -9,9 +9,9 @@ import java.util.List;
  * A row of the {@link ComparisonTable}. A missing number is NaN.
  *
  * @param clients a client, group or region; empty for all
- * @param runs those that have this row
+ * @param runs the runs that have this row
  * @param unsent the requests that busy clients skipped
- * @param pending those that were under way when their run ended
+ * @param pending the requests that were under way when their run ended
  */
 public record Row(
         Setting setting,
@@ -28,7 +28,7 @@ public record Row(
     /**
      * A variant with one combination of the varied values.
      *
-     * @param index its place among those of the table
+     * @param index the setting's place among the settings of the table
      * @param values as they were written
      */
     public record Setting(int index, String variant, List<String> values) {}

@@ -69,11 +69,11 @@ final class RunCounter {
         }
         Staleness.measured(run, name)
                 .forEach(read -> draft.apply(phases.of(read.read())).judged.add(read));
-        for (LoadCounts.Skipped one : run.load().skipped()) {
-            if (clients.test(one.client())
-                    && !one.command().locks()
-                    && run.load().measuring().window().contains(one.atNanos())) {
-                draft.apply(phases.of(one.atNanos(), one.atNanos())).unsent++;
+        for (LoadCounts.Skipped skipped : run.load().skipped()) {
+            if (clients.test(skipped.client())
+                    && !skipped.command().locks()
+                    && run.load().measuring().window().contains(skipped.atNanos())) {
+                draft.apply(phases.of(skipped.atNanos(), skipped.atNanos())).unsent++;
             }
         }
         for (Operation lost : Losses.areKnown(run) ? Losses.writes(run) : List.<Operation>of()) {

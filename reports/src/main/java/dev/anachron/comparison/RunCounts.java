@@ -10,7 +10,7 @@ import java.util.List;
 /**
  * What one run adds to the {@link ComparisonTable}.
  *
- * @param faults those that divide it into phases
+ * @param faults the faults that divide the run into phases
  * @param transactions whether its writes are transactions
  * @param knowsLosses whether lost writes can be counted
  */
@@ -27,7 +27,7 @@ public record RunCounts(
      * @param clients a client, group or region; empty for all
      * @param judgedReads the reads of which it is known whether they were stale
      * @param staleness of the stale ones
-     * @param lostWrites those that were acknowledged in this phase, even before the measuring window
+     * @param lostWrites the lost writes that were acknowledged in this phase, even before the measuring window
      */
     public record InPhase(
             String clients,
@@ -50,7 +50,7 @@ public record RunCounts(
         return new RunCounter(judged, rivals, false).count(clients);
     }
 
-    /** The same with exact percentiles, for a run that is pooled with no other. */
+    /** The counts with exact percentiles, for a run that is pooled with no other. */
     static RunCounts exact(Judged judged, List<String> clients, List<Variant> rivals) {
         return new RunCounter(judged, rivals, true).count(clients);
     }

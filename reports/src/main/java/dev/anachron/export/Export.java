@@ -6,7 +6,7 @@ import dev.anachron.result.Content;
 /**
  * A format for runs.
  *
- * @param name its name on the command line
+ * @param name the format's name on the command line
  * @param beginning the first characters of every such file
  * @param writer creates the file
  */

@@ -10,7 +10,7 @@ record Ranks<T extends Comparable<T>>(List<T> sorted) {
         return new Ranks<>(all.distinct().sorted().toList());
     }
 
-    int of(T one) {
-        return Collections.binarySearch(sorted, one);
+    int of(T item) {
+        return Collections.binarySearch(sorted, item);
     }
 }

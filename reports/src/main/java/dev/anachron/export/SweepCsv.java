@@ -84,7 +84,7 @@ public final class SweepCsv {
     private static Stream<String> promises(Tally tally) {
         Stream<String> implied = tally.held().stream()
                 .filter(Lattice::has)
-                .flatMap(one -> Lattice.implied(one).stream());
+                .flatMap(promise -> Lattice.implied(promise).stream());
         return Stream.concat(
                 tally.violated().keySet().stream(), Stream.concat(tally.held().stream(), implied));
     }

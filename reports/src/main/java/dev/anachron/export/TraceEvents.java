@@ -69,35 +69,43 @@ final class TraceEvents {
         for (Operation operation : run.history().operations()) {
             operation(operation);
         }
-        for (FaultChanged open : faults.values()) { // these faults last until the end
+        for (FaultChanged open : faults.values()) { // a fault that never ended lasts until the end
             fault(open, false, Math.max(open.atNanos(), run.simulatedNanos()));
         }
         out.append("\n]}\n");
     }
 
     private void event(TraceEvent event) throws IOException {
-        if (event instanceof FaultChanged fault) {
-            fault(fault, fault.began(), fault.atNanos());
-            if (fault.began()) {
-                faults.put(fault.fault(), fault);
-            } else {
-                faults.remove(fault.fault());
+        switch (event) {
+            case FaultChanged fault -> {
+                fault(fault, fault.began(), fault.atNanos());
+                if (fault.began()) {
+                    faults.put(fault.fault(), fault);
+                } else {
+                    faults.remove(fault.fault());
+                }
             }
-        } else if (event instanceof Dropped dropped) {
-            JsonObject node = node("i", place(dropped.place()), STEPS, dropped.atNanos());
-            node.put("name", "lost: " + dropped.storedText()).put("s", "t");
-            put(node);
-        } else {
-            step(event);
-            if (event instanceof Sent sent) {
+            case Dropped dropped -> {
+                JsonObject node = node("i", place(dropped.place()), STEPS, dropped.atNanos());
+                node.put("name", "lost: " + dropped.storedText()).put("s", "t");
+                put(node);
+            }
+            case Sent sent -> {
+                step(sent);
                 onTheirWay.put(sent.id(), sent);
-            } else if (event instanceof Delivered delivered) {
+            }
+            case Delivered delivered -> {
+                step(delivered);
                 arrow(delivered);
-            } else if (event instanceof Noted noted && noted.fact() instanceof Fact.Role role) {
+            }
+            case Noted noted
+            when noted.fact() instanceof Fact.Role role -> {
+                step(noted);
                 JsonObject node = node("C", place(noted.place()), STEPS, noted.atNanos());
                 node.put("name", "epoch").putObject("args").put("epoch", role.epoch());
                 put(node);
             }
+            default -> step(event);
         }
     }
 

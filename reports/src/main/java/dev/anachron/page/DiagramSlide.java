@@ -90,7 +90,7 @@ public final class DiagramSlide {
         return variants.getFirst().variant().name();
     }
 
-    /** Whether its halves differ in more than their verdicts. */
+    /** Whether the slide's halves differ in more than their verdicts. */
     boolean differs() {
         return !pictures.get(0).content().equals(pictures.get(1).content());
     }

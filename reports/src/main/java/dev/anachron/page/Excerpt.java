@@ -51,8 +51,8 @@ final class Excerpt {
         return lines(latest(keys, others));
     }
 
-    private static void addLast(Deque<Picked> latest, Picked one) {
-        latest.addLast(one);
+    private static void addLast(Deque<Picked> latest, Picked newest) {
+        latest.addLast(newest);
         if (latest.size() > MOST_LINES) {
             latest.removeFirst();
         }
@@ -69,9 +69,9 @@ final class Excerpt {
             boolean key = others.isEmpty()
                     || (!keys.isEmpty()
                             && keys.getLast().index() > others.getLast().index());
-            Picked one = key ? keys.removeLast() : others.removeLast();
+            Picked next = key ? keys.removeLast() : others.removeLast();
             if (key || room > ROOM_FOR_KEYS) {
-                picked.add(0, one);
+                picked.add(0, next);
                 room--;
             }
         }
@@ -81,12 +81,16 @@ final class Excerpt {
     private static List<VariantView.Line> lines(List<Picked> picked) {
         List<VariantView.Line> lines = new ArrayList<>();
         long previous = -1;
-        for (Picked one : picked) {
-            long left = previous < 0 ? 0 : one.index() - previous - 1;
-            String time = SimTime.text(one.event().atNanos());
+        for (Picked shown : picked) {
+            long left = previous < 0 ? 0 : shown.index() - previous - 1;
+            String time = SimTime.text(shown.event().atNanos());
             lines.add(new VariantView.Line(
-                    time, one.event().shownPlace(), one.event().shownText(), one.key(), left));
-            previous = one.index();
+                    time,
+                    shown.event().shownPlace(),
+                    shown.event().shownText(),
+                    shown.key(),
+                    left));
+            previous = shown.index();
         }
         return List.copyOf(lines);
     }

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
  * A fault and its effects as texts.
  *
  * @param what the fault with its targets, in words
- * @param effects its own effects
+ * @param effects the effects that the fault itself had
  * @param meanwhile events during the fault that it may not have caused
  */
 public record FaultView(

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * The words above one half of a pair: one bold line, the outcome, and the settings in grey.
  *
  * @param lead the bold line: the author's words, else short settings, else the variant's name
- * @param settings those in which its variant differs from the other
+ * @param settings the settings in which this half's variant differs from the other
  * @param wrong whether it had the error that the question is about, or did grave harm
  */
 record HalfHeading(Part lead, String outcome, String settings, boolean wrong) {
@@ -30,12 +30,12 @@ record HalfHeading(Part lead, String outcome, String settings, boolean wrong) {
 
     record Part(String words, TextStyle look) {}
 
-    static HalfHeading of(Report report, Judged one, Judged other) {
-        VariantHeadline outcome = VariantHeadline.ofCard(one, report);
-        SetUpLine own = SetUpLine.difference(one, other);
-        boolean plain = own.isPlain() && SetUpLine.difference(other, one).isPlain();
+    static HalfHeading of(Report report, Judged judged, Judged other) {
+        VariantHeadline outcome = VariantHeadline.ofCard(judged, report);
+        SetUpLine own = SetUpLine.difference(judged, other);
+        boolean plain = own.isPlain() && SetUpLine.difference(other, judged).isPlain();
         return new HalfHeading(
-                new Part(plain ? own.text() : one.variant().name(), BOLD),
+                new Part(plain ? own.text() : judged.variant().name(), BOLD),
                 Texts.sentence(outcome.text()),
                 own.text(),
                 outcome.failed());

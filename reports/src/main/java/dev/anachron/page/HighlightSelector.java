@@ -39,7 +39,10 @@ public final class HighlightSelector {
         return FilmRecorder.windows(judged, violations(judged), PageView.eventsOfEach(variants));
     }
 
-    /** The same with the moments of still pictures and slides, each from before its last event, since states are read only at events. */
+    /**
+     * The film's windows, and the moments of still pictures and slides. Each moment begins before
+     * its last event, since states are read only at events.
+     */
     public static RecordingWindows shown(Judged judged, int variants, List<AimedSlide> slides) {
         RecordingWindows film = shown(judged, variants);
         List<Window> windows = new ArrayList<>(film.windows());

@@ -183,23 +183,24 @@ public final class HistoryView {
         if (piece.operation() < 0) {
             return new VariantView.Step("", 0, -1, Texts.closed(piece.text()));
         }
-        Operation one = judged.dossier().history().operation(piece.operation());
-        int line = report.source().lines().applyAsInt(one.id());
+        Operation operation = judged.dossier().history().operation(piece.operation());
+        int line = report.source().lines().applyAsInt(operation.id());
         List<String> faults = judged.run().faults().stream()
-                .filter(fault -> fault.overlaps(one))
+                .filter(fault -> fault.overlaps(operation))
                 .map(FaultReport::what)
                 .distinct()
                 .limit(3)
                 .toList();
         return new VariantView.Step(
-                timeline.moment(Math.max(0, one.invokedNanos())),
-                one.invokedNanos(),
-                one.id(),
+                timeline.moment(Math.max(0, operation.invokedNanos())),
+                operation.invokedNanos(),
+                operation.id(),
                 (line > 0 ? "Line " + line + ": " : "")
                         + Texts.closed(piece.text())
-                        + (one.servedBy() == null
+                        + (operation.servedBy() == null
                                 ? ""
-                                : (one.ok() ? " Answered by " : " Sent to ") + one.servedBy() + ".")
+                                : (operation.ok() ? " Answered by " : " Sent to ")
+                                        + operation.servedBy() + ".")
                         + (faults.isEmpty()
                                 ? ""
                                 : " Meanwhile: " + String.join("; ", faults) + "."));

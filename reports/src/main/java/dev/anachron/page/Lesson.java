@@ -111,7 +111,7 @@ public record Lesson(List<Question> questions) {
         long stop = question.atNanos() >= 0
                 ? question.atNanos()
                 : decisive.map(Question::stopNanos).orElse(0L);
-        Optional<Question> deciding = decisive.filter(one -> one.atNanos() > stop)
+        Optional<Question> deciding = decisive.filter(asked -> asked.atNanos() > stop)
                 .or(() -> judged.operations().stream()
                         .filter(operation -> operation.invokedNanos() >= stop)
                         .findFirst()
@@ -269,8 +269,9 @@ public record Lesson(List<Question> questions) {
         }
         // Of the many steps of a transaction, the last one says how it ended.
         Step end = why.steps().stream()
-                .filter(one -> judged.hasTransactions() && one.operation() == step.operation())
-                .reduce(step, (one, later) -> later);
+                .filter(candidate ->
+                        judged.hasTransactions() && candidate.operation() == step.operation())
+                .reduce(step, (_, later) -> later);
         return answered(judged, judged.run().history().operation(step.operation()), end.text());
     }
 

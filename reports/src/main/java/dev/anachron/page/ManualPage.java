@@ -12,7 +12,7 @@ import java.util.Optional;
  * A page of the manual. Paths begin at the manual's folder.
  *
  * @param headings the links to its own sections
- * @param body its content in HTML
+ * @param body the page's content in HTML
  * @param download the example file that it shows; empty for none
  * @param inSite whether the folder above the manual's has a course
  */

@@ -11,8 +11,9 @@ final class ParallelResults<A, B> {
     private @Nullable B second;
 
     /** Uses a stream, since the compiler for browsers has no other parallel tasks. */
-    ParallelResults(Supplier<A> one, Supplier<B> other) {
-        List.<Runnable>of(() -> first = one.get(), () -> second = other.get()).parallelStream()
+    ParallelResults(Supplier<A> ofFirst, Supplier<B> ofSecond) {
+        List.<Runnable>of(() -> first = ofFirst.get(), () -> second = ofSecond.get())
+                .parallelStream()
                 .forEach(Runnable::run);
     }
 

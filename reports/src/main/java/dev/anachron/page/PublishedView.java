@@ -24,7 +24,7 @@ public record PublishedView(String family, List<String> measures, List<Row> rows
     /**
      * A variant.
      *
-     * @param lesson its conclusion
+     * @param lesson the conclusion that the variant allows
      * @param cells one per measure
      */
     public record Row(String anchor, String name, String lesson, List<Cell> cells, String source) {}
@@ -34,7 +34,7 @@ public record PublishedView(String family, List<String> measures, List<Row> rows
      *
      * @param published the published number; empty for none
      * @param difference in percent of the published number
-     * @param demanded its expectation, and whether that was met
+     * @param demanded the measure's expectation, and whether it was met
      */
     public record Cell(
             String measured,
@@ -112,15 +112,15 @@ public record PublishedView(String family, List<String> measures, List<Row> rows
     private static Cell cell(Judged judged, String name) {
         Measured measured = judged.measured(name);
         Optional<Published> published = judged.variant().published().stream()
-                .filter(one -> one.measure().equals(name))
+                .filter(number -> number.measure().equals(name))
                 .findFirst();
         return new Cell(
                 Texts.quantity(measured.value(), measured.unit()),
                 published
-                        .map(one -> Texts.quantity(one.value(), measured.unit()))
+                        .map(number -> Texts.quantity(number.value(), measured.unit()))
                         .orElse(""),
                 published
-                        .map(one -> Texts.difference(measured.value(), one.value()))
+                        .map(number -> Texts.difference(measured.value(), number.value()))
                         .orElse(""),
                 VariantRow.expected(judged, name));
     }

@@ -159,16 +159,16 @@ public final class RealView {
         return ways.stream().map(RunSample.Scripted::text).collect(Collectors.joining("; or "));
     }
 
-    private static Row row(RealComparison.Measurement one) {
-        Quantity quantity = one.quantity();
+    private static Row row(RealComparison.Measurement measurement) {
+        Quantity quantity = measurement.quantity();
         return new Row(
                 quantity.words(),
                 quantity.meaning(),
-                range(one.real(), quantity),
-                range(one.simulated(), quantity),
-                one.disagrees() && quantity.dependsOnMachine()
+                range(measurement.real(), quantity),
+                range(measurement.simulated(), quantity),
+                measurement.disagrees() && quantity.dependsOnMachine()
                         ? Badge.open("differs")
-                        : badge(one.disagrees()));
+                        : badge(measurement.disagrees()));
     }
 
     private static String range(RealComparison.Range range, Quantity quantity) {

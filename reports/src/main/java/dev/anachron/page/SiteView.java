@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * @param file the file of this page
  * @param catalogue the file of the catalogue
  * @param course the name of the course
- * @param chapters its lessons
+ * @param chapters the lessons of the course
  * @param advice which data needs which level
  * @param sayings sentences of course texts, and the scenarios that put them to the test
  * @param families all scenarios
@@ -77,9 +77,9 @@ public record SiteView(
     /**
      * A lesson.
      *
-     * @param number its place in the course, from 1
+     * @param number the lesson's place in the course, from 1
      * @param teaches what readers know afterwards
-     * @param tasks its exercises
+     * @param tasks the lesson's exercises
      * @param exercises the page on which they are done; empty if there is none
      * @param questions for an exam or an interview
      */
@@ -129,10 +129,10 @@ public record SiteView(
     /**
      * A scenario.
      *
-     * @param file its page
+     * @param file the scenario's page
      * @param family the family that it belongs to
      * @param level how much it asks of its readers, in a word
-     * @param story its story and those of its variants
+     * @param story the stories of the scenario and of its variants
      */
     public record Entry(
             String file,

@@ -14,7 +14,7 @@ public record Slides(List<Named> all) {
      * A slide with the name of its file.
      *
      * @param variant the variant in whose folder the file is; empty for the folder of the result
-     * @param mermaid its arrows as Mermaid text; empty if no such file is written
+     * @param mermaid the slide's arrows as Mermaid text; empty if no such file is written
      */
     public record Named(String name, String variant, Slide slide, String mermaid, Aim aim) {
         public Named(String name, String variant, Slide slide, String mermaid) {
@@ -41,14 +41,14 @@ public record Slides(List<Named> all) {
         return Stream.concat(pair, aimed.stream()).toList();
     }
 
-    /** Those that the scenario asks for. */
+    /** The slides that the scenario asks for. */
     public List<Named> aimed() {
         return all.stream()
                 .filter(named -> SlideContent.FILES.contains(PartNames.first(named.name)))
                 .toList();
     }
 
-    /** Those in the folder of a variant, or for an empty name in that of the result. */
+    /** The slides in the folder of a variant, or for an empty name in the folder of the result. */
     public List<Named> of(String variant) {
         return all.stream().filter(named -> named.variant.equals(variant)).toList();
     }

@@ -47,12 +47,13 @@ record StackedSlide(StoryPair pair, List<HalfHeading> headings) {
     }
 
     /** If no question names the leader changes, cards give another measure than the pictures show. */
-    private static HalfHeading heading(Report report, Judged one, Judged other, Subject subject) {
-        HalfHeading card = HalfHeading.of(report, one, other);
+    private static HalfHeading heading(
+            Report report, Judged judged, Judged other, Subject subject) {
+        HalfHeading card = HalfHeading.of(report, judged, other);
         return !subject.isOfWholeRun() || subject.equals(Subjects.compared(report))
                 ? card
-                : card.withOutcome(Findings.text(one, subject) + " "
-                        + MeasureWords.of(subject.key()).after(Findings.number(one, subject))
+                : card.withOutcome(Findings.text(judged, subject) + " "
+                        + MeasureWords.of(subject.key()).after(Findings.number(judged, subject))
                         + ".");
     }
 

@@ -88,7 +88,7 @@ public record SweepView(
 
         Set<String> expected = summary.tallies().stream()
                 .flatMap(tally -> tally.cell().expectations().stream())
-                .map(one -> one.written().subject())
+                .map(expectation -> expectation.written().subject())
                 .collect(Collectors.toSet());
         return new SweepView(
                 summary,

@@ -73,7 +73,7 @@ public record VariantView(
         return script.picture;
     }
 
-    /** Whether it has a picture of its steps beside its first picture. */
+    /** Whether the variant has a picture of its steps beside its first picture. */
     public boolean addsSteps() {
         return steps().kind() == PictureKind.STEPS && glance.kind() != PictureKind.STEPS;
     }
@@ -258,11 +258,11 @@ public record VariantView(
 
     /** A measure and its value. */
     public record MeasureView(String name, String summary, String value) {
-        static MeasureView of(Judged.Measured one) {
+        static MeasureView of(Judged.Measured measured) {
             return new MeasureView(
-                    one.measure(),
-                    one.summary(),
-                    one.result().marked(Texts.quantity(one.value(), one.unit())));
+                    measured.measure(),
+                    measured.summary(),
+                    measured.result().marked(Texts.quantity(measured.value(), measured.unit())));
         }
     }
 

@@ -72,7 +72,7 @@ public record Film(
     /**
      * The events.
      *
-     * @param at their times, as differences
+     * @param at the times of the events, as differences
      * @param kind the numbers of their kinds
      * @param party the party; -1 for none
      * @param text the event in words; none for messages, which have their own text
@@ -86,7 +86,7 @@ public record Film(
     /**
      * The messages. A copy has a row of its own.
      *
-     * @param number its {@code id} in the trace; copies share it
+     * @param number the message's {@code id} in the trace; copies share it
      * @param type the name of its kind
      * @param text the message
      * @param sent the sending times, as differences
@@ -155,7 +155,7 @@ public record Film(
      *
      * @param splits whether it divided the parties into groups
      * @param bit whether the fault had an effect
-     * @param number its number among the faults of the scenario, from 1; 0 if it has none
+     * @param number the fault's number among the faults of the scenario, from 1; 0 if it has none
      */
     public record Fault(
             long atNanos,

@@ -19,7 +19,7 @@ public final class FilmText {
 
     private FilmText() {}
 
-    /** The same film unpacks to the same JSON; the letters depend on the machine's zlib. */
+    /** Packs a film as text. Equal films unpack to equal JSON, but the letters depend on the machine's zlib. */
     public static String of(Film film) {
         Deflater deflater = new Deflater(LEVEL);
         ByteArrayOutputStream packed = new ByteArrayOutputStream();

@@ -154,19 +154,24 @@ final class HoldingRows {
         @Override
         public void noted(Noted noted, ReplicaState state, boolean starting) {
             Fact fact = noted.fact();
-            if (fact instanceof Fact.Stored stored) {
-                WriteOrder.Write write = order.find(stored.version());
-                if (write != null) {
-                    stored(noted.atNanos(), state, stored, write.what());
+            switch (fact) {
+                case Fact.Stored stored -> {
+                    WriteOrder.Write write = order.find(stored.version());
+                    if (write != null) {
+                        stored(noted.atNanos(), state, stored, write.what());
+                    }
                 }
-            } else if (fact instanceof Fact.Apply apply) {
-                repeated(noted, omitted.before(noted));
-                Command command = change(apply);
-                if (command != null) {
-                    applied(noted.atNanos(), noted.node(), apply.entry(), command);
+                case Fact.Apply apply -> {
+                    repeated(noted, omitted.before(noted));
+                    Command command = change(apply);
+                    if (command != null) {
+                        applied(noted.atNanos(), noted.node(), apply.entry(), command);
+                    }
                 }
-            } else if (fact instanceof Fact.Snapshot snapshot && snapshot.installed()) {
-                restored(noted.atNanos(), noted.node(), snapshot.last());
+                case Fact.Snapshot snapshot
+                when snapshot.installed() ->
+                    restored(noted.atNanos(), noted.node(), snapshot.last());
+                default -> {}
             }
         }
 

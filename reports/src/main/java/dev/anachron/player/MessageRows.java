@@ -68,39 +68,42 @@ final class MessageRows {
 
     /** The row of the message that an event is about; -1 for none. */
     int row(TraceEvent event, boolean kept) {
-        if (event instanceof Invoked one) {
-            awaited.put(one.client(), one.operation());
-        } else if (event instanceof Completed one) {
-            awaited.remove(one.client(), one.operation());
-        }
-        if (event instanceof Sent one) {
-            int row = kept
-                    ? begin(
-                            new Envelope(one.id(), one.from(), one.to(), one.message()),
-                            one.atNanos())
-                    : NONE;
-            begun.put(one.id(), new Begun(one.atNanos(), row));
-            return row;
-        }
-        if (event instanceof Delivered one) {
-            Envelope envelope = new Envelope(one.id(), one.from(), one.to(), one.message());
-            int row = ending(envelope, kept, one.arrivedNanos());
-            if (row >= 0) {
-                end(row, one.atNanos(), fate.get(row) == ONCE_MORE ? ONCE_MORE : DELIVERED);
-                arrived.set(row, one.arrivedNanos() - sent.get(row));
+        return switch (event) {
+            case Invoked invoked -> {
+                awaited.put(invoked.client(), invoked.operation());
+                yield NONE;
             }
-            return row;
-        }
-        if (event instanceof Dropped one) {
-            Envelope envelope = new Envelope(one.id(), one.from(), one.to(), one.message());
-            int row = ending(envelope, kept, one.atNanos());
-            if (row >= 0) {
-                end(row, one.atNanos(), LOST);
-                why.set(row, words.number(one.why()));
+            case Completed completed -> {
+                awaited.remove(completed.client(), completed.operation());
+                yield NONE;
             }
-            return row;
-        }
-        return NONE;
+            case Sent sending -> {
+                Envelope envelope =
+                        new Envelope(sending.id(), sending.from(), sending.to(), sending.message());
+                int row = kept ? begin(envelope, sending.atNanos()) : NONE;
+                begun.put(sending.id(), new Begun(sending.atNanos(), row));
+                yield row;
+            }
+            case Delivered came -> {
+                Envelope envelope = new Envelope(came.id(), came.from(), came.to(), came.message());
+                int row = ending(envelope, kept, came.arrivedNanos());
+                if (row >= 0) {
+                    end(row, came.atNanos(), fate.get(row) == ONCE_MORE ? ONCE_MORE : DELIVERED);
+                    arrived.set(row, came.arrivedNanos() - sent.get(row));
+                }
+                yield row;
+            }
+            case Dropped lost -> {
+                Envelope envelope = new Envelope(lost.id(), lost.from(), lost.to(), lost.message());
+                int row = ending(envelope, kept, lost.atNanos());
+                if (row >= 0) {
+                    end(row, lost.atNanos(), LOST);
+                    why.set(row, words.number(lost.why()));
+                }
+                yield row;
+            }
+            default -> NONE;
+        };
     }
 
     /**
@@ -113,7 +116,8 @@ final class MessageRows {
             boolean first = fate.get(begin.row) == UNDER_WAY;
             return first || !kept ? (first ? begin.row : NONE) : copy(envelope, begin.sentNanos);
         }
-        begun.remove(envelope.id); // it has no row, and only a copy would need the time again
+        begun.remove(
+                envelope.id); // the message has no row, and only a copy would need the time again
         if (!kept) {
             return NONE;
         }

@@ -69,9 +69,9 @@ public record NodeStates(
     /**
      * A row for each different entry.
      *
-     * @param text its content, as in {@link Log#entry()}
+     * @param text the entry's content, as in {@link Log#entry()}
      * @param id the protocol's own number for it; -1 for none
-     * @param brief its command in short
+     * @param brief the entry's command in short
      */
     public record Entries(Numbers text, Numbers id, Numbers brief) {}
 
@@ -81,7 +81,7 @@ public record NodeStates(
      * @param text the versions, as in {@link Holding#version()}
      * @param times the newest ones in seconds, if they are timestamps; otherwise -1
      * @param position the position of the newest one
-     * @param epoch its epoch
+     * @param epoch the epoch of the newest one
      * @param count the number of versions
      */
     public record Versions(
@@ -110,9 +110,9 @@ public record NodeStates(
      *
      * @param at the times, as differences
      * @param monotonic the error of the monotonic clock at that time; positive if it was ahead
-     * @param monotonicPpb its drift from then on, in nanoseconds per second
+     * @param monotonicPpb the drift of the monotonic clock from then on, in nanoseconds per second
      * @param wall the error of the wall clock
-     * @param wallPpb its drift
+     * @param wallPpb the drift of the wall clock
      * @param uncertainty the greatest error that the wall clock claimed
      */
     public record Clock(

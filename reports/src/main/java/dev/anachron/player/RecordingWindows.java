@@ -15,8 +15,8 @@ public record RecordingWindows(List<Window> windows) {
 
     public boolean contain(long atNanos) {
         for (int i = 0; i < windows.size(); i++) {
-            Window one = windows.get(i);
-            if (one.fromNanos() <= atNanos && atNanos <= one.toNanos()) {
+            Window window = windows.get(i);
+            if (window.fromNanos() <= atNanos && atNanos <= window.toNanos()) {
                 return true;
             }
         }
@@ -29,8 +29,8 @@ public record RecordingWindows(List<Window> windows) {
      */
     boolean beginBetween(long sinceNanos, long untilNanos) {
         for (int i = 0; i < windows.size(); i++) {
-            Window one = windows.get(i);
-            if (sinceNanos < one.fromNanos() && one.fromNanos() < untilNanos) {
+            Window window = windows.get(i);
+            if (sinceNanos < window.fromNanos() && window.fromNanos() < untilNanos) {
                 return true;
             }
         }

@@ -28,7 +28,7 @@ import java.util.TreeMap;
  * @param marks for each node, the positions up to which its log was committed, applied, or replaced
  *     by a snapshot
  * @param objects for each object, the versions at each node; a node without versions is missing
- * @param hints the same for the versions that nodes keep for others
+ * @param hints for each object, the versions that each node keeps for others
  */
 public record StatesAtMoment(
         long atNanos,

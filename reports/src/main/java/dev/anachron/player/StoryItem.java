@@ -29,7 +29,7 @@ public record StoryItem(String key, Value item) {
         };
     }
 
-    /** That of the error, or else the first one in the story. */
+    /** The item of the error, or else the first item in the story. */
     static Optional<StoryItem> of(Judged judged, List<Film.Sentence> story) {
         Stream<Operation> ofError = Focus.of(judged).stream()
                 .flatMap(focus -> Stream.concat(

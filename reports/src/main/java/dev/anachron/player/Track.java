@@ -66,13 +66,12 @@ final class Track {
     }
 
     private long number(@Nullable Object value) {
-        if (value instanceof String word) {
-            return words.number(word);
-        }
-        if (value instanceof Described source) {
-            return words.number(source);
-        }
-        return value instanceof Long number ? number : WordTable.NONE;
+        return switch (value) {
+            case String word -> words.number(word);
+            case Described source -> words.number(source);
+            case Long number -> number;
+            case null, default -> WordTable.NONE;
+        };
     }
 
     /** Whether any step is visible in a window that begins before this moment. */

@@ -35,7 +35,7 @@ public record Blame(
     /**
      * A fault that struck, or a clock that was wrong from the start.
      *
-     * @param report its index among the run's faults; {@link #NO_REPORT} for a clock
+     * @param report the fault's index among the run's faults; {@link #NO_REPORT} for a clock
      * @param fault the fault and its effects
      */
     public record Suspect(int report, FaultReport fault) {

@@ -194,8 +194,9 @@ public final class BlameText {
             return suspect.fault().what();
         }
         String noun = noun(suspect);
-        long alike =
-                blame.suspects().stream().filter(one -> noun(one).equals(noun)).count();
+        long alike = blame.suspects().stream()
+                .filter(other -> noun(other).equals(noun))
+                .count();
         return noun + (alike == 1 ? "" : " at " + SimTime.span(suspect.fault().atNanos()));
     }
 

@@ -60,7 +60,7 @@ public final class BrokenPromises {
                 .toList();
     }
 
-    /** The same for a run, but the violation that matters most for this subject comes first. */
+    /** The promises that a run broke, beginning with the violation that matters most for this subject. */
     public static List<String> ofRunAbout(Subject subject, Judged judged) {
         List<String> violated = Findings.names(judged.findings(), Status.INVALID);
         return violated.isEmpty()

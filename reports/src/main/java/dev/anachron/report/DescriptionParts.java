@@ -72,7 +72,7 @@ public final class DescriptionParts implements Description {
         return of(described, false);
     }
 
-    /** The same, but commands and values may stay in one piece. */
+    /** The parts of a description, in which commands and values may stay in one piece. */
     public static List<Described> of(Described described, boolean keepsData) {
         DescriptionParts description = new DescriptionParts(keepsData);
         described.describe(description);
@@ -124,7 +124,7 @@ public final class DescriptionParts implements Description {
         if (keepsData && (other instanceof Command || other instanceof Value)) {
             return add(other);
         } else if (other instanceof Value.Siblings) {
-            return add(to -> to.value(other)); // its parts would read as a sum
+            return add(to -> to.value(other)); // the parts of this value would read as a sum
         }
         other.describe(this);
         return this;

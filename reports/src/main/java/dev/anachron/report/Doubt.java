@@ -14,7 +14,7 @@ public sealed interface Doubt {
                         + " runs were decided";
             case NothingTested _ -> "no run was a real test";
             case NoEffect _ -> "the faults changed nothing in this variant";
-            case Untested one -> one.promise + " was never put to the test";
+            case Untested untested -> untested.promise + " was never put to the test";
         };
     }
 

@@ -52,7 +52,7 @@ public final class ElectionWinners {
                 : joined(clauses);
     }
 
-    /** The same, with the votes if a single attempt says it all. */
+    /** The winners in words, with the votes if a single attempt says it all. */
     public String withVotes() {
         List<ElectionAttempt> won =
                 attempts.stream().filter(ElectionAttempt::won).toList();
@@ -82,10 +82,11 @@ public final class ElectionWinners {
         List<String> winners = new ArrayList<>();
         List<String> nobody = new ArrayList<>();
         List<String> longer = new ArrayList<>();
-        for (Judged one : variants.stream().filter(ElectionAttempt::areForced).toList()) {
-            String variant = one.variant().name();
+        for (Judged forced :
+                variants.stream().filter(ElectionAttempt::areForced).toList()) {
+            String variant = forced.variant().name();
             String quoted = "‘" + variant + "’";
-            ElectionWinners own = new ElectionWinners(one);
+            ElectionWinners own = new ElectionWinners(forced);
             List<NodeId> won = winners(own.attempts);
             if (own.byTerm.size() == 1 && won.size() == 1) {
                 String name = won.getFirst().name();

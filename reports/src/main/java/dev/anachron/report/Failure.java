@@ -68,14 +68,14 @@ public record Failure(Judged judged, Subject broken, RunSummary summary) {
         return more.size() > own.setup().faults().size()
                 && own.setup().faults().stream()
                         .allMatch(fault -> more.stream()
-                                .anyMatch(its -> its.atNanos() == fault.atNanos()
-                                        && its.fault().equals(fault.fault())))
+                                .anyMatch(planned -> planned.atNanos() == fault.atNanos()
+                                        && planned.fault().equals(fault.fault())))
                 && own.setup().script().equals(other.setup().script())
                 && other.values().stream()
-                        .filter(its -> its.rank() != SetupValue.Rank.FAULT)
-                        .allMatch(its -> own.values().stream()
-                                .anyMatch(value ->
-                                        value.isLike(its) && value.value().equals(its.value())));
+                        .filter(otherValue -> otherValue.rank() != SetupValue.Rank.FAULT)
+                        .allMatch(otherValue -> own.values().stream()
+                                .anyMatch(value -> value.isLike(otherValue)
+                                        && value.value().equals(otherValue.value())));
     }
 
     private boolean dropsSiblings(Judged other) {

@@ -28,7 +28,7 @@ public record Focus(
         return judged.shown().map(finding -> of(finding, judged));
     }
 
-    /** Whether it is about a measure, not about a promise. */
+    /** Whether the focus is about a measure, not about a promise. */
     public boolean isNumber(Judged judged) {
         return Findings.measured(judged, finding.checker()).isPresent();
     }

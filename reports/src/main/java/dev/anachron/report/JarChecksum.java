@@ -3,7 +3,7 @@ package dev.anachron.report;
 /**
  * A jar whose code took part in a result.
  *
- * @param name its file's name, without folders
+ * @param name the name of the jar's file, without folders
  * @param sha256 64 hexadecimal digits
  */
 public record JarChecksum(String name, String sha256) {}

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Holds one variant with its run and the verdicts.
  *
  * @param variant the variant
- * @param run its run
+ * @param run the variant's run
  * @param dossier answers about the run that several checkers and stories share
  * @param findings the verdict of every checker, in the order of the catalogue
  * @param measures the result of every measure, in the order of the catalogue
@@ -59,7 +59,7 @@ public record Judged(
                 expectations);
     }
 
-    /** The same, with the dossier that the checkers used. */
+    /** Holds a judged run with the dossier that its checkers used. */
     public Judged(
             Scenario.Variant variant,
             Run run,
@@ -73,7 +73,7 @@ public record Judged(
     /**
      * The verdict of a checker.
      *
-     * @param checker its name
+     * @param checker the checker's name
      * @param promise the promise, as a sentence
      * @param verdict the verdict
      */
@@ -91,9 +91,9 @@ public record Judged(
     /**
      * The result of a measure.
      *
-     * @param measure its name
-     * @param summary its meaning
-     * @param unit its unit; empty for none
+     * @param measure the measure's name
+     * @param summary what the measure means
+     * @param unit the measure's unit; empty for none
      * @param result the number with its marks
      */
     public record Measured(String measure, String summary, String unit, Measurement result) {
@@ -139,7 +139,7 @@ public record Judged(
      * @param measured the result in a few words: {@code violated}, {@code 37}
      */
     public record Met(Expectation expectation, boolean met, String measured) {
-        /** Whether it fails the run. Another seed cannot refute "sometimes". */
+        /** Whether this expectation fails the run. Another seed cannot refute "sometimes". */
         public boolean refuted() {
             return !met && expectation.sense() != Expectation.Sense.WITH_ANOTHER_SEED;
         }

@@ -37,7 +37,7 @@ public final class Limits {
         Compares demand = (Compares) expectation.demand();
         Relation relation = demand.relation();
         if (relation == Relation.AT_LEAST && demand.bound() == 0 && !measure.moreIsBetter()) {
-            return Optional.empty(); // it only asks to show the number
+            return Optional.empty(); // the expectation only asks to show the number
         }
         return Optional.of(
                 asksForTheWorse(relation, measure)

@@ -23,12 +23,12 @@ public record Missed(
     /**
      * A message that was lost or late.
      *
-     * @param number its number in the trace
+     * @param number the message's number in the trace
      * @param sentNanos when it was sent
      * @param from the sender
      * @param to the receiver
      * @param content the message in words
-     * @param fate its fate, as a clause: {@code was lost}
+     * @param fate what became of the message, as a clause: {@code was lost}
      * @param usualNanos the greatest latency of such messages without faults
      */
     public record Message(

@@ -11,9 +11,9 @@ public enum NodeStatus {
     DOWN("down"),
     PAUSED("paused"),
     LEADS("leads"),
-    /** It leads although a later leader exists. */
+    /** The node leads although a later leader exists. */
     OUTVOTED("believes it leads"),
-    /** It runs in a role that does not lead, or in none. */
+    /** The party runs in a role that does not lead, or in none. */
     RUNS("");
 
     private final String words;

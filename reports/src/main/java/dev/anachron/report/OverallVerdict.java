@@ -8,7 +8,7 @@ import java.util.List;
  * The answer of several promises together.
  *
  * @param status the worst of their verdicts; unknown if there are none
- * @param findings those with that status
+ * @param findings the findings with that status
  */
 public record OverallVerdict(Status status, List<Judged.Finding> findings) {
 

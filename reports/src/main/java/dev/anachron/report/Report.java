@@ -11,11 +11,11 @@ import java.util.List;
  * @param seed the seed
  * @param version Anachron's version
  * @param command the command that repeats the report
- * @param commandOfAll the same command without its selection of variants
+ * @param commandOfAll the command without its selection of variants
  * @param variants the variants that ran; the first is the scenario without changes
  * @param whole all variants of the scenario, even if they did not run; they decide the rows of the tables
  * @param sets the changes that the command makes to the scenario, each as {@code path=value}
- * @param jars those that the command was given
+ * @param jars the jars that the command was given
  * @param summary what the variants show
  * @param derived results that are computed when they are first needed
  */

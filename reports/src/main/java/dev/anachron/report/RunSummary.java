@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * @param subject the measure or promise that the question is about
  * @param promise the promise that a variant without a violation is said to keep
  * @param main the index of the variant that story, answer and first picture are about
- * @param warnings those of all variants, and those of the table
+ * @param warnings the warnings of all variants and of the table
  */
 public record RunSummary(
         Subject subject,
@@ -25,15 +25,20 @@ public record RunSummary(
         List<VariantSummary> variants,
         List<Warning> warnings) {
 
+    /**
+     * Chooses what each variant shows. A variant with something of its own to tell, such as a
+     * violation, shows that. Any other variant is shown against the main variant's violation, if
+     * there is one: for a stale read, it shows how the same read went in its own run.
+     */
     public static RunSummary of(Scenario scenario, List<Judged> runs) {
         Subject subject = Subjects.of(scenario);
-        List<TopicTable> tables = runs.parallelStream()
+        List<TopicTable> topics = runs.parallelStream()
                 .map(run -> TopicTable.of(run, subject, scenario.told()))
                 .toList();
-        List<Optional<Row>> own =
-                tables.parallelStream().map(TopicTable::ownRow).toList();
-        int main = new MainVariant(tables, own, scenario.told()).index();
-        Focus broken = own.stream()
+        List<Optional<Row>> independentRows =
+                topics.parallelStream().map(TopicTable::independentRow).toList();
+        int main = new MainVariant(topics, independentRows, scenario.told()).index();
+        Focus mainViolation = independentRows.stream()
                 .skip(main)
                 .limit(1)
                 .flatMap(Optional::stream)
@@ -47,8 +52,10 @@ public record RunSummary(
         List<VariantSummary> variants =
                 IntStream.range(0, runs.size()).boxed().toList().parallelStream()
                         .map(i -> VariantSummary.of(
-                                tables.get(i),
-                                own.get(i).orElseGet(() -> tables.get(i).otherRow(broken))))
+                                topics.get(i),
+                                independentRows
+                                        .get(i)
+                                        .orElseGet(() -> topics.get(i).fallbackRow(mainViolation))))
                         .toList();
         return new RunSummary(
                 subject,

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * The line under a question that says what was set up: "Quorum · 5 nodes · N=3, R=2, W=2 · sloppy".
  *
  * @param variant the name that it begins with; often empty
- * @param differing those of the values in which another variant differs
+ * @param differing the values in which another variant differs
  */
 public record SetUpLine(String variant, List<SetupValue> values, List<SetupValue> differing) {
     /** This value is used for a recorded history. */
@@ -68,19 +68,19 @@ public record SetUpLine(String variant, List<SetupValue> values, List<SetupValue
     }
 
     /** The set-up of one of these variants. */
-    public static SetUpLine of(Judged one, List<Judged> all) {
-        return of(one.variant(), all.stream().map(Judged::variant).toList());
+    public static SetUpLine of(Judged judged, List<Judged> all) {
+        return of(judged.variant(), all.stream().map(Judged::variant).toList());
     }
 
-    private static SetUpLine of(Variant one, List<Variant> all) {
+    private static SetUpLine of(Variant variant, List<Variant> all) {
         List<SetupValue> differing = all.stream()
-                .flatMap(other -> differing(one, other))
+                .flatMap(other -> differing(variant, other))
                 .filter(value -> value.rank() != Rank.ABSENT)
                 .distinct()
                 .toList();
         return new SetUpLine(
                 "",
-                one.values().stream()
+                variant.values().stream()
                         .filter(value -> isUsual(value) || differing.contains(value))
                         .toList(),
                 differing);
@@ -107,9 +107,9 @@ public record SetUpLine(String variant, List<SetupValue> values, List<SetupValue
     }
 
     /** What one variant has in place of the other's values, or else that it has no faults. */
-    public static SetUpLine difference(Judged one, Judged other) {
-        SetUpLine changed = changed(one, other);
-        boolean spared = one.variant().setup().faults().isEmpty()
+    public static SetUpLine difference(Judged judged, Judged other) {
+        SetUpLine changed = changed(judged, other);
+        boolean spared = judged.variant().setup().faults().isEmpty()
                 && !other.variant().setup().faults().isEmpty();
         return changed.values.isEmpty() && spared ? saying("no faults") : changed;
     }
@@ -124,7 +124,7 @@ public record SetUpLine(String variant, List<SetupValue> values, List<SetupValue
         return new SetUpLine("", List.of(new SetupValue(Rank.NAME, "", "", words)), List.of());
     }
 
-    /** Whether it can head a picture: it is short, and about the whole cluster. */
+    /** Whether this line can head a picture: it is short, and about the whole cluster. */
     public boolean isPlain() {
         return !values.isEmpty()
                 && values.stream().allMatch(value -> value.party().isEmpty())
@@ -132,14 +132,16 @@ public record SetUpLine(String variant, List<SetupValue> values, List<SetupValue
     }
 
     /** What one variant has in place of the other's values; empty if only faults, script or the like differ. */
-    public static SetUpLine changed(Judged one, Judged other) {
-        return changed(one.variant(), other.variant());
+    public static SetUpLine changed(Judged judged, Judged other) {
+        return changed(judged.variant(), other.variant());
     }
 
     /** In a legend, the first variant has all that the heading lacks. The others have what they change in that. */
-    public static SetUpLine inLegend(Variant one, List<Variant> all) {
+    public static SetUpLine inLegend(Variant variant, List<Variant> all) {
         Variant first = all.getFirst();
-        return one.name().equals(first.name()) ? of(one, all).own() : changed(one, first);
+        return variant.name().equals(first.name())
+                ? of(variant, all).own()
+                : changed(variant, first);
     }
 
     private static SetUpLine changed(Variant own, Variant other) {
@@ -223,22 +225,24 @@ public record SetUpLine(String variant, List<SetupValue> values, List<SetupValue
         return value.rank().compareTo(Rank.BACKGROUND) <= 0;
     }
 
-    private static boolean isSame(SetupValue one, SetupValue other) {
-        return one.isLike(other) && one.value().equals(other.value());
+    private static boolean isSame(SetupValue value, SetupValue other) {
+        return value.isLike(other) && value.value().equals(other.value());
     }
 
-    private static Stream<SetupValue> differing(Variant one, Variant other) {
-        return one.values().stream()
+    private static Stream<SetupValue> differing(Variant variant, Variant other) {
+        return variant.values().stream()
                 .filter(value -> other.values().stream()
                         .filter(value::isLike)
                         .findFirst()
-                        .map(its -> !isSame(value, its) && (isWritten(value) || isWritten(its)))
+                        .map(counterpart -> !isSame(value, counterpart)
+                                && (isWritten(value) || isWritten(counterpart)))
                         // The load of a client that only one variant has would bury the rest.
                         .orElseGet(() -> isUsual(value)
                                 || (value.rank() == Rank.BACKGROUND
                                         && other.values().stream()
-                                                .anyMatch(its ->
-                                                        its.party().equals(value.party())))));
+                                                .anyMatch(counterpart -> counterpart
+                                                        .party()
+                                                        .equals(value.party())))));
     }
 
     /** N, R and W share a piece, as do the values of a party, and parties with the same values. */

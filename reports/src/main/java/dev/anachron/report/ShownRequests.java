@@ -70,7 +70,10 @@ public final class ShownRequests {
                         .toList();
     }
 
-    /** The same change of the same client, or its reads from then on, one at a time and without a backlog. */
+    /**
+     * The requests that resemble a wrong one: the same change of the same client, or its reads
+     * from then on, one at a time and without a backlog.
+     */
     private static List<Operation> like(Operation wrong, Dossier run) {
         List<Operation> own =
                 run.byClient().getOrDefault(wrong.client().owner(), List.of()).stream()
@@ -93,10 +96,10 @@ public final class ShownRequests {
     }
 
     /** A read may rightly return nothing, or what was wrong in the other variant, but would seem to repeat the error. */
-    private static boolean looksAlike(Operation one, Operation wrong) {
-        return one.isRead()
-                && one.ok()
-                && (one.value().equals(wrong.value()) || Value.isEmpty(one.value()));
+    private static boolean looksAlike(Operation operation, Operation wrong) {
+        return operation.isRead()
+                && operation.ok()
+                && (operation.value().equals(wrong.value()) || Value.isEmpty(operation.value()));
     }
 
     /** The last read if the question is about the end; the request that took as long as the measure says; or else one of median latency among those under the most faults. */

@@ -89,7 +89,7 @@ final class StepMessages {
                 : Optional.empty();
     }
 
-    /** Whether its client got a message at the moment at which the step ended. */
+    /** Whether the step's client got a message at the moment at which the step ended. */
     boolean ended(Operation step) {
         if (arrivals == null) {
             arrivals = trace.of(Delivered.class)

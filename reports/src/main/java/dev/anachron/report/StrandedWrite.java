@@ -35,11 +35,11 @@ final class StrandedWrite {
                 || mayBeMerged(write, copies, run)) {
             return Optional.empty();
         }
-        boolean one = keepers.size() == 1;
-        return Optional.of((one ? "The only copy of " : "The only copies of ")
+        boolean single = keepers.size() == 1;
+        return Optional.of((single ? "The only copy of " : "The only copies of ")
                 + write.client().owner()
                 + "'s " + CommandWords.owned(write.command())
-                + (one ? " is on the disk of " : " are on the disks of ") + NodeId.list(keepers)
+                + (single ? " is on the disk of " : " are on the disks of ") + NodeId.list(keepers)
                 + ", which stayed down. That does not count as a lost write.");
     }
 

@@ -31,12 +31,12 @@ public sealed interface Subject permits Known, Subject.Other {
         return named(judged.setup().measuring().about());
     }
 
-    /** Whether it is one of these. */
+    /** Whether this subject is one of these. */
     default boolean is(Known... some) {
         return this instanceof Known known && Arrays.asList(some).contains(known);
     }
 
-    /** The same measure over all clients. */
+    /** This measure over all clients. */
     default Subject whole() {
         return named(SelectedMeasure.wholeOf(key()));
     }
@@ -62,12 +62,12 @@ public sealed interface Subject permits Known, Subject.Other {
                 .map(Subject::named);
     }
 
-    /** Whether it says how many reads were stale, or how stale. */
+    /** Whether this subject says how many reads were stale, or how stale. */
     default boolean isOfStaleness() {
         return MeasureWords.isOfStaleness(key());
     }
 
-    /** Whether it counts or forbids the lost updates of transactions. */
+    /** Whether this subject counts or forbids the lost updates of transactions. */
     default boolean isOfLostUpdates() {
         return is(Known.LOST_UPDATES, Known.CURSOR_STABILITY);
     }
@@ -76,12 +76,12 @@ public sealed interface Subject permits Known, Subject.Other {
         return Waits.isLatency(key());
     }
 
-    /** Whether it is about clients that wait for answers. */
+    /** Whether this subject is about clients that wait for answers. */
     default boolean isOfWaits() {
         return Waits.isAbout(key());
     }
 
-    /** Whether it is one of the five properties of the Raft paper. */
+    /** Whether this subject is one of the five properties of the Raft paper. */
     default boolean isOfRaftSafety() {
         return Findings.SAFETY.contains(key());
     }
@@ -94,12 +94,12 @@ public sealed interface Subject permits Known, Subject.Other {
         return key().startsWith(ElectionTime.FAMILY);
     }
 
-    /** Whether it is the number or duration of elections. */
+    /** Whether this subject is the number or duration of elections. */
     default boolean isOfElections() {
         return is(Known.ELECTIONS) || isElectionTime();
     }
 
-    /** Whether it concerns leaders and outages, which no single operation shows. */
+    /** Whether this subject concerns leaders and outages, which no single operation shows. */
     default boolean isOfWholeRun() {
         Subject whole = whole();
         return whole.isOfAvailability()

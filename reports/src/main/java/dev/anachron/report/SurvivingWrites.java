@@ -129,7 +129,8 @@ record SurvivingWrites(Judged judged) {
             return false;
         }
         List<NodeId> down = crashes(List.of(FaultType.CRASH))
-                .filter(one -> one.atNanos <= crash.atNanos && restartAfter(one) > crash.atNanos)
+                .filter(earlier ->
+                        earlier.atNanos <= crash.atNanos && restartAfter(earlier) > crash.atNanos)
                 .map(Crash::node)
                 .toList();
         // Whatever a node saved since the write may be a copy, also from a message that arrived

@@ -24,7 +24,8 @@ public record TwoHolders(Operation earlier, Operation later, long heardNanos) {
         List<Operation> granted = all.stream()
                 .filter(operation ->
                         operation.ok() && operation.command() instanceof Command.Acquire)
-                .sorted((one, other) -> Long.compare(one.returnedNanos(), other.returnedNanos()))
+                .sorted((grant, other) ->
+                        Long.compare(grant.returnedNanos(), other.returnedNanos()))
                 .toList();
         for (Noted noted : judged.run().trace().events().noted(Fact.Lease.class)) {
             if (noted.fact() instanceof Fact.Lease lease

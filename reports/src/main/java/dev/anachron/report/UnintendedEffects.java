@@ -49,7 +49,7 @@ final class UnintendedEffects {
                         .filter(failure -> fault.effects().containsKey(failure.effect()))
                         .map(failure -> failed(fault, failure)))
                 .limit(2)
-                .reduce((one, next) -> one + " " + next);
+                .reduce((joined, next) -> joined + " " + next);
     }
 
     private static String failed(FaultReport change, Failure failure) {
@@ -131,20 +131,20 @@ final class UnintendedEffects {
             } else if (event.atNanos() < read.invokedNanos()) {
                 continue;
             }
-            if (event instanceof Delivered got
-                    && got.to().equals(asked)
-                    && isRequest(got.message(), read)) {
-                requests.add(got.number());
-            } else if (event instanceof Sent sent
-                    && sent.from().equals(asked)
-                    && (requests.contains(sent.cause()) || sent.to().equals(read.client()))) {
-                reactions.add(sent);
-            } else if (event instanceof Sent sent
-                    && sent.from().equals(read.client())
-                    && !sent.to().equals(asked)
-                    && sent.atNanos() > read.invokedNanos()
-                    && isRequest(sent.message(), read)) {
-                askedAgain = true;
+            switch (event) {
+                case Delivered got
+                when got.to().equals(asked) && isRequest(got.message(), read) ->
+                    requests.add(got.number());
+                case Sent sent
+                when sent.from().equals(asked)
+                        && (requests.contains(sent.cause()) || sent.to().equals(read.client())) ->
+                    reactions.add(sent);
+                case Sent sent
+                when sent.from().equals(read.client())
+                        && !sent.to().equals(asked)
+                        && sent.atNanos() > read.invokedNanos()
+                        && isRequest(sent.message(), read) -> askedAgain = true;
+                default -> {}
             }
         }
         if (askedAgain && reactions.stream().noneMatch(sent -> sent.to().equals(read.client()))) {

@@ -53,7 +53,9 @@ public record VariantSummary(
 
     /** The finding whose cause the answer names. The answer is above the picture, so it explains what that shows. */
     public @Nullable Finding explained() {
-        Pictured usual = picture instanceof Pictured.OfMessages one ? one.otherwise() : picture;
+        Pictured usual = picture instanceof Pictured.OfMessages ofMessages
+                ? ofMessages.otherwise()
+                : picture;
         return usual instanceof Pictured.OfFinding pictured ? pictured.finding() : finding;
     }
 

@@ -55,7 +55,8 @@ final class ViolationRanking {
             return Reason.ASKED;
         } else if (judged.expectsBroken(name)) {
             return Reason.EXPECTED;
-        } else if (harm.stream().anyMatch(one -> one.isGrave() && one.promise().equals(name))) {
+        } else if (harm.stream()
+                .anyMatch(done -> done.isGrave() && done.promise().equals(name))) {
             return Reason.GRAVE;
         } else if (name.equals(subject)) {
             return Reason.ASKED_LIMIT;

@@ -48,7 +48,7 @@ final class VoteCounter {
         private final Map<NodeId, String> refused = new HashMap<>();
         private boolean won;
 
-        /** Its requests and the answers to them that are under way. */
+        /** The candidate's requests, and the answers to them, that are under way. */
         private final Set<Long> underWay = new HashSet<>();
 
         private final Set<NodeId> answered = new HashSet<>();
@@ -75,34 +75,37 @@ final class VoteCounter {
     }
 
     private void take(TraceEvent event) {
-        if (event instanceof Noted noted && noted.fact() instanceof Fact.Role role) {
-            take(noted, role);
-        } else if (event instanceof Noted noted && noted.fact() instanceof Fact.Voted) {
-            find(asked, noted.cause()).ifPresent(tally -> tally.voted.add(noted.node()));
-        } else if (event instanceof Sent sent) {
-            find(standing, sent.cause())
-                    .filter(tally -> tally.began.node().equals(sent.from()))
-                    .ifPresent(tally -> {
-                        requests.put(sent.id(), tally);
-                        tally.addressed.add(sent.to());
-                        tally.underWay.add(sent.id());
-                    });
-            find(asked, sent.cause()).ifPresent(tally -> {
-                replies.put(sent.id(), tally);
-                tally.underWay.add(sent.id());
-                tally.answered.add(sent.from());
-            });
-        } else if (event instanceof Dropped lost) {
-            arrived(lost.id());
-        } else if (event instanceof Delivered got) {
-            arrived(got.id());
-            find(requests, got.id()).ifPresent(tally -> {
-                asked.put(got.number(), tally);
-                tally.reached.add(got.to());
-            });
-            find(replies, got.id())
-                    .filter(tally -> tally.equals(open.get(got.to())))
-                    .ifPresent(tally -> tally.heard.add(got.from()));
+        switch (event) {
+            case Noted noted when noted.fact() instanceof Fact.Role role -> take(noted, role);
+            case Noted noted
+            when noted.fact() instanceof Fact.Voted ->
+                find(asked, noted.cause()).ifPresent(tally -> tally.voted.add(noted.node()));
+            case Sent sent -> {
+                find(standing, sent.cause())
+                        .filter(tally -> tally.began.node().equals(sent.from()))
+                        .ifPresent(tally -> {
+                            requests.put(sent.id(), tally);
+                            tally.addressed.add(sent.to());
+                            tally.underWay.add(sent.id());
+                        });
+                find(asked, sent.cause()).ifPresent(tally -> {
+                    replies.put(sent.id(), tally);
+                    tally.underWay.add(sent.id());
+                    tally.answered.add(sent.from());
+                });
+            }
+            case Dropped lost -> arrived(lost.id());
+            case Delivered got -> {
+                arrived(got.id());
+                find(requests, got.id()).ifPresent(tally -> {
+                    asked.put(got.number(), tally);
+                    tally.reached.add(got.to());
+                });
+                find(replies, got.id())
+                        .filter(tally -> tally.equals(open.get(got.to())))
+                        .ifPresent(tally -> tally.heard.add(got.from()));
+            }
+            default -> {}
         }
     }
 

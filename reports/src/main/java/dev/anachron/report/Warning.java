@@ -13,14 +13,14 @@ import java.util.Map;
  *
  * @param variant the name of the variant that has it; empty for the whole report
  * @param text a clause if its kind has a label, and otherwise whole sentences
- * @param ofAnySeed that text without the nodes and times of this run, so that a sweep can count it
+ * @param ofAnySeed the text without the nodes and times of this run, so that a sweep can count it
  * @param onlyIfAll whether it matters only if all compared runs have such a warning: strong reads are a fair baseline for weak ones
  */
 public record Warning(Kind kind, String variant, String text, String ofAnySeed, boolean onlyIfAll)
         implements Serializable {
     private static final int NAMES_AT_MOST = 3;
 
-    /** Those with a label are printed with their variant. */
+    /** The kinds of warnings. A warning whose kind has a label is printed with its variant. */
     public enum Kind {
         FEW_ANSWERS("operations"),
         NOT_SPREAD("not spread"),
@@ -47,7 +47,7 @@ public record Warning(Kind kind, String variant, String text, String ofAnySeed, 
             return label;
         }
 
-        /** Whether it says that the run proves little, and not that a number may mislead. */
+        /** Whether the warning says that the run proves little, and not that a number may mislead. */
         public boolean isOfFaults() {
             return this == VACUOUS || this == NO_EFFECT;
         }

@@ -17,7 +17,7 @@ public final class WithstoodFaults {
     public enum Result {
         /** There are no such faults, or they harmed no variant. */
         NONE,
-        /** They harmed another variant. */
+        /** The faults harmed another variant. */
         WITHSTOOD,
         /** A variant that they may harm did not run. */
         OPEN

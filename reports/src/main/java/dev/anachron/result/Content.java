@@ -23,7 +23,7 @@ public interface Content {
         return of(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The same content after all work that can be done before its file is opened. */
+    /** This content after all work that can be done before its file is opened. */
     default Content ready() {
         return this;
     }

@@ -24,7 +24,7 @@ public final class EarlierCopies {
         try (Stream<Path> all = Files.walk(folder, 2)) {
             return all.filter(EarlierCopies::isCopy).sorted().toList();
         } catch (IOException | UncheckedIOException e) {
-            return List.of(); // they are only listed for a notice
+            return List.of(); // the copies are only listed for a notice
         }
     }
 

@@ -115,7 +115,8 @@ record FolderRule(Path target, WrittenFiles written, List<String> possible) {
             Path child = folder.resolve(name);
             String below = pathOf(child) + "/";
             boolean isFolder = Files.isDirectory(child, LinkOption.NOFOLLOW_LINKS);
-            if (isFolder && possible.stream().anyMatch(one -> one.startsWith(below))) {
+            if (isFolder
+                    && possible.stream().anyMatch(possiblePath -> possiblePath.startsWith(below))) {
                 others.addAll(others(child));
             } else if (isFolder || !isOwn(pathOf(child))) {
                 others.add(child);
@@ -162,7 +163,7 @@ record FolderRule(Path target, WrittenFiles written, List<String> possible) {
             Path parent = Objects.requireNonNull(place.getParent());
             if (StoredFolders.isSystemFile(other)
                     && (!Files.exists(parent) || Files.exists(place))) {
-                continue; // it describes something that is gone
+                continue; // the system's file describes something that is gone
             }
             if (fresh.startsWith(target)
                     && parent.equals(fresh)
@@ -171,12 +172,12 @@ record FolderRule(Path target, WrittenFiles written, List<String> possible) {
             }
             Files.createDirectories(parent);
             try (Stream<Path> all = Files.walk(other)) {
-                for (Path one : all.toList()) {
-                    Path copy = fresh.resolve(pathOf(one));
-                    if (!(Files.isDirectory(one, LinkOption.NOFOLLOW_LINKS)
+                for (Path source : all.toList()) {
+                    Path copy = fresh.resolve(pathOf(source));
+                    if (!(Files.isDirectory(source, LinkOption.NOFOLLOW_LINKS)
                             && Files.isDirectory(copy))) {
                         Files.copy(
-                                one,
+                                source,
                                 copy,
                                 LinkOption.NOFOLLOW_LINKS,
                                 StandardCopyOption.COPY_ATTRIBUTES);

@@ -179,7 +179,8 @@ final class FreshFolder implements AutoCloseable {
             if (EarlierResults.isOfAnotherOrigin(rule, fresh)) {
                 Path aside = EarlierResults.placeBeside(target);
                 replace(aside);
-                delete(aside.resolve(SweepFolder.UNFINISHED)); // these are the new sweep's runs
+                delete(aside.resolve(
+                        SweepFolder.UNFINISHED)); // the unfinished runs belong to the new sweep
             } else {
                 replace();
             }

@@ -80,7 +80,7 @@ public final class HistoryEdn {
                 nothing.merge(
                         command.key(),
                         add.delta() > 0 ? "0" : "nil",
-                        (one, other) -> one.equals(other) ? one : "nil");
+                        (earlier, later) -> earlier.equals(later) ? earlier : "nil");
             } else if (command instanceof Command.Insert || command instanceof Command.Remove) {
                 nothing.put(command.key(), "#{}");
             }
@@ -101,19 +101,22 @@ public final class HistoryEdn {
     }
 
     private void event(TraceEvent event) throws IOException {
-        if (event instanceof Invoked invoked) {
-            invoked(invoked, run.history().operations().get(invoked.operation()));
-        } else if (event instanceof Completed completed) {
-            completed(completed, run.history().operations().get(completed.operation()));
-        } else if (event instanceof FaultChanged fault) {
-            String function = fault.began() ? "fault-began" : "fault-ended";
-            line(
-                    fault.atNanos(),
-                    ":nemesis",
-                    "info",
-                    function,
-                    Value.Text.quoted(fault.what()),
-                    "");
+        switch (event) {
+            case Invoked invoked ->
+                invoked(invoked, run.history().operations().get(invoked.operation()));
+            case Completed completed ->
+                completed(completed, run.history().operations().get(completed.operation()));
+            case FaultChanged fault -> {
+                String function = fault.began() ? "fault-began" : "fault-ended";
+                line(
+                        fault.atNanos(),
+                        ":nemesis",
+                        "info",
+                        function,
+                        Value.Text.quoted(fault.what()),
+                        "");
+            }
+            default -> {}
         }
     }
 

@@ -50,7 +50,7 @@ public final class InputFiles implements AutoCloseable {
      * Names the {@linkplain EarlierResults origin} of the results that go to a default folder.
      *
      * @param input the {@linkplain EarlierResults#nameOf name} of the main input
-     * @param options those that make another experiment of it
+     * @param options the options that make another experiment of the input
      */
     public static void setOrigin(String input, List<String> options) {
         current().origin = Sha256.of(List.of(input, Sha256.of(options)));

@@ -19,7 +19,7 @@ public final class JUnitXml {
     public enum Outcome {
         PASSED(""),
         FAILED("failure"),
-        /** It could not be run. */
+        /** The test could not be run. */
         ERROR("error"),
         SKIPPED("skipped");
 

@@ -94,10 +94,10 @@ public record KeptTest(StoredResult expected) {
         node.put("seed", result.seed());
         JsonArray variants = node.putArray("variants");
         for (StoredResult.Variant variant : result.variants()) {
-            JsonObject one = variants.addObject();
-            one.put("name", variant.name());
-            one.put("traceHash", variant.traceHash());
-            JsonObject verdicts = one.putObject("verdicts");
+            JsonObject entry = variants.addObject();
+            entry.put("name", variant.name());
+            entry.put("traceHash", variant.traceHash());
+            JsonObject verdicts = entry.putObject("verdicts");
             variant.verdicts()
                     .forEach((checker, verdict) ->
                             verdicts.putObject(checker).put("verdict", verdict));

@@ -32,9 +32,9 @@ public final class MadeBy {
         if (!jars.isEmpty()) {
             JsonArray all = node.putArray(JARS);
             for (JarChecksum jar : jars) {
-                JsonObject one = all.addObject();
-                one.put("name", jar.name());
-                one.put("sha256", jar.sha256());
+                JsonObject entry = all.addObject();
+                entry.put("name", jar.name());
+                entry.put("sha256", jar.sha256());
             }
         }
     }

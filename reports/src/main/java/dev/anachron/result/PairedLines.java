@@ -26,15 +26,15 @@ public final class PairedLines {
 
     /** The next event of both traces; null at a difference or an end. */
     public @Nullable TraceLine next() throws DamagedResultException {
-        TraceLine one = first.peek(0);
+        TraceLine line = first.peek(0);
         TraceLine other = second.peek(0);
-        if (one == null || other == null || !one.isWith(other)) {
+        if (line == null || other == null || !line.isWith(other)) {
             return null;
         }
-        if (one.isSameEvent(other)) {
+        if (line.isSameEvent(other)) {
             first.skip(1);
             second.skip(1);
-            return one;
+            return line;
         }
         List<TraceLine> ones = first.factsOfLog();
         List<TraceLine> others = second.factsOfLog();

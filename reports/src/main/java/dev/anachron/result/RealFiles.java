@@ -56,12 +56,12 @@ public final class RealFiles {
                 .put("command", comparison.command());
         JsonArray variants = json.putArray("variants");
         for (Variant variant : comparison.variants()) {
-            JsonObject one = variants.addObject()
+            JsonObject entry = variants.addObject()
                     .put("name", variant.name())
                     .put("server", variant.server());
-            variant.disagreements().forEach(one.putArray("disagreements")::add);
-            samples(one.putArray("real"), variant.real());
-            samples(one.putArray("simulated"), variant.simulated());
+            variant.disagreements().forEach(entry.putArray("disagreements")::add);
+            samples(entry.putArray("real"), variant.real());
+            samples(entry.putArray("simulated"), variant.simulated());
         }
         return json.pretty();
     }
@@ -76,12 +76,12 @@ public final class RealFiles {
                     .forEach((quantity, value) ->
                             numbers.put(Spelling.of(quantity), Digits.rounded(value, DECIMALS)));
             JsonObject script = json.putObject("script");
-            sample.script().forEach((name, one) -> {
+            sample.script().forEach((name, scripted) -> {
                 JsonArray reads = script.putObject(name)
-                        .put("outcome", one.outcome().text())
-                        .put("aborts", one.aborts())
+                        .put("outcome", scripted.outcome().text())
+                        .put("aborts", scripted.aborts())
                         .putArray("reads");
-                one.reads()
+                scripted.reads()
                         .forEach(read -> reads.addObject()
                                 .put("key", read.key())
                                 .put("value", StoredText.of(read.value())));

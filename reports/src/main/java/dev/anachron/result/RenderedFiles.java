@@ -134,8 +134,12 @@ public final class RenderedFiles {
         List<LazyPng> pngs = rendering.hasAll()
                 ? sheet.add(distinct)
                 : distinct.stream().map(LazyPng::new).toList();
-        for (var one : chosen) {
-            add(folder, one.getKey(), one.getValue(), pngs.get(distinct.indexOf(one.getValue())));
+        for (var picture : chosen) {
+            add(
+                    folder,
+                    picture.getKey(),
+                    picture.getValue(),
+                    pngs.get(distinct.indexOf(picture.getValue())));
         }
     }
 

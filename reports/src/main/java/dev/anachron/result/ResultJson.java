@@ -99,12 +99,12 @@ public final class ResultJson {
         CountedFailure.asked(judged, report, summary).forEach(node.putArray("asked")::add);
         CountedFailure.shown(judged, summary).forEach(node.putArray("shown")::add);
         JsonObject all = node.putObject("all");
-        for (CountedFailure one : CountedFailure.all(judged, summary.subject())) {
-            all.putObject(one.name())
-                    .put("promise", one.promise())
-                    .put("noun", one.noun())
-                    .put("clause", one.clause())
-                    .put("state", Spelling.of(one.state()));
+        for (CountedFailure failure : CountedFailure.all(judged, summary.subject())) {
+            all.putObject(failure.name())
+                    .put("promise", failure.promise())
+                    .put("noun", failure.noun())
+                    .put("clause", failure.clause())
+                    .put("state", Spelling.of(failure.state()));
         }
         return node;
     }
@@ -232,16 +232,17 @@ public final class ResultJson {
     private static JsonObject requests(Judged judged, String clients) {
         JsonObject node = new JsonObject();
         for (RequestAccount latencies : RequestAccount.of(judged.dossier(), clients)) {
-            JsonObject one = node.putObject(latencies.kind().key());
-            one.put("answered", latencies.answered().size());
-            one.put("timedOut", latencies.timedOut().size());
-            one.put("abandoned", latencies.abandoned().size());
-            one.put("failed", latencies.refused().size());
-            one.put("neverSent", latencies.skipped());
-            one.set("sent", latencies.measured() ? percentiles(latencies.sent()) : JsonValue.NULL);
-            one.set("due", latencies.measured() ? percentiles(latencies.due()) : JsonValue.NULL);
-            one.put("pending", latencies.pending());
-            one.put("offered", latencies.offered());
+            JsonObject entry = node.putObject(latencies.kind().key());
+            entry.put("answered", latencies.answered().size());
+            entry.put("timedOut", latencies.timedOut().size());
+            entry.put("abandoned", latencies.abandoned().size());
+            entry.put("failed", latencies.refused().size());
+            entry.put("neverSent", latencies.skipped());
+            entry.set(
+                    "sent", latencies.measured() ? percentiles(latencies.sent()) : JsonValue.NULL);
+            entry.set("due", latencies.measured() ? percentiles(latencies.due()) : JsonValue.NULL);
+            entry.put("pending", latencies.pending());
+            entry.put("offered", latencies.offered());
         }
         return node;
     }
@@ -314,24 +315,24 @@ public final class ResultJson {
         node.put("futures", odds.points().getFirst().violated().of());
         JsonArray points = node.putArray("points");
         for (Odds.Point point : odds.points()) {
-            JsonObject one = points.addObject();
-            one.put("at", Digits.millis(point.atNanos()));
-            one.put("violated", point.violated().count());
+            JsonObject entry = points.addObject();
+            entry.put("at", Digits.millis(point.atNanos()));
+            entry.put("violated", point.violated().count());
         }
         JsonArray turns = node.putArray("turns");
         for (Odds.Turn turn : odds.turns()) {
-            JsonObject one = turns.addObject();
-            one.put("at", Digits.millis(turn.before().atNanos()));
-            one.put("until", Digits.millis(turn.after().atNanos()));
-            turn.before().events().forEach(one.putArray("events")::add);
+            JsonObject entry = turns.addObject();
+            entry.put("at", Digits.millis(turn.before().atNanos()));
+            entry.put("until", Digits.millis(turn.after().atNanos()));
+            turn.before().events().forEach(entry.putArray("events")::add);
         }
         return node;
     }
 
     private static void sets(JsonArray node, Blame blame, List<List<Integer>> sets) {
         for (List<Integer> set : sets) {
-            JsonArray one = node.addArray();
-            set.forEach(suspect -> add(one, blame.suspects().get(suspect)));
+            JsonArray suspects = node.addArray();
+            set.forEach(suspect -> add(suspects, blame.suspects().get(suspect)));
         }
     }
 
@@ -394,9 +395,9 @@ public final class ResultJson {
     private static JsonObject latency(Judged judged) {
         JsonObject node = new JsonObject();
         for (String kind : List.of("read", "write")) {
-            JsonObject one = node.putObject(kind);
+            JsonObject entry = node.putObject(kind);
             for (String point : List.of("p50", "p95", "p99", "p999", "max")) {
-                one.put(point, millis(judged, "latency." + kind + ".answered." + point));
+                entry.put(point, millis(judged, "latency." + kind + ".answered." + point));
             }
         }
         return node;
@@ -430,11 +431,11 @@ public final class ResultJson {
         List<SortedMap<String, Long>> all = FaultEffects.of(run);
         for (int i = 0; i < all.size(); i++) {
             FaultReport fault = run.faults().get(i);
-            JsonObject one = node.addObject();
-            one.put("at", Digits.millis(fault.atNanos()));
-            one.put("until", Digits.millis(fault.untilNanos()));
-            one.put("what", fault.what());
-            JsonObject effects = one.putObject("effects");
+            JsonObject entry = node.addObject();
+            entry.put("at", Digits.millis(fault.atNanos()));
+            entry.put("until", Digits.millis(fault.untilNanos()));
+            entry.put("what", fault.what());
+            JsonObject effects = entry.putObject("effects");
             all.get(i).forEach(effects::put);
         }
         return node;
@@ -443,11 +444,11 @@ public final class ResultJson {
     private static JsonArray expectations(Judged judged) {
         JsonArray node = new JsonArray();
         for (Judged.Met met : judged.expectations()) {
-            JsonObject one = node.addObject();
-            one.put("expect", met.expectation().text());
-            one.put("met", met.met() && !judged.vacuity().idle(met));
-            one.put("measured", met.measured());
-            one.put("vacuous", judged.vacuity().idle(met));
+            JsonObject entry = node.addObject();
+            entry.put("expect", met.expectation().text());
+            entry.put("met", met.met() && !judged.vacuity().idle(met));
+            entry.put("measured", met.measured());
+            entry.put("vacuous", judged.vacuity().idle(met));
         }
         return node;
     }

@@ -24,19 +24,19 @@ final class RunCountsJson {
         counts.faults().forEach(type -> faults.add(type.name()));
         node.put("transactions", counts.transactions()).put("knowsLosses", counts.knowsLosses());
         JsonArray phases = node.putArray("phases");
-        for (InPhase one : counts.phases()) {
+        for (InPhase inPhase : counts.phases()) {
             JsonObject row = phases.addObject()
-                    .put("clients", one.clients())
-                    .put("phase", one.phase().key())
-                    .put("fault", one.phase().fault());
-            put(row, "reads", one.reads());
-            put(row, "writes", one.writes());
-            put(row, "locks", one.locks());
-            put(row, "staleness", one.staleness());
-            row.put("judgedReads", one.judgedReads())
-                    .put("unsent", one.unsent())
-                    .put("pending", one.pending())
-                    .put("lostWrites", one.lostWrites());
+                    .put("clients", inPhase.clients())
+                    .put("phase", inPhase.phase().key())
+                    .put("fault", inPhase.phase().fault());
+            put(row, "reads", inPhase.reads());
+            put(row, "writes", inPhase.writes());
+            put(row, "locks", inPhase.locks());
+            put(row, "staleness", inPhase.staleness());
+            row.put("judgedReads", inPhase.judgedReads())
+                    .put("unsent", inPhase.unsent())
+                    .put("pending", inPhase.pending())
+                    .put("lostWrites", inPhase.lostWrites());
         }
     }
 

@@ -19,12 +19,12 @@ import tools.jackson.databind.JsonNode;
 /**
  * The content of a {@code result.json} that is needed to repeat the run and compare it.
  *
- * @param folder its folder
+ * @param folder the result's folder
  * @param version the version of Anachron that wrote it
  * @param scenario the scenario's name
  * @param seed the seed
  * @param variants the variants that ran, in order
- * @param jars those that its command was given
+ * @param jars the jars that the result's command was given
  */
 public record StoredResult(
         Path folder,
@@ -42,7 +42,7 @@ public record StoredResult(
     /**
      * The result of a variant.
      *
-     * @param name its name
+     * @param name the variant's name
      * @param traceHash the hash of its trace
      * @param verdicts the verdict of each checker: {@code valid}, {@code invalid} or
      *     {@code unknown}
@@ -230,18 +230,18 @@ public record StoredResult(
             throw new DamagedResultException(file + ": has no 'variants'");
         }
         List<Variant> variants = new ArrayList<>();
-        for (JsonNode one : array) {
-            String name = textAt(one, "name", file);
+        for (JsonNode variant : array) {
+            String name = textAt(variant, "name", file);
             if (!NAME.matcher(name).matches()) {
                 throw new DamagedResultException(
                         file + ": has a variant called '" + name + "', which is no name");
             }
             variants.add(new Variant(
                     name,
-                    textAt(one, "traceHash", file),
-                    verdicts(one.path("verdicts"), file),
-                    untested(one.path("verdicts")),
-                    numbers(one)));
+                    textAt(variant, "traceHash", file),
+                    verdicts(variant.path("verdicts"), file),
+                    untested(variant.path("verdicts")),
+                    numbers(variant)));
         }
         return List.copyOf(variants);
     }
@@ -258,10 +258,10 @@ public record StoredResult(
     /** The results of expectations about numbers. Those about promises are among the verdicts. */
     private static SortedMap<String, String> numbers(JsonNode variant) {
         SortedMap<String, String> numbers = new TreeMap<>();
-        for (JsonNode one : variant.path("expectations")) {
-            String subject = subject(one);
+        for (JsonNode expectation : variant.path("expectations")) {
+            String subject = subject(expectation);
             if (!subject.isEmpty() && variant.path("verdicts").path(subject).isMissingNode()) {
-                numbers.put(subject, one.path("measured").asString(""));
+                numbers.put(subject, expectation.path("measured").asString(""));
             }
         }
         return numbers;
@@ -270,9 +270,9 @@ public record StoredResult(
     private static SortedSet<String> untested(JsonNode verdicts) {
         SortedSet<String> untested = new TreeSet<>();
         for (String checker : verdicts.propertyNames()) {
-            JsonNode one = verdicts.path(checker);
-            if ("valid".equals(one.path("verdict").asString(""))
-                    && !one.path("tested").asBoolean(true)) {
+            JsonNode finding = verdicts.path(checker);
+            if ("valid".equals(finding.path("verdict").asString(""))
+                    && !finding.path("tested").asBoolean(true)) {
                 untested.add(checker);
             }
         }

@@ -20,7 +20,7 @@ import tools.jackson.databind.JsonNode;
 /**
  * A finished sweep.
  *
- * @param folder its folder
+ * @param folder the sweep's folder
  * @param design the scenario, variants and settings
  */
 public record StoredSweep(Path folder, Design design) {

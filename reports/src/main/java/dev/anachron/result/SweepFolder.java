@@ -401,7 +401,7 @@ public final class SweepFolder implements AutoCloseable {
     public void abandon() throws IOException {
         unlock();
         FreshFolder.delete(unfinished());
-        target.toFile().delete(); // it stays if it has other files, or is a mount point
+        target.toFile().delete(); // the folder stays if it has other files, or is a mount point
     }
 
     private void unlock() throws IOException {

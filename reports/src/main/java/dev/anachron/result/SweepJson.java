@@ -95,17 +95,18 @@ public final class SweepJson {
         ran.measures().forEach((name, number) -> measures.set(name, number(number)));
         ran.held().forEach(node.putArray("held")::add);
         JsonObject latencies = node.putObject("latencies");
-        ran.latencies().forEach((kind, one) -> {
+        ran.latencies().forEach((kind, times) -> {
             JsonArray millis =
-                    latencies.putObject(kind).put("count", one.count()).putArray("millis");
-            one.millis().forEach(time -> millis.add(number(time)));
+                    latencies.putObject(kind).put("count", times.count()).putArray("millis");
+            times.millis().forEach(time -> millis.add(number(time)));
         });
         ran.marks().atLeast().forEach(node.putArray("atLeast")::add);
         JsonObject failures = node.putObject("failures");
         ran.marks()
                 .failures()
-                .forEach((kind, one) ->
-                        failures.putObject(kind).put("failed", one.failed()).put("of", one.all()));
+                .forEach((kind, count) -> failures.putObject(kind)
+                        .put("failed", count.failed())
+                        .put("of", count.all()));
         if (!ran.caveats().isEmpty()) {
             JsonArray caveats = node.putArray("caveats");
             ran.caveats()
@@ -118,11 +119,11 @@ public final class SweepJson {
             RunCountsJson.put(node.putObject("requests"), ran.requests());
         }
         JsonArray unmet = node.putArray("unmet");
-        for (Unmet one : ran.unmet()) {
+        for (Unmet missed : ran.unmet()) {
             JsonObject expectation = unmet.addObject();
-            expectation.put("expect", one.expect());
-            expectation.put("measured", one.measured());
-            expectation.put("undecided", one.undecided());
+            expectation.put("expect", missed.expect());
+            expectation.put("measured", missed.measured());
+            expectation.put("undecided", missed.undecided());
         }
     }
 
@@ -188,11 +189,11 @@ public final class SweepJson {
                                         .map(SweepJson::number)
                                         .toList())));
         List<Unmet> unmet = new ArrayList<>();
-        for (JsonNode one : node.required("unmet")) {
+        for (JsonNode entry : node.required("unmet")) {
             unmet.add(new Unmet(
-                    text(one, "expect"),
-                    text(one, "measured"),
-                    one.required("undecided").asBoolean()));
+                    text(entry, "expect"),
+                    text(entry, "measured"),
+                    entry.required("undecided").asBoolean()));
         }
         List<Warning> caveats = new ArrayList<>();
         node.path("caveats")
@@ -307,10 +308,10 @@ public final class SweepJson {
         }
         JsonArray cells = node.putArray("cells");
         for (Cell cell : design.cells()) {
-            JsonObject one = cells.addObject();
-            one.put("variant", cell.variant());
-            cell.sets().forEach(one.putArray("sets")::add);
-            JsonArray expectations = one.putArray("expectations");
+            JsonObject entry = cells.addObject();
+            entry.put("variant", cell.variant());
+            cell.sets().forEach(entry.putArray("sets")::add);
+            JsonArray expectations = entry.putArray("expectations");
             cell.expectations()
                     .forEach(expected -> expectations
                             .addObject()
@@ -343,10 +344,10 @@ public final class SweepJson {
         List<Cell> cells = new ArrayList<>();
         for (JsonNode cell : node.required("cells")) {
             List<Cell.Expected> expectations = new ArrayList<>();
-            for (JsonNode one : cell.required("expectations")) {
+            for (JsonNode entry : cell.required("expectations")) {
                 expectations.add(new Cell.Expected(
-                        Written.read(text(one, "expect")),
-                        one.required("sometimes").asBoolean()));
+                        Written.read(text(entry, "expect")),
+                        entry.required("sometimes").asBoolean()));
             }
             cells.add(new Cell(text(cell, "variant"), texts(cell.required("sets")), expectations));
         }
@@ -378,12 +379,12 @@ public final class SweepJson {
         node.set("vacuous", seeds(tally.vacuous()));
         JsonObject violated = node.putObject("violated");
         tally.violated().forEach((promise, seeds) -> {
-            JsonObject one = seeds(seeds);
+            JsonObject entry = seeds(seeds);
             Share share = tally.violated(promise);
-            one.put("share", Digits.rounded(share.value(), DECIMALS));
-            one.put("low", Digits.rounded(share.low(), DECIMALS));
-            one.put("high", Digits.rounded(share.high(), DECIMALS));
-            violated.set(promise, one);
+            entry.put("share", Digits.rounded(share.value(), DECIMALS));
+            entry.put("low", Digits.rounded(share.low(), DECIMALS));
+            entry.put("high", Digits.rounded(share.high(), DECIMALS));
+            violated.set(promise, entry);
         });
         JsonObject undecided = node.putObject("undecided");
         tally.undecided().forEach((promise, seeds) -> undecided.set(promise, seeds(seeds)));
@@ -445,10 +446,10 @@ public final class SweepJson {
                         .put("byTheOtherAlone", split.baseAlone()));
         JsonObject measures = node.putObject("measures");
         pair.measures().forEach((name, difference) -> {
-            JsonObject one = measures.putObject(name);
-            one.put("pairs", difference.count());
-            one.put("meanDifference", Digits.rounded(difference.mean(), DECIMALS));
-            one.put("plusMinus", Digits.rounded(difference.half(), DECIMALS));
+            JsonObject entry = measures.putObject(name);
+            entry.put("pairs", difference.count());
+            entry.put("meanDifference", Digits.rounded(difference.mean(), DECIMALS));
+            entry.put("plusMinus", Digits.rounded(difference.half(), DECIMALS));
         });
         return node;
     }

@@ -21,7 +21,7 @@ public interface TraceLines {
         return of(trace, TraceLine::of);
     }
 
-    /** The same in the words of the page. They can only be compared with others of this kind. */
+    /** The lines of a trace in the words of the page, which can only be compared with other such lines. */
     static TraceLines shown(Trace trace) {
         return of(
                 trace,

@@ -165,7 +165,9 @@ final class WrittenFiles {
     /** Takes over what another list knows of a file. */
     void copy(String path, WrittenFiles other) {
         remove(path);
-        other.checksums.getOrDefault(path, new TreeSet<>()).forEach(one -> add(path, one));
+        other.checksums
+                .getOrDefault(path, new TreeSet<>())
+                .forEach(checksum -> add(path, checksum));
     }
 
     private void add(String path, String checksum) {
@@ -183,8 +185,8 @@ final class WrittenFiles {
 
     void store() throws IOException {
         StringBuilder text = new StringBuilder(HEADING + kind + "\n");
-        checksums.forEach((path, all) ->
-                all.forEach(one -> text.append(one).append(' ').append(path).append('\n')));
+        checksums.forEach((path, all) -> all.forEach(
+                checksum -> text.append(checksum).append(' ').append(path).append('\n')));
         text.append(origin.isEmpty() ? "" : ORIGIN + origin + "\n");
         Path list = named.resolve(LIST);
         Files.move(

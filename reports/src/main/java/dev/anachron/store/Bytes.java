@@ -16,7 +16,7 @@ final class Bytes {
 
     private final Words words;
 
-    /** An empty one with room for this number of bytes. */
+    /** An empty array with room for this number of bytes. */
     Bytes(Words words, int room) {
         this.words = words;
         this.array = new byte[room];
@@ -28,7 +28,7 @@ final class Bytes {
         }
     }
 
-    void one(int code) {
+    void oneByte(int code) {
         room(1);
         array[length++] = (byte) code;
     }

@@ -37,21 +37,25 @@ final class ClientMessages {
     }
 
     static void write(Message message, Encoder to) {
-        if (message instanceof Request request) {
-            to.out.text(REQUEST);
-            write(request, to);
-        } else if (message instanceof Routed routed) {
-            to.out.text(ROUTED);
-            to.party(routed.beyond());
-            write(routed.response(), to);
-        } else if (message instanceof Connect connect) {
-            to.out.text(CONNECT);
-            write(connect, to);
-        } else if (message instanceof Alive alive) {
-            to.out.text(ALIVE);
-            to.out.text(alive.session());
-        } else {
-            write((Response) message, to);
+        switch (message) {
+            case Request request -> {
+                to.out.text(REQUEST);
+                write(request, to);
+            }
+            case Routed routed -> {
+                to.out.text(ROUTED);
+                to.party(routed.beyond());
+                write(routed.response(), to);
+            }
+            case Connect connect -> {
+                to.out.text(CONNECT);
+                write(connect, to);
+            }
+            case Alive alive -> {
+                to.out.text(ALIVE);
+                to.out.text(alive.session());
+            }
+            default -> write((Response) message, to);
         }
     }
 
@@ -71,7 +75,7 @@ final class ClientMessages {
         to.version(connect.seen());
         to.many(connect.watches(), watch -> {
             to.out.text(watch.path());
-            to.out.one(watch.children() ? 1 : 0);
+            to.out.oneByte(watch.children() ? 1 : 0);
             to.version(watch.since());
         });
         to.out.signed(connect.connection());
@@ -81,7 +85,7 @@ final class ClientMessages {
         return new Connect(
                 in.text(),
                 in.version(),
-                in.many(() -> new Watch(in.text(), in.one() != 0, in.version())),
+                in.many(() -> new Watch(in.text(), in.oneByte() != 0, in.version())),
                 in.signed());
     }
 
@@ -118,23 +122,19 @@ final class ClientMessages {
         to.out.text(response.type());
         to.out.signed(response.serial());
         to.out.signed(response.attempt());
-        if (response instanceof Response.Done done) {
-            to.value(done.value());
-            to.version(done.version());
-            to.version(done.position());
-            write(done.context(), to);
-        } else if (response instanceof Response.Redirect redirect) {
-            write(redirect.leader(), to);
-        } else if (response instanceof Response.Behind behind) {
-            to.version(behind.position());
-        } else if (response instanceof Response.Lost lost) {
-            to.version(lost.token());
-        } else if (response instanceof Response.Busy busy) {
-            to.tokens.write(busy.why());
-        } else if (response instanceof Response.Unavailable unavailable) {
-            to.tokens.write(unavailable.why());
-        } else if (response instanceof Response.Refused refused) {
-            to.tokens.write(refused.why());
+        switch (response) {
+            case Response.Done done -> {
+                to.value(done.value());
+                to.version(done.version());
+                to.version(done.position());
+                write(done.context(), to);
+            }
+            case Response.Redirect redirect -> write(redirect.leader(), to);
+            case Response.Behind behind -> to.version(behind.position());
+            case Response.Lost lost -> to.version(lost.token());
+            case Response.Busy busy -> to.tokens.write(busy.why());
+            case Response.Unavailable unavailable -> to.tokens.write(unavailable.why());
+            case Response.Refused refused -> to.tokens.write(refused.why());
         }
     }
 

@@ -20,7 +20,7 @@ import java.util.TreeMap;
 record CommandDecoder(Cursor in) {
 
     Value value() {
-        return switch (in.one()) {
+        return switch (in.oneByte()) {
             case INT -> Value.of(in.signed());
             case NO -> Value.of(false);
             case YES -> Value.of(true);
@@ -64,7 +64,7 @@ record CommandDecoder(Cursor in) {
             case TRANSACTION -> new Command.Transaction(in.many(this::statement));
             case ZNODE ->
                 new ZnodeRequest(
-                        ZnodeRequest.Verb.valueOf(in.text()), key, in.text(), in.one() != 0);
+                        ZnodeRequest.Verb.valueOf(in.text()), key, in.text(), in.oneByte() != 0);
             case ANY_WRITE -> new Command.Write(key, value(), in.signed());
             default -> new Command.CompareAndSet(key, value(), value());
         };
@@ -79,7 +79,7 @@ record CommandDecoder(Cursor in) {
     }
 
     private Statement statement() {
-        int code = in.one();
+        int code = in.oneByte();
         String key = in.text();
         long number = in.signed();
         return switch (code) {

@@ -30,7 +30,7 @@ final class Cursor {
         end = length;
     }
 
-    int one() {
+    int oneByte() {
         return array[at++];
     }
 
@@ -79,10 +79,10 @@ final class Cursor {
         return new NodeId(text());
     }
 
-    <T> List<T> many(Supplier<T> one) {
+    <T> List<T> many(Supplier<T> readItem) {
         List<T> items = new ArrayList<>();
         for (long left = signed(); left > 0; left--) {
-            items.add(one.get());
+            items.add(readItem.get());
         }
         return Collections.unmodifiableList(items);
     }
@@ -96,9 +96,9 @@ final class Cursor {
 
     /** The counterpart of {@link Tokens#write}. */
     Described described() {
-        return switch (one()) {
+        return switch (oneByte()) {
             case Tokens.A_VALUE -> new CommandDecoder(this).value();
-            case Tokens.A_COMMAND -> new CommandDecoder(this).command(one());
+            case Tokens.A_COMMAND -> new CommandDecoder(this).command(oneByte());
             case Tokens.OWN_COPY -> Fact.Served.OWN_COPY;
             case Tokens.UNDER_LEASE -> new Fact.Served.UnderLease(described());
             default -> recorded("");
@@ -107,7 +107,7 @@ final class Cursor {
 
     /** The counterpart of {@link Tokens#record}. */
     Recorded recorded(String type) {
-        int has = one();
+        int has = oneByte();
         if ((has & Tokens.ORDER) != 0) {
             return new Recorded.Order(type, has, this);
         }

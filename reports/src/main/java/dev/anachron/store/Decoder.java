@@ -44,7 +44,7 @@ final class Decoder {
     }
 
     TraceEvent next() {
-        int head = in.one();
+        int head = in.oneByte();
         if ((head & SAME_INSTANT) == 0) {
             nowNanos += in.signed();
         }
@@ -130,7 +130,9 @@ final class Decoder {
     }
 
     private Message content() {
-        return in.one() == Layout.OF_CLIENT ? ClientMessages.read(this) : in.recorded(in.text());
+        return in.oneByte() == Layout.OF_CLIENT
+                ? ClientMessages.read(this)
+                : in.recorded(in.text());
     }
 
     private Sent arriving(int head) {
@@ -196,7 +198,7 @@ final class Decoder {
     }
 
     private @Nullable Command command(@Nullable Command[] known, long number) {
-        int code = in.one();
+        int code = in.oneByte();
         if (code == NO_COMMAND) {
             return null;
         }
@@ -255,7 +257,7 @@ final class Decoder {
 
     private Fact informed() {
         String path = in.text();
-        int about = in.one();
+        int about = in.oneByte();
         Value seen = (about & 2) == 0 ? null : value();
         return new Fact.Informed(path, (about & 1) != 0, seen, in.version());
     }

@@ -48,86 +48,91 @@ final class Encoder implements TraceSink {
 
     @Override
     public void take(TraceEvent event) {
-        if (event instanceof TraceEvent.Noted noted) {
-            facts.write(noted);
-            cause(noted);
-            if (OmittedFacts.position(noted.fact()) > 0) {
-                out.signed(noted.omitted());
+        switch (event) {
+            case TraceEvent.Noted noted -> {
+                facts.write(noted);
+                cause(noted);
+                if (OmittedFacts.position(noted.fact()) > 0) {
+                    out.signed(noted.omitted());
+                }
             }
-        } else if (event instanceof Sent sent) {
-            sent(sent);
-        } else if (event instanceof TraceEvent.Delivered delivered) {
-            delivered(delivered);
-        } else if (event instanceof TraceEvent.TimerFired fired) {
-            boolean late = fired.dueNanos() != fired.atNanos();
-            head(TIMER, late ? LATE : 0, event);
-            if (late) {
-                out.signed(fired.atNanos() - fired.dueNanos());
+            case Sent sent -> sent(sent);
+            case TraceEvent.Delivered delivered -> delivered(delivered);
+            case TraceEvent.TimerFired fired -> {
+                boolean late = fired.dueNanos() != fired.atNanos();
+                head(TIMER, late ? LATE : 0, event);
+                if (late) {
+                    out.signed(fired.atNanos() - fired.dueNanos());
+                }
+                party(fired.node());
+                tokens.record(fired.timer());
+                input(fired.number());
+                cause(fired);
             }
-            party(fired.node());
-            tokens.record(fired.timer());
-            input(fired.number());
-            cause(fired);
-        } else if (event instanceof TraceEvent.Saved saved) {
-            head(SAVED, 0, event);
-            party(saved.node());
-            tokens.record(saved.durable());
-            cause(saved);
-            out.signed(saved.flushNanos());
-        } else if (event instanceof TraceEvent.Invoked invoked) {
-            head(INVOKED, 0, event);
-            out.signed(invoked.operation());
-            party(invoked.client());
-            command(invoked.command(), recent.asked, invoked.operation());
-            cause(invoked);
-        } else if (event instanceof TraceEvent.Completed completed) {
-            completed(completed);
-        } else {
-            rare(event);
+            case TraceEvent.Saved saved -> {
+                head(SAVED, 0, event);
+                party(saved.node());
+                tokens.record(saved.durable());
+                cause(saved);
+                out.signed(saved.flushNanos());
+            }
+            case TraceEvent.Invoked invoked -> {
+                head(INVOKED, 0, event);
+                out.signed(invoked.operation());
+                party(invoked.client());
+                command(invoked.command(), recent.asked, invoked.operation());
+                cause(invoked);
+            }
+            case TraceEvent.Completed completed -> completed(completed);
+            case TraceEvent.Dropped dropped -> dropped(dropped);
+            case TraceEvent.ProcessChanged changed -> processChanged(changed);
+            case TraceEvent.ClockChanged clock -> clockChanged(clock);
+            case TraceEvent.FaultChanged fault -> faultChanged(fault);
         }
     }
 
-    private void rare(TraceEvent event) {
-        if (event instanceof TraceEvent.Dropped dropped) {
-            boolean known =
-                    remembers(dropped.id(), dropped.from(), dropped.to(), dropped.message());
-            head(DROPPED, known ? KNOWN : 0, event);
-            message(known, dropped.id(), dropped.from(), dropped.to(), dropped.message());
-            out.text(dropped.why());
-            disturbance(dropped.disturbance());
-        } else if (event instanceof TraceEvent.ProcessChanged changed) {
-            List<Fact.Stored> found = changed.found();
-            head(PROCESS, found == null ? 0 : KNOWN, event);
-            party(changed.node());
-            out.text(changed.change().name());
-            if (found != null) {
-                many(found, facts::stored);
-            }
-            out.signed(changed.fault());
-        } else if (event instanceof TraceEvent.ClockChanged clock) {
-            head(PROCESS, TRUE, event);
-            party(clock.node());
-            line(clock.monotonic());
-            line(clock.wall());
-            out.signed(clock.uncertaintyNanos());
-        } else if (event instanceof TraceEvent.FaultChanged fault) {
-            head(FAULT, fault.began() ? TRUE : 0, event);
-            out.signed(fault.fault());
-            out.text(fault.what());
-            out.text(fault.description().type().name());
-            out.text(fault.description().sentence());
-            out.signed(fault.description().lies() ? 1 : 0);
-            many(fault.description().parties(), this::party);
-            out.text(fault.description().label());
-        } else {
-            throw new AssertionError("no such event: " + event);
+    private void dropped(TraceEvent.Dropped dropped) {
+        boolean known = remembers(dropped.id(), dropped.from(), dropped.to(), dropped.message());
+        head(DROPPED, known ? KNOWN : 0, dropped);
+        message(known, dropped.id(), dropped.from(), dropped.to(), dropped.message());
+        out.text(dropped.why());
+        disturbance(dropped.disturbance());
+    }
+
+    private void processChanged(TraceEvent.ProcessChanged changed) {
+        List<Fact.Stored> found = changed.found();
+        head(PROCESS, found == null ? 0 : KNOWN, changed);
+        party(changed.node());
+        out.text(changed.change().name());
+        if (found != null) {
+            many(found, facts::stored);
         }
+        out.signed(changed.fault());
+    }
+
+    private void clockChanged(TraceEvent.ClockChanged clock) {
+        head(PROCESS, TRUE, clock);
+        party(clock.node());
+        line(clock.monotonic());
+        line(clock.wall());
+        out.signed(clock.uncertaintyNanos());
+    }
+
+    private void faultChanged(TraceEvent.FaultChanged fault) {
+        head(FAULT, fault.began() ? TRUE : 0, fault);
+        out.signed(fault.fault());
+        out.text(fault.what());
+        out.text(fault.description().type().name());
+        out.text(fault.description().sentence());
+        out.signed(fault.description().lies() ? 1 : 0);
+        many(fault.description().parties(), this::party);
+        out.text(fault.description().label());
     }
 
     void head(int kind, int flags, TraceEvent event) {
         long passedNanos = event.atNanos() - nowNanos;
         if (passedNanos == 0) {
-            out.one(kind | flags | SAME_INSTANT);
+            out.oneByte(kind | flags | SAME_INSTANT);
         } else {
             nowNanos = event.atNanos();
             out.signed(kind | flags, passedNanos);
@@ -155,9 +160,9 @@ final class Encoder implements TraceSink {
     }
 
     /** Writes the number of items, and then each of them. */
-    <T> void many(Collection<T> items, Consumer<T> one) {
+    <T> void many(Collection<T> items, Consumer<T> writeItem) {
         out.signed(items.size());
-        items.forEach(one);
+        items.forEach(writeItem);
     }
 
     void party(NodeId party) {
@@ -189,7 +194,7 @@ final class Encoder implements TraceSink {
 
     private void content(Message message) {
         if (ClientMessages.isOne(message)) {
-            out.one(Layout.OF_CLIENT);
+            out.oneByte(Layout.OF_CLIENT);
             ClientMessages.write(message, this);
             return;
         }
@@ -248,31 +253,32 @@ final class Encoder implements TraceSink {
     }
 
     void value(Value value) {
-        if (value instanceof Value.Int number) {
-            out.signed(INT, number.number());
-        } else if (value instanceof Value.Flag flag) {
-            out.one(flag.truth() ? YES : NO);
-        } else if (value instanceof Value.Grant grant) {
-            out.signed(GRANT, grant.token());
-            out.signed(grant.leaseNanos());
-        } else if (value instanceof Value.Items items) {
-            out.one(ITEMS);
-            many(items.items(), this::value);
-        } else if (value instanceof Value.Siblings siblings) {
-            out.one(SIBLINGS);
-            many(siblings.values(), this::value);
-        } else if (value instanceof Value.Text text) {
-            out.text(TEXT, text.content());
-        } else if (value instanceof Value.Word word) {
-            out.text(WORD, word.word());
-        } else if (value instanceof Value.Listing listing) {
-            out.one(LISTING);
-            many(listing.values(), this::value);
-        } else if (value instanceof Value.Actions actions) {
-            out.one(ACTIONS);
-            many(actions.actions(), this::action);
-        } else if (value instanceof Value.Nil nothing) {
-            out.text(NIL, nothing.said());
+        switch (value) {
+            case Value.Int number -> out.signed(INT, number.number());
+            case Value.Flag flag -> out.oneByte(flag.truth() ? YES : NO);
+            case Value.Grant grant -> {
+                out.signed(GRANT, grant.token());
+                out.signed(grant.leaseNanos());
+            }
+            case Value.Items items -> {
+                out.oneByte(ITEMS);
+                many(items.items(), this::value);
+            }
+            case Value.Siblings siblings -> {
+                out.oneByte(SIBLINGS);
+                many(siblings.values(), this::value);
+            }
+            case Value.Text text -> out.text(TEXT, text.content());
+            case Value.Word word -> out.text(WORD, word.word());
+            case Value.Listing listing -> {
+                out.oneByte(LISTING);
+                many(listing.values(), this::value);
+            }
+            case Value.Actions actions -> {
+                out.oneByte(ACTIONS);
+                many(actions.actions(), this::action);
+            }
+            case Value.Nil nothing -> out.text(NIL, nothing.said());
         }
     }
 
@@ -288,11 +294,11 @@ final class Encoder implements TraceSink {
     void command(@Nullable Command command, @Nullable Command[] known, long number) {
         int slot = Recent.slot(number);
         if (command == null) {
-            out.one(NO_COMMAND);
+            out.oneByte(NO_COMMAND);
             return;
         }
         if (known[slot] == command) { // the very object
-            out.one(KNOWN_COMMAND);
+            out.oneByte(KNOWN_COMMAND);
             return;
         }
         known[slot] = command;
@@ -300,71 +306,60 @@ final class Encoder implements TraceSink {
     }
 
     void command(Command command) {
-        if (command instanceof Command.Read) {
-            out.text(READ, command.key());
-        } else if (command instanceof Command.Write write) {
-            write(write);
-        } else if (command instanceof Command.Add add) {
-            out.text(add.answers() ? ADD : SILENT_ADD, command.key());
-            out.signed(add.delta());
-        } else if (command instanceof Command.CompareAndSet cas) {
-            out.text(CAS, command.key());
-            value(cas.expected());
-            value(cas.value());
-        } else if (command instanceof Command.Acquire) {
-            out.text(ACQUIRE, command.key());
-        } else if (command instanceof Command.Release release) {
-            out.text(RELEASE, command.key());
-            out.signed(release.token());
-        } else if (command instanceof Command.Delete) {
-            out.text(DELETE, command.key());
-        } else if (command instanceof Command.Dequeue) {
-            out.text(DEQUEUE, command.key());
-        } else if (command instanceof Command.Transaction transaction) {
-            out.text(TRANSACTION, "");
-            many(transaction.statements(), this::statement);
-        } else if (command instanceof Command.Generate) {
-            out.text(GENERATE, command.key());
-        } else if (command instanceof LogRequest request) {
-            logRequest(request);
-        } else if (command instanceof ZnodeRequest znode) {
-            out.text(ZNODE, command.key());
-            out.text(znode.verb().name());
-            out.text(znode.session());
-            out.one(znode.watch() ? 1 : 0);
-        } else {
-            put(command);
+        switch (command) {
+            case Command.Read _ -> out.text(READ, command.key());
+            case Command.Write write -> write(write);
+            case Command.Add add -> {
+                out.text(add.answers() ? ADD : SILENT_ADD, command.key());
+                out.signed(add.delta());
+            }
+            case Command.CompareAndSet cas -> {
+                out.text(CAS, command.key());
+                value(cas.expected());
+                value(cas.value());
+            }
+            case Command.Acquire _ -> out.text(ACQUIRE, command.key());
+            case Command.Release release -> {
+                out.text(RELEASE, command.key());
+                out.signed(release.token());
+            }
+            case Command.Delete _ -> out.text(DELETE, command.key());
+            case Command.Dequeue _ -> out.text(DEQUEUE, command.key());
+            case Command.Transaction transaction -> {
+                out.text(TRANSACTION, "");
+                many(transaction.statements(), this::statement);
+            }
+            case Command.Generate _ -> out.text(GENERATE, command.key());
+            case LogRequest request -> logRequest(request);
+            case ZnodeRequest znode -> {
+                out.text(ZNODE, command.key());
+                out.text(znode.verb().name());
+                out.text(znode.session());
+                out.oneByte(znode.watch() ? 1 : 0);
+            }
+            case Command.PutIfAbsent put -> put(PUT_IF_ABSENT, command, put.value());
+            case Command.Insert insert -> put(INSERT, command, insert.item());
+            case Command.Remove remove -> put(REMOVE, command, remove.item());
+            case Command.Append append -> put(APPEND_ITEM, command, append.item());
+            case Command.Enqueue enqueue -> put(ENQUEUE, command, enqueue.item());
         }
     }
 
     private void logRequest(LogRequest request) {
-        if (request instanceof LogRequest.Send send) {
-            put(SEND, send, send.message());
-        } else if (request instanceof LogRequest.AtOffsets at) {
-            out.text(at instanceof LogRequest.Poll ? POLL : COMMIT_OFFSETS, "");
-            out.signed(at.offsets().size());
-            at.offsets().forEach((key, offset) -> {
-                out.text(key);
-                out.signed(offset);
-            });
-        } else if (request instanceof LogRequest.ListOffsets list) {
-            out.text(LIST_OFFSETS, "");
-            many(list.keys(), out::text);
-        }
-    }
-
-    /** Writes a command that puts a value or an item into its object, or takes one out. */
-    private void put(Command command) {
-        if (command instanceof Command.PutIfAbsent put) {
-            put(PUT_IF_ABSENT, command, put.value());
-        } else if (command instanceof Command.Insert insert) {
-            put(INSERT, command, insert.item());
-        } else if (command instanceof Command.Remove remove) {
-            put(REMOVE, command, remove.item());
-        } else if (command instanceof Command.Append append) {
-            put(APPEND_ITEM, command, append.item());
-        } else if (command instanceof Command.Enqueue enqueue) {
-            put(ENQUEUE, command, enqueue.item());
+        switch (request) {
+            case LogRequest.Send send -> put(SEND, send, send.message());
+            case LogRequest.AtOffsets at -> {
+                out.text(at instanceof LogRequest.Poll ? POLL : COMMIT_OFFSETS, "");
+                out.signed(at.offsets().size());
+                at.offsets().forEach((key, offset) -> {
+                    out.text(key);
+                    out.signed(offset);
+                });
+            }
+            case LogRequest.ListOffsets list -> {
+                out.text(LIST_OFFSETS, "");
+                many(list.keys(), out::text);
+            }
         }
     }
 
@@ -374,22 +369,16 @@ final class Encoder implements TraceSink {
     }
 
     private void statement(Statement statement) {
-        if (statement instanceof Statement.Read read) {
-            statement(READ_LINE, read.key(), 0);
-        } else if (statement instanceof Statement.ReadAll all) {
-            statement(READ_ALL, all.beginning(), 0);
-        } else if (statement instanceof Statement.Write write) {
-            statement(WRITE_LINE, write.key(), write.value());
-        } else if (statement instanceof Statement.Change change) {
-            statement(CHANGE, change.key(), change.by());
-        } else if (statement instanceof Statement.Add add) {
-            statement(ADD_LINE, add.key(), add.by());
-        } else if (statement instanceof Statement.Append append) {
-            statement(APPEND_LINE, append.key(), append.item());
-        } else if (statement instanceof Statement.OnlyIf only) {
-            statement(only.least() ? AT_LEAST : AT_MOST, "", only.bound());
-        } else if (statement instanceof Statement.Wait wait) {
-            statement(WAIT, "", wait.nanos());
+        switch (statement) {
+            case Statement.Read read -> statement(READ_LINE, read.key(), 0);
+            case Statement.ReadAll all -> statement(READ_ALL, all.beginning(), 0);
+            case Statement.Write write -> statement(WRITE_LINE, write.key(), write.value());
+            case Statement.Change change -> statement(CHANGE, change.key(), change.by());
+            case Statement.Add add -> statement(ADD_LINE, add.key(), add.by());
+            case Statement.Append append -> statement(APPEND_LINE, append.key(), append.item());
+            case Statement.OnlyIf only ->
+                statement(only.least() ? AT_LEAST : AT_MOST, "", only.bound());
+            case Statement.Wait wait -> statement(WAIT, "", wait.nanos());
         }
     }
 

@@ -33,9 +33,9 @@ sealed class Recorded implements Message, Timer, Durable {
     private final @Nullable String ownProse;
 
     /**
-     * Reads it.
+     * Reads a recorded description from the cursor.
      *
-     * @param type that of a message; empty for others
+     * @param type the type of a message; empty for anything else
      * @param has the flags of {@link Tokens} for the parts after the description
      */
     Recorded(String type, int has, Cursor in) {
@@ -105,7 +105,7 @@ sealed class Recorded implements Message, Timer, Durable {
         Cursor in = new Cursor(words);
         in.over(said, said.length);
         while (in.at < in.end) {
-            say(in.one(), in, to);
+            say(in.oneByte(), in, to);
         }
     }
 

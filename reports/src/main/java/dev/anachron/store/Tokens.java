@@ -90,20 +90,24 @@ final class Tokens implements Description {
 
     /** Writes any object. Values and commands keep their classes. */
     void write(Described described) {
-        if (described instanceof Value value) {
-            out.one(A_VALUE);
-            encoder.value(value);
-        } else if (described instanceof Command command) {
-            out.one(A_COMMAND);
-            encoder.command(command);
-        } else if (Fact.Served.OWN_COPY.equals(described)) {
-            out.one(OWN_COPY);
-        } else if (described instanceof Fact.Served.UnderLease leased) {
-            out.one(UNDER_LEASE);
-            write(leased.how());
-        } else {
-            out.one(RECORDED);
-            record(described);
+        switch (described) {
+            case Value value -> {
+                out.oneByte(A_VALUE);
+                encoder.value(value);
+            }
+            case Command command -> {
+                out.oneByte(A_COMMAND);
+                encoder.command(command);
+            }
+            case Described _ when Fact.Served.OWN_COPY.equals(described) -> out.oneByte(OWN_COPY);
+            case Fact.Served.UnderLease leased -> {
+                out.oneByte(UNDER_LEASE);
+                write(leased.how());
+            }
+            default -> {
+                out.oneByte(RECORDED);
+                record(described);
+            }
         }
     }
 
@@ -120,7 +124,7 @@ final class Tokens implements Description {
         } else if (described instanceof Timer timer && timer.isPunctual()) {
             has |= URGENT;
         }
-        out.one(has);
+        out.oneByte(has);
         description(described);
         if ((has & LABEL) != 0) {
             description(((Message) described)::label);
@@ -154,7 +158,7 @@ final class Tokens implements Description {
     private void description(Described described) {
         // One byte is nearly always enough for the length.
         int start = out.length;
-        out.one(0);
+        out.oneByte(0);
         described.describe(this);
         int length = out.length - start - 1;
         if (length < 0x80) {
@@ -273,14 +277,14 @@ final class Tokens implements Description {
 
     @Override
     public Description value(Described other) {
-        out.one(DESCRIBED);
+        out.oneByte(DESCRIBED);
         write(other);
         return this;
     }
 
     @Override
     public Description values(List<Value> items) {
-        out.one(VALUES);
+        out.oneByte(VALUES);
         encoder.many(items, encoder::value);
         return this;
     }
@@ -294,7 +298,7 @@ final class Tokens implements Description {
 
     @Override
     public Description list(List<? extends Described> items) {
-        out.one(LIST);
+        out.oneByte(LIST);
         encoder.many(items, this::write);
         return this;
     }

@@ -173,7 +173,7 @@ public final class TraceStores implements AutoCloseable {
                 if (few > room) {
                     return file;
                 }
-                // They are read back, since an original does not equal its copy in the file.
+                // The events are read back, since an original does not equal its copy in the file.
                 file.stream().filter(PartlyInMemory::keeps).forEach(this::keep);
             }
             return new PartlyInMemory(file, memory.events());

@@ -7,10 +7,10 @@ import java.util.List;
 /**
  * A way to run every seed of a sweep: a variant with one combination of the grid's values.
  *
- * @param variant its name
+ * @param variant the variant's name
  * @param sets the combination, each as {@code path=value}, in the order of the options; empty
  *     without a grid
- * @param expectations its expectations
+ * @param expectations the variant's expectations
  */
 public record Cell(String variant, List<String> sets, List<Expected> expectations) {
     public Cell {

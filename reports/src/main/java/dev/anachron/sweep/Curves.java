@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 /**
  * The curves of a sweep.
  *
- * @param asked that of the answer, and then those of {@link Variables#also}
- * @param latency that of the answer if it is a latency, and otherwise a median
+ * @param asked the curve of the answer, and then the curves of {@link Variables#also}
+ * @param latency the first asked curve of a latency, or else the curve of a median latency
  * @param all by their names, as the table shows them
  */
 public record Curves(List<Curve> asked, Curve latency, Map<String, Curve> all) {

@@ -10,14 +10,14 @@ import java.util.stream.Stream;
 /**
  * The runs of a sweep: each of these seeds in each of the cells.
  *
- * @param scenario its name
+ * @param scenario the scenario's name
  * @param version of Anachron
  * @param command the command that repeats the sweep
  * @param firstSeed the first seed
  * @param lastSeed the last seed; the sweep may end earlier
  * @param part the part of these seeds
  * @param cells the cells in order; those with the same combination follow each other
- * @param jars those that the command was given
+ * @param jars the jars that the command was given
  */
 public record Design(
         String scenario,
@@ -78,7 +78,7 @@ public record Design(
                 legend);
     }
 
-    /** The same design, which also names the jars of another part. Two builds of a jar seldom have one checksum. */
+    /** This design with the jars of another part as well. Two builds of a jar seldom have one checksum. */
     public Design withJarsOf(Design other) {
         List<JarChecksum> both =
                 Stream.concat(jars.stream(), other.jars.stream()).distinct().toList();

@@ -71,7 +71,7 @@ public record Estimate(Quantity quantity, Tally tally, Amount amount, double mos
         private String first = "";
         private boolean atLeast;
 
-        /** @param answered its answered requests, which rank runs with the same value */
+        /** @param answered the run's answered requests, which rank runs with the same value */
         private record Candidate(double value, double answered, String replay) {}
 
         Builder(Quantity quantity, Tally tally) {

@@ -6,7 +6,7 @@ import java.util.Objects;
 /**
  * A setting that a sweep varies.
  *
- * @param index its place in the {@link Cell#sets} of every cell
+ * @param index the setting's place in the {@link Cell#sets} of every cell
  * @param words a noun phrase without its article
  * @param numbers for each {@code path=value}, the value in the unit; empty unless all are different numbers
  */

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * @param pairs the number of seeds whose runs finished in both cells
  * @param measures the differences between the other cell and the base. Their mean is NaN if a run of a pair has no
  *     exact number, since the mean of the other pairs would flatter.
- * @param promises those that one cell alone broke with at least one seed
+ * @param promises the promises that one cell alone broke with at least one seed
  */
 public record Paired(
         Cell base,
@@ -41,13 +41,13 @@ public record Paired(
         SortedMap<String, Split> promises = new TreeMap<>();
         long pairs = 0;
         while (runs.hasNext() && others.hasNext()) {
-            RunLine one = runs.next();
-            RunLine two = others.next();
-            if (one.seed() != two.seed()) {
+            RunLine baseRun = runs.next();
+            RunLine otherRun = others.next();
+            if (baseRun.seed() != otherRun.seed()) {
                 throw new IllegalArgumentException(
-                        "seed " + one.seed() + " beside seed " + two.seed());
+                        "seed " + baseRun.seed() + " beside seed " + otherRun.seed());
             }
-            if (one.ending() instanceof Ran first && two.ending() instanceof Ran second) {
+            if (baseRun.ending() instanceof Ran first && otherRun.ending() instanceof Ran second) {
                 pairs++;
                 Stream.concat(
                                 first.measures().keySet().stream(),

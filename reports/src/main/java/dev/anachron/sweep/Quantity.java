@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name as a scenario has it
  * @param measure null for the chance that the promise of this name breaks
- * @param label its name in tables and on axes
+ * @param label the quantity's name in tables and on axes
  */
 public record Quantity(String name, @Nullable Measure measure, String label) {
     public Subject subject() {

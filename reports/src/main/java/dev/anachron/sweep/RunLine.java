@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The summary of a run in a sweep: a line of {@code sweep.jsonl}.
  *
- * @param variant its name
+ * @param variant the variant's name
  * @param sets the combination of the grid's values
- * @param seed its seed
- * @param ending its end
+ * @param seed the run's seed
+ * @param ending how the run ended
  * @param replay the command that repeats it
  */
 public record RunLine(String variant, List<String> sets, long seed, Ending ending, String replay) {
@@ -151,9 +151,9 @@ public record RunLine(String variant, List<String> sets, long seed, Ending endin
     public enum How {
         /** The simulation or a checker had an internal error. */
         CRASHED("crashed"),
-        /** It exceeded its real time. */
+        /** The run exceeded its limit of real time. */
         HUNG("hung"),
-        /** It exceeded its number of events. */
+        /** The run exceeded its limit of events. */
         OUT_OF_BUDGET("out-of-budget");
 
         private final String text;

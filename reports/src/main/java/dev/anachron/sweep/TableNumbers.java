@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param clients the clients, groups or regions that have rows of their own; the empty name stands for all
  * @param numbers by the names of measures; a percentile without an answer has the time for which its request waited, unless it was refused
- * @param atLeast those of these numbers that are lower bounds
+ * @param atLeast the names of the numbers that are lower bounds
  * @param outage the longest one; null if outages mean nothing for these clients
  */
 public record TableNumbers(
@@ -42,7 +42,7 @@ public record TableNumbers(
             "stale-share",
             "staleness.max");
 
-    // These times are in milliseconds.
+    // The times under the following names are in milliseconds.
     public static final String FROM = "window.from";
     public static final String UNTIL = "window.until";
     public static final String LONGEST_DEADLINE = "deadline.max";

@@ -119,7 +119,7 @@ public final class Tally {
             outage = longer(outage, ran.table().outage());
             ran.marks()
                     .failures()
-                    .forEach((kind, one) -> failures.merge(kind, one, FailureCount::plus));
+                    .forEach((kind, count) -> failures.merge(kind, count, FailureCount::plus));
             ran.marks().atLeast().forEach(name -> lowerBounds.merge(name, 1L, Long::sum));
             ran.caveats().stream()
                     .filter(warning -> caveats.size() < EXAMPLES || caveats.containsKey(warning))
@@ -136,8 +136,8 @@ public final class Tally {
             ran.measures()
                     .forEach((name, number) ->
                             measures.computeIfAbsent(name, _ -> new Spread()).add(number));
-            for (Unmet one : ran.unmet()) {
-                named(one.undecided() ? unsure : unmet, one.expect()).add(run);
+            for (Unmet missed : ran.unmet()) {
+                named(missed.undecided() ? unsure : unmet, missed.expect()).add(run);
             }
             if (cell.expectations().isEmpty()
                     && ran.violated().isEmpty()
@@ -173,12 +173,12 @@ public final class Tally {
         return outage;
     }
 
-    private static @Nullable Unserved longer(@Nullable Unserved one, @Nullable Unserved other) {
-        return one == null
+    private static @Nullable Unserved longer(@Nullable Unserved known, @Nullable Unserved other) {
+        return known == null
                         || (other != null
-                                && other.length().value() > one.length().value())
+                                && other.length().value() > known.length().value())
                 ? other
-                : one;
+                : known;
     }
 
     /** The measured time of an average run. */
@@ -188,7 +188,7 @@ public final class Tally {
                 Math.round(tableMean(TableNumbers.UNTIL) * SimTime.MILLI));
     }
 
-    /** Whether its runs have elections to show, and no clients. */
+    /** Whether the cell's runs have elections to show, and no clients. */
     public boolean hasOnlyElections() {
         return ofTable.containsKey(TableNumbers.NOBODY_ELECTED);
     }
@@ -267,7 +267,8 @@ public final class Tally {
     /** The promises that some run tested, and that none broke or left undecided. */
     public List<String> held() {
         return held.stream()
-                .filter(one -> !violated.containsKey(one) && !undecided.containsKey(one))
+                .filter(promise ->
+                        !violated.containsKey(promise) && !undecided.containsKey(promise))
                 .toList();
     }
 
@@ -402,7 +403,7 @@ public final class Tally {
                     + (untested.count() > 0 ? ", untested with " + untested.count() : "");
         }
 
-        /** Its outcome over all seeds. */
+        /** The expectation's outcome over all seeds. */
         public SearchOutcome outcome() {
             if (runs == untested.count()) {
                 return SearchOutcome.UNDECIDED;

@@ -6,18 +6,18 @@ import java.util.List;
 
 /** One side of a picture. */
 public sealed interface Axis {
-    /** The same axis without a choice of ticks. */
+    /** This axis without a choice of ticks. */
     default Axis withUsualTicks() {
         return this instanceof Ticked ticked ? ticked.numbers() : this;
     }
 
-    /** Its label; empty if it is obvious. */
+    /** The label of the axis; empty if it is obvious. */
     String label();
 
     /** The position of a value: 0 at the left or bottom end, 1 at the right or top end. */
     double fraction(double value);
 
-    /** Whether it is true time since the start of the run, in seconds. */
+    /** Whether the axis is true time since the start of the run, in seconds. */
     default boolean isTime() {
         return false;
     }

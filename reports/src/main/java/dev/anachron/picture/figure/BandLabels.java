@@ -63,8 +63,8 @@ final class BandLabels {
             wanted.add(new Wanted(left + figure.x().fraction(guide.at()) * width, guide.label()));
         }
         wanted.sort(Comparator.comparingDouble(Wanted::x).reversed());
-        for (Wanted one : wanted) {
-            labels.add(one.x, TextWidth.cut(one.words, LOOK, right - left), right);
+        for (Wanted label : wanted) {
+            labels.add(label.x, TextWidth.cut(label.words, LOOK, right - left), right);
         }
         return labels;
     }

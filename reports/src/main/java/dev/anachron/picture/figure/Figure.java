@@ -38,7 +38,7 @@ public record Figure(
     /**
      * The texts around a picture.
      *
-     * @param title its finding, or else its subject
+     * @param title the picture's finding, or else its subject
      * @param subtitle the numbers behind it, in one short line
      * @param alt the text for screen readers
      * @param notice the text in the middle of a picture without marks; otherwise empty
@@ -131,7 +131,7 @@ public record Figure(
         return drawing("");
     }
 
-    /** The same for a file, with the name of its run in a corner. */
+    /** The drawing for a file, with the name of its run in a corner. */
     public Drawing drawing(String source) {
         return FigureLayout.of(this, source);
     }

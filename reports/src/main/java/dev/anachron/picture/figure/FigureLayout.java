@@ -132,7 +132,7 @@ final class FigureLayout {
     private double heading() {
         double room = page.width() - 2 * MARGIN;
         double fitting = Math.floor(room / TextStyle.plain(1, true).width(figure.title()));
-        double size = Math.max(SMALLEST_TITLE, Math.min(LARGEST_TITLE, fitting));
+        double size = Math.clamp(fitting, SMALLEST_TITLE, LARGEST_TITLE);
         double y = lines(figure.title(), TextStyle.plain(size, true), 36);
         for (String paragraph : figure.subtitle().lines().toList()) {
             y = lines(paragraph, SUBTITLE, y + 24);

@@ -103,18 +103,18 @@ final class MarkLayout {
 
     /** The mark of a series in the legend. */
     static Mark.Simple key(Series series, Position at) {
-        if (series instanceof Series.Points points) {
-            return key(series.role(), points.shape(), BIG_DOT, at);
-        } else if (series instanceof Series.Cards cards) {
-            return key(series.role(), cards.shape(), BIG_DOT, at);
-        } else if (series instanceof Series.Line line) {
-            return key(series.role(), line.dashed(), at);
-        } else if (series instanceof Series.Ways ways) {
-            return key(series.role(), ways.pen() == Series.Pen.DASHED, at);
-        }
-        boolean thin = series instanceof Series.Spans spans && spans.height() == Series.Height.THIN;
-        Box box = new Box(at.x() - 10, at.y() - (thin ? 2 : 6), 19, thin ? 5 : 12);
-        return boxes(series.role(), series instanceof Series.Cells, List.of(box));
+        return switch (series) {
+            case Series.Points points -> key(series.role(), points.shape(), BIG_DOT, at);
+            case Series.Cards cards -> key(series.role(), cards.shape(), BIG_DOT, at);
+            case Series.Line line -> key(series.role(), line.dashed(), at);
+            case Series.Ways ways -> key(series.role(), ways.pen() == Series.Pen.DASHED, at);
+            default -> {
+                boolean thin = series instanceof Series.Spans spans
+                        && spans.height() == Series.Height.THIN;
+                Box box = new Box(at.x() - 10, at.y() - (thin ? 2 : 6), 19, thin ? 5 : 12);
+                yield boxes(series.role(), series instanceof Series.Cells, List.of(box));
+            }
+        };
     }
 
     private static Mark.Simple key(Role role, Shape shape, double size, Position at) {
@@ -231,7 +231,7 @@ final class MarkLayout {
 
     /** Writes a text as large as the space permits, but not larger than others. */
     private void words(Series.Cell cell, Position middle, double width, double height) {
-        double size = Math.max(CELL_WORDS_LEAST, Math.min(CELL_WORDS_MOST, height / 3));
+        double size = Math.clamp(height / 3, CELL_WORDS_LEAST, CELL_WORDS_MOST);
         int most = Math.max(1, (int) (height / (2.4 * CELL_WORDS_LEAST)));
         List<Line> lines =
                 new ArrayList<>(lines(cell.mark(), TextStyle.plain(size, true), width, most));

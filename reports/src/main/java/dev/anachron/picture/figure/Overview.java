@@ -17,7 +17,7 @@ public record Overview(
     public static final Overview NONE = new Overview("", SetUpLine.NONE, "", List.of(), false);
 
     /**
-     * @param settings those that not all columns share
+     * @param settings the settings that not all columns share
      * @param figures from top to bottom; their titles are their captions
      */
     public record Column(String name, String settings, List<Figure> figures) {

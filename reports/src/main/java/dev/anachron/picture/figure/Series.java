@@ -16,22 +16,25 @@ public sealed interface Series {
 
     Role role();
 
-    /** Those with marks, so that a legend names nothing that the picture lacks. */
+    /** The series that have marks, so that a legend names nothing that the picture lacks. */
     static List<Series> withMarks(Series... all) {
         return Stream.of(all).filter(series -> !isEmpty(series)).toList();
     }
 
-    private static boolean isEmpty(Series one) {
-        return (one instanceof Points points && points.points().isEmpty())
-                || (one instanceof Line line && line.vertices().isEmpty())
-                || (one instanceof Bars bars && bars.tops().isEmpty())
-                || (one instanceof Cards cards && cards.cards().isEmpty())
-                || (one instanceof Cells cells && cells.cells().isEmpty())
-                || (one instanceof Ways ways && ways.ways().isEmpty())
-                || (one instanceof Links links && links.links().isEmpty())
-                || (one instanceof Spans spans && spans.spans().isEmpty())
-                || (one instanceof Labels labels && labels.labels().isEmpty())
-                || (one instanceof Rug rug && rug.at().isEmpty());
+    private static boolean isEmpty(Series series) {
+        return switch (series) {
+            case Points points -> points.points().isEmpty();
+            case Line line -> line.vertices().isEmpty();
+            case Bars bars -> bars.tops().isEmpty();
+            case Cards cards -> cards.cards().isEmpty();
+            case Cells cells -> cells.cells().isEmpty();
+            case Ways ways -> ways.ways().isEmpty();
+            case Links links -> links.links().isEmpty();
+            case Spans spans -> spans.spans().isEmpty();
+            case Labels labels -> labels.labels().isEmpty();
+            case Rug rug -> rug.at().isEmpty();
+            case Area _ -> false;
+        };
     }
 
     /** A place in a picture. */
@@ -171,7 +174,7 @@ public sealed interface Series {
     /**
      * A stretch of a lane.
      *
-     * @param lane its number, from 0 at the top
+     * @param lane the number of the lane, from 0 at the top
      * @param label a few words at its beginning; empty for none
      */
     record Span(int lane, double from, double to, String label) {

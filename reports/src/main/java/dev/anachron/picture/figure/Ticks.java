@@ -20,7 +20,7 @@ final class Ticks {
         return of(axis, most, value -> Digits.plain(value, 6));
     }
 
-    /** The same for durations, as {@code 100 ms} and {@code 1 s}. */
+    /** The ticks of an axis of durations, with labels such as {@code 100 ms} and {@code 1 s}. */
     static List<Entry> withUnits(Axis axis, int most) {
         String unit = ((Axis.Numbers) axis.withUsualTicks()).unit();
         return of(
@@ -33,21 +33,25 @@ final class Ticks {
 
     private static List<Entry> of(Axis axis, int most, DoubleFunction<String> label) {
         List<Entry> ticks = new ArrayList<>();
-        if (axis instanceof Axis.Lanes lanes) {
-            for (int i = 0; i < lanes.names().size(); i++) {
-                ticks.add(new Entry(lanes.fraction(i), lanes.names().get(i)));
-            }
-        } else if (axis instanceof Axis.Ticked ticked) {
-            ticked.ticks()
-                    .forEach(value ->
-                            ticks.add(new Entry(axis.fraction(value), label.apply(value))));
-        } else if (axis instanceof Axis.Numbers numbers) {
-            for (double value : values(numbers, most)) {
-                double fraction = numbers.fraction(value);
-                if (fraction >= -1e-9 && fraction <= 1 + 1e-9) {
-                    ticks.add(new Entry(fraction, label.apply(value)));
+        switch (axis) {
+            case Axis.Lanes lanes -> {
+                for (int i = 0; i < lanes.names().size(); i++) {
+                    ticks.add(new Entry(lanes.fraction(i), lanes.names().get(i)));
                 }
             }
+            case Axis.Ticked ticked ->
+                ticked.ticks()
+                        .forEach(value ->
+                                ticks.add(new Entry(axis.fraction(value), label.apply(value))));
+            case Axis.Numbers numbers -> {
+                for (double value : values(numbers, most)) {
+                    double fraction = numbers.fraction(value);
+                    if (fraction >= -1e-9 && fraction <= 1 + 1e-9) {
+                        ticks.add(new Entry(fraction, label.apply(value)));
+                    }
+                }
+            }
+            case Axis.Bare _ -> {}
         }
         return ticks;
     }

@@ -32,7 +32,7 @@ public record TimeSpan(long fromNanos, long toNanos) {
         return beginNanos <= toNanos && endNanos >= fromNanos;
     }
 
-    /** The same span with a margin on both sides, within the run. */
+    /** This span with a margin on both sides, within the run. */
     public TimeSpan widened(long marginNanos, long runNanos) {
         long from = Math.max(0, fromNanos - marginNanos);
         long to = Math.min(runNanos, toNanos + marginNanos);

@@ -6,8 +6,8 @@ import java.util.stream.Stream;
 /**
  * A still picture with the position of every element. Renderers only scale it.
  *
- * @param classes its classes in the page's style sheet
- * @param title its finding; empty if the page says it
+ * @param classes the picture's classes in the page's style sheet
+ * @param title the picture's finding; empty if the page says it
  * @param description the text for screen readers
  * @param marks in the order of painting
  * @param texts above all marks

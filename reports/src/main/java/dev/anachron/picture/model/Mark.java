@@ -33,9 +33,9 @@ public sealed interface Mark {
             implements Simple {}
 
     /**
-     * The same shape at many places.
+     * One shape, drawn at many places.
      *
-     * @param size roughly its width
+     * @param size roughly the width of the shape
      */
     record Dots(Style style, Shape shape, double size, List<Position> places) implements Simple {
         public static Dots circle(Style style, double size, double x, double y) {

@@ -33,7 +33,7 @@ public record Segment(double x, double y, double endX, double endY) {
                 new Position(endX - u * HEAD + v * 4, endY - v * HEAD - u * 4));
     }
 
-    /** Its pieces before and after a box. */
+    /** The pieces of this segment before and after a box. */
     public List<Segment> outside(Box box) {
         if (!crosses(box)) {
             return List.of(this);
@@ -49,11 +49,11 @@ public record Segment(double x, double y, double endX, double endY) {
                 .subList(enters > 0 ? 0 : 1, leaves < 1 ? 2 : 1);
     }
 
-    /** Whether it passes through a box. */
+    /** Whether this segment passes through a box. */
     public boolean crosses(Box box) {
         Box bounds = new Box(
                 Math.min(x, endX), Math.min(y, endY), Math.abs(endX - x), Math.abs(endY - y));
-        // It does if the box has corners on both of its sides.
+        // The line passes through the box if the box has corners on both of its sides.
         double extent = (bounds.height() * box.width() + bounds.width() * box.height()) / 2;
         return bounds.overlaps(box)
                 && Math.abs(side(box.x() + box.width() / 2, box.y() + box.height() / 2)) < extent;

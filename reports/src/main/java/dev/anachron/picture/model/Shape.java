@@ -9,7 +9,7 @@ public enum Shape {
     HOLLOW_DIAMOND,
     CROSS;
 
-    /** Whether it is an outline, not filled. */
+    /** Whether the shape is an outline, not filled. */
     public boolean open() {
         return this == CROSS || this == HOLLOW_DIAMOND;
     }

@@ -3,7 +3,7 @@ package dev.anachron.picture.model;
 /**
  * A line of text.
  *
- * @param at its anchor on its base line
+ * @param at the anchor's position on the base line
  * @param rest follows it in another look, wherever it ends in the reader's font
  */
 public record Text(String words, Position at, Anchor anchor, TextStyle lettering, Rest rest) {

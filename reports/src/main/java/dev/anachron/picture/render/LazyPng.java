@@ -22,7 +22,7 @@ public final class LazyPng {
         this.painted = painted;
     }
 
-    /** The same as {@link Png#render(Drawing)}. */
+    /** The bytes that {@link Png#render(Drawing)} gives, painted at the first call. */
     public synchronized byte[] bytes() {
         if (bytes == null) {
             BufferedImage image = Png.image(drawing.get(), Png.WIDTH);

@@ -67,31 +67,33 @@ final class MarkPainter {
 
     private static List<java.awt.Shape> shapes(Mark.Simple mark) {
         List<java.awt.Shape> shapes = new ArrayList<>();
-        if (mark instanceof Mark.Boxes boxes) {
-            boxes.boxes()
-                    .forEach(box -> shapes.add(
-                            new Rectangle2D.Double(box.x(), box.y(), box.width(), box.height())));
-        } else if (mark instanceof Mark.Lines lines) {
-            lines.lines()
-                    .forEach(line -> shapes.add(
-                            new Line2D.Double(line.x(), line.y(), line.endX(), line.endY())));
-        } else if (mark instanceof Mark.Dots dots) {
-            java.awt.Shape dot = dot(dots.shape(), dots.size());
-            dots.places()
-                    .forEach(at -> shapes.add(AffineTransform.getTranslateInstance(at.x(), at.y())
-                            .createTransformedShape(dot)));
-        } else if (mark instanceof Mark.Polyline line) {
-            shapes.add(path(line));
-        } else if (mark instanceof Mark.Curve curve) {
-            shapes.add(new CubicCurve2D.Double(
-                    curve.from().x(),
-                    curve.from().y(),
-                    curve.first().x(),
-                    curve.first().y(),
-                    curve.second().x(),
-                    curve.second().y(),
-                    curve.to().x(),
-                    curve.to().y()));
+        switch (mark) {
+            case Mark.Boxes boxes ->
+                boxes.boxes()
+                        .forEach(box -> shapes.add(new Rectangle2D.Double(
+                                box.x(), box.y(), box.width(), box.height())));
+            case Mark.Lines lines ->
+                lines.lines()
+                        .forEach(line -> shapes.add(
+                                new Line2D.Double(line.x(), line.y(), line.endX(), line.endY())));
+            case Mark.Dots dots -> {
+                java.awt.Shape dot = dot(dots.shape(), dots.size());
+                dots.places()
+                        .forEach(at ->
+                                shapes.add(AffineTransform.getTranslateInstance(at.x(), at.y())
+                                        .createTransformedShape(dot)));
+            }
+            case Mark.Polyline line -> shapes.add(path(line));
+            case Mark.Curve curve ->
+                shapes.add(new CubicCurve2D.Double(
+                        curve.from().x(),
+                        curve.from().y(),
+                        curve.first().x(),
+                        curve.first().y(),
+                        curve.second().x(),
+                        curve.second().y(),
+                        curve.to().x(),
+                        curve.to().y()));
         }
         return shapes;
     }

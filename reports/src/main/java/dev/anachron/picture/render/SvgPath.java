@@ -15,32 +15,37 @@ final class SvgPath {
 
     static String of(Mark.Simple mark) {
         SvgPath path = new SvgPath();
-        if (mark instanceof Mark.Lines lines) {
-            return of(lines.lines());
-        } else if (mark instanceof Mark.Boxes boxes) {
-            boxes.boxes()
-                    .forEach(box -> path.add("M", box.x(), box.y())
-                            .add("h", box.width())
-                            .add("v", box.height())
-                            .add("h", -box.width())
-                            .add("z"));
-        } else if (mark instanceof Mark.Polyline line) {
-            line.places()
-                    .forEach(at -> path.add(path.data.length() == 0 ? "M" : "L", at.x(), at.y()));
-            path.add(line.closed() ? "z" : "");
-        } else if (mark instanceof Mark.Curve curve) {
-            path.add("M", curve.from().x(), curve.from().y())
-                    .add(
-                            "C",
-                            curve.first().x(),
-                            curve.first().y(),
-                            curve.second().x(),
-                            curve.second().y(),
-                            curve.to().x(),
-                            curve.to().y());
-        } else if (mark instanceof Mark.Dots dots) {
-            String outline = outline(dots.shape(), dots.size()).data.toString();
-            dots.places().forEach(at -> path.add("M", at.x(), at.y()).add(outline));
+        switch (mark) {
+            case Mark.Lines lines -> {
+                return of(lines.lines());
+            }
+            case Mark.Boxes boxes ->
+                boxes.boxes()
+                        .forEach(box -> path.add("M", box.x(), box.y())
+                                .add("h", box.width())
+                                .add("v", box.height())
+                                .add("h", -box.width())
+                                .add("z"));
+            case Mark.Polyline line -> {
+                line.places()
+                        .forEach(at ->
+                                path.add(path.data.length() == 0 ? "M" : "L", at.x(), at.y()));
+                path.add(line.closed() ? "z" : "");
+            }
+            case Mark.Curve curve ->
+                path.add("M", curve.from().x(), curve.from().y())
+                        .add(
+                                "C",
+                                curve.first().x(),
+                                curve.first().y(),
+                                curve.second().x(),
+                                curve.second().y(),
+                                curve.to().x(),
+                                curve.to().y());
+            case Mark.Dots dots -> {
+                String outline = outline(dots.shape(), dots.size()).data.toString();
+                dots.places().forEach(at -> path.add("M", at.x(), at.y()).add(outline));
+            }
         }
         return path.data.toString();
     }

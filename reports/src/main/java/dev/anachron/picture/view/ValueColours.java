@@ -26,7 +26,7 @@ public final class ValueColours {
     /**
      * Colours the values so that neighbours differ.
      *
-     * @param variants those whose scripts may have a table of steps
+     * @param variants the variants whose scripts may have a table of steps
      * @param lanes for each lane of all diagrams, the values that it shows in turn
      */
     public ValueColours(List<Judged> variants, List<List<String>> lanes) {

@@ -38,8 +38,8 @@ public final class CauseNames {
 
     /** The name of a request or an election, with the fewest digits that find it. */
     public static Name of(Judged judged, Cause cause) {
-        String who = cause instanceof Cause.OfRequest one
-                ? one.request().client().owner().name()
+        String who = cause instanceof Cause.OfRequest ofRequest
+                ? ofRequest.request().client().owner().name()
                 : Name.ELECTION;
         Name exact = new Name(who, cause.fromNanos());
         return Stream.of(SimTime.MILLI, SimTime.MICRO)

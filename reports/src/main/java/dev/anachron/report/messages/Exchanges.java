@@ -53,12 +53,15 @@ record Exchanges(
     }
 
     private Exchange of(Cause cause) {
-        if (cause instanceof Cause.OfRequest one) {
-            return ofRequest(one);
-        } else if (cause instanceof Cause.OfElection one) {
-            return ofElection(one);
-        }
-        long count = cause instanceof Cause.FirstMessages ? FIRST : 0;
+        return switch (cause) {
+            case Cause.OfRequest request -> ofRequest(request);
+            case Cause.OfElection election -> ofElection(election);
+            case Cause.FirstMessages _ -> ofFirstMessages(cause, FIRST);
+            case Cause.Moment _ -> ofFirstMessages(cause, 0);
+        };
+    }
+
+    private Exchange ofFirstMessages(Cause cause, long count) {
         List<Arrow> first =
                 log.sentBetween(cause.fromNanos(), cause.toNanos()).limit(count).toList();
         return new Exchange(cause, first, Collections.emptySet(), cause.toNanos());

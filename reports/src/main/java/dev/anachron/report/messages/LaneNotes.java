@@ -89,7 +89,7 @@ public final class LaneNotes {
         if (first.kind() == Reason.Kind.WAITS) {
             return NodeId.list(who) + " waited for " + first.why() + ".";
         }
-        // These reasons are worded for a single node.
+        // Reasons of this kind are worded for a single node.
         return who.getFirst() + (first.kind() == Reason.Kind.REFUSES ? ": " : " ") + first.why()
                 + "."
                 + (who.size() > 1

@@ -12,13 +12,13 @@ public final class Shortening {
         return cut(List.of(), text, letters);
     }
 
-    /** It takes more letters if it would otherwise look like one of the others. */
+    /** Shortens a text, and takes more letters if it would otherwise look like one of the others. */
     public static String among(Collection<String> others, String text, int letters) {
         String label = cut(others, text, letters);
         boolean alike = !label.equals(text)
                 && others.stream()
-                        .anyMatch(one ->
-                                !one.equals(text) && cut(others, one, letters).equals(label));
+                        .anyMatch(other -> !other.equals(text)
+                                && cut(others, other, letters).equals(label));
         return alike ? among(others, text, 2 * letters) : label;
     }
 
@@ -29,8 +29,8 @@ public final class Shortening {
         int head = (letters - 1) / 2;
         int tail = letters - 1 - head;
         int differs = others.stream()
-                .filter(one -> !one.equals(text))
-                .mapToInt(one -> common(one, text))
+                .filter(other -> !other.equals(text))
+                .mapToInt(other -> common(other, text))
                 .reduce(0, Math::max);
         int last = text.length() - tail;
         int from = differs < head ? last : Math.max(head, Math.min(last, differs - tail / 2));
@@ -59,10 +59,10 @@ public final class Shortening {
         return inside ? boundary(text, at - 1) : at;
     }
 
-    private static int common(String one, String other) {
-        int most = Math.min(one.length(), other.length());
+    private static int common(String text, String other) {
+        int most = Math.min(text.length(), other.length());
         return IntStream.range(0, most)
-                .filter(i -> one.charAt(i) != other.charAt(i))
+                .filter(i -> text.charAt(i) != other.charAt(i))
                 .findFirst()
                 .orElse(most);
     }

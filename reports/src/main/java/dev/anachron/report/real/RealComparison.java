@@ -27,10 +27,10 @@ public record RealComparison(
     /**
      * A run on real servers.
      *
-     * @param expectations those that its history can decide
+     * @param expectations the expectations that the run's history can decide
      * @param errors how often the clients got each error
      * @param logs the output of each server
-     * @param historyEdn its operations and faults in Jepsen's format
+     * @param historyEdn the run's operations and faults in Jepsen's format
      * @param lateNanos the longest time by which the machine delayed an event
      */
     public record RealRun(
@@ -109,7 +109,7 @@ public record RealComparison(
     /**
      * One variant on both sides.
      *
-     * @param server its name and version
+     * @param server the real server's name and version
      * @param leftOut what the model is known to leave out
      */
     public record Variant(

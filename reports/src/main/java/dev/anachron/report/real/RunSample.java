@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 /**
  * What a comparison keeps of one run, real or simulated.
  *
- * @param numbers those that could be measured; infinite for something that never happened
+ * @param numbers the numbers that could be measured; infinite for something that never happened
  * @param script the transactions of a script, by their names; empty for other runs
  * @param faultMissed whether a fault found no target, such as a leader, or waited in vain for its event
  */
@@ -26,7 +26,7 @@ public record RunSample(
      * How a transaction of a script went.
      *
      * @param aborts the attempts that were rolled back
-     * @param reads those of the attempt that committed, without versions and writers
+     * @param reads the reads of the attempt that committed, without versions and writers
      */
     public record Scripted(Outcome outcome, int aborts, List<Action> reads) {
         public String text() {

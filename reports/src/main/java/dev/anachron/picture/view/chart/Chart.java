@@ -35,7 +35,7 @@ public interface Chart extends ChartKind {
         return draw(TitleWords.namedAmong(judged, variants));
     }
 
-    /** The same for a chart that may need several pictures. */
+    /** The pictures of one variant among others, for a chart that may need several. */
     default List<Figure> parts(Judged judged, List<Judged> variants) {
         return List.of(drawAmong(judged, variants));
     }

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 /**
  * The colours and labels of the rows of {@link Pooling} in a chart.
  *
- * @param names those of the rows; the empty name means all clients
+ * @param names the names of the rows; the empty name means all clients
  * @param parts the entries of {@code clients} if they are few, so that a shared row can say whose its requests are
  * @param merged whether the chart has no room for the rows of the table
  */

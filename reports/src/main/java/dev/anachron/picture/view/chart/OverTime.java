@@ -150,12 +150,13 @@ public final class OverTime {
     public static Axis.Numbers measured(List<Judged> variants) {
         long fromNanos = SimTime.NEVER;
         long toNanos = 0;
-        for (Judged one : variants) {
-            Measuring measuring = one.dossier().load().measuring();
-            Interval window =
-                    one.setup().script().isEmpty() ? measuring.window() : measuring.givenWindow();
+        for (Judged variant : variants) {
+            Measuring measuring = variant.dossier().load().measuring();
+            Interval window = variant.setup().script().isEmpty()
+                    ? measuring.window()
+                    : measuring.givenWindow();
             fromNanos = Math.min(fromNanos, window.fromNanos());
-            toNanos = Math.max(toNanos, Math.min(window.toNanos(), endNanos(one.run())));
+            toNanos = Math.max(toNanos, Math.min(window.toNanos(), endNanos(variant.run())));
         }
         return new Axis.Numbers(
                 Axis.Numbers.TIME,

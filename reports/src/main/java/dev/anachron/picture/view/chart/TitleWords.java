@@ -18,20 +18,20 @@ public final class TitleWords {
 
     /** The variant as titles name it: a scenario without variants needs no name for its only run. */
     public static Judged namedAmong(Judged judged, List<Judged> variants) {
-        Scenario.Variant one = judged.variant();
-        if (variants.size() > 1 || !one.name().equals("base")) {
+        Scenario.Variant original = judged.variant();
+        if (variants.size() > 1 || !original.name().equals("base")) {
             return judged;
         }
         return judged.with(new Scenario.Variant(
                 "",
-                one.story(),
-                one.changes(),
-                one.setup(),
-                one.expectations(),
-                one.published(),
-                one.drawn(),
-                one.captions(),
-                one.values()));
+                original.story(),
+                original.changes(),
+                original.setup(),
+                original.expectations(),
+                original.published(),
+                original.drawn(),
+                original.captions(),
+                original.values()));
     }
 
     /** Both parts, with the separator only if neither is empty. */

@@ -25,7 +25,7 @@ public record Windows(long lengthNanos, long endNanos) {
     }
 
     public int count() {
-        return (int) ((endNanos + lengthNanos - 1) / lengthNanos);
+        return (int) Math.ceilDiv(endNanos, lengthNanos);
     }
 
     /**

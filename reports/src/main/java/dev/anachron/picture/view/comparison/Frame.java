@@ -19,7 +19,7 @@ record Frame(String title, String source) {
     /** Returns where the title ends. It has one line if that can be read; a very long one has the size of other texts. */
     double drawTitle(Canvas canvas) {
         double fitting = ROOM / TextStyle.plain(1, true).width(title);
-        double size = fitting < 5.5 ? 12 : Math.max(15, Math.min(21, Math.floor(fitting)));
+        double size = fitting < 5.5 ? 12 : Math.clamp(Math.floor(fitting), 15, 21);
         return write(canvas, title, TextStyle.plain(size, true), MARGIN, 8, ROOM) + 8;
     }
 

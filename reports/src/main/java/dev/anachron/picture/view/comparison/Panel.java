@@ -47,8 +47,8 @@ record Panel(
     /**
      * All latencies share a scale, and so do all shares.
      *
-     * @param columns those of all slides, whose rows set the scales
-     * @param shown those that get a panel
+     * @param columns the columns of all slides, whose rows set the scales
+     * @param shown the columns that get a panel
      */
     static List<Panel> of(
             List<RequestColumn> columns,

@@ -39,7 +39,7 @@ final class Parts {
                         : group.stream().map(band -> List.of(band)))
                 .toList();
         List<List<Band>> full = filled(pieces, fits);
-        int most = (phase.size() + full.size() - 1) / full.size();
+        int most = Math.ceilDiv(phase.size(), full.size());
         List<List<Band>> even = filled(pieces, fits.and(part -> part.size() <= most));
         return even.size() == full.size() ? even : full;
     }

@@ -42,7 +42,7 @@ public final class DiagramFoot {
                 if (pictures.size() > 1
                         && pictures.stream()
                                 .allMatch(diagramPicture -> waits(diagramPicture, same))) {
-                    continue; // it explains no difference
+                    continue; // a wait that all diagrams share explains no difference
                 } else if (!said.contains(sentence)) {
                     said.add(sentence);
                     footnotes.getLast().add((numbered ? "(" + said.size() + ") " : "") + sentence);

@@ -136,12 +136,12 @@ final class DiagramGrid {
         double row = asked + Math.signum(lanes.row(reply ? arrow.to() : arrow.from()) - asked) / 2;
         long beforeNanos = picture.time.fromNanos();
         long afterNanos = picture.time.toNanos();
-        for (Arrow one : diagram.arrows()) {
-            boolean passes = (lanes.row(one.from()) < row) != (lanes.row(one.to()) < row);
-            if (passes && one.sentNanos() < arrow.sentNanos()) {
-                beforeNanos = Math.max(beforeNanos, one.endNanos());
-            } else if (passes && one.sentNanos() > arrow.sentNanos()) {
-                afterNanos = Math.min(afterNanos, one.sentNanos());
+        for (Arrow other : diagram.arrows()) {
+            boolean passes = (lanes.row(other.from()) < row) != (lanes.row(other.to()) < row);
+            if (passes && other.sentNanos() < arrow.sentNanos()) {
+                beforeNanos = Math.max(beforeNanos, other.endNanos());
+            } else if (passes && other.sentNanos() > arrow.sentNanos()) {
+                afterNanos = Math.min(afterNanos, other.sentNanos());
             }
         }
         boolean before =

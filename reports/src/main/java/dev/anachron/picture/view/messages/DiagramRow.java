@@ -37,7 +37,7 @@ public final class DiagramRow {
     /**
      * A row of these diagrams.
      *
-     * @param accused those whose wrong requests get the colour of a violation
+     * @param accused the variants whose wrong requests get the colour of a violation
      * @param numbered whether it has footnotes and a legend
      */
     public DiagramRow(
@@ -97,7 +97,7 @@ public final class DiagramRow {
     /**
      * The largest factor at which the lanes fit, no text gets shorter, and no more are crossed.
      *
-     * @param points those that one unit has on a slide, where type grows by whole points
+     * @param points the points that one unit has on a slide, where type grows by whole points
      */
     public double scale(Box each, double points) {
         boolean crowded =

@@ -56,14 +56,17 @@ public record LaneState(
         return status.leads();
     }
 
-    /** Whether it has values that it does not show. */
+    /** Whether the lane has values that it does not show. */
     public boolean hasOthers() {
         return shown.contains(LaneValues.OTHERS);
     }
 
     /** The whole {@code key=value} of each object whose value it shows. */
     public List<String> objects() {
-        return shown.stream().map(Shown::whole).filter(one -> !one.isEmpty()).toList();
+        return shown.stream()
+                .map(Shown::whole)
+                .filter(whole -> !whole.isEmpty())
+                .toList();
     }
 
     Optional<String> object(String key) {

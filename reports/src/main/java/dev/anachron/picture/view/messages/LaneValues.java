@@ -108,17 +108,17 @@ final class LaneValues {
 
     private static String whole(Operation request) {
         Value value =
-                request.command() instanceof Command.Write one ? one.value() : request.value();
+                request.command() instanceof Command.Write write ? write.value() : request.value();
         return ValueColours.text(request.command().key(), value);
     }
 
     /** A write is beaten by the value that replaces it, or by one that stays. */
     private void tellWinners(Operation lost) {
         tell(time.toNanos());
-        for (HeldSpans one : held) {
-            one.values().keySet().stream()
-                    .filter(nanos -> whole(one, nanos - 1).equals(whole(lost)))
-                    .forEach(nanos -> told.add(whole(one, nanos)));
+        for (HeldSpans spans : held) {
+            spans.values().keySet().stream()
+                    .filter(nanos -> whole(spans, nanos - 1).equals(whole(lost)))
+                    .forEach(nanos -> told.add(whole(spans, nanos)));
         }
     }
 
@@ -146,20 +146,20 @@ final class LaneValues {
     List<Shown> at(NodeId lane, long nanos, boolean hints) {
         List<Shown> shown = new ArrayList<>();
         boolean others = false;
-        for (HeldSpans one : of(lane).filter(any -> any.hint() == hints).toList()) {
-            String whole = whole(one, nanos);
+        for (HeldSpans spans : of(lane).filter(any -> any.hint() == hints).toList()) {
+            String whole = whole(spans, nanos);
             if (whole.isEmpty()) {
-                boolean had = !whole(one, time.fromNanos()).isEmpty()
-                        || one.values().subMap(time.fromNanos(), nanos).keySet().stream()
-                                .map(at -> whole(one, at))
+                boolean had = !whole(spans, time.fromNanos()).isEmpty()
+                        || spans.values().subMap(time.fromNanos(), nanos).keySet().stream()
+                                .map(at -> whole(spans, at))
                                 .anyMatch(old -> !old.isEmpty() && (!hints || told.contains(old)));
-                String gone = hints ? "hint gone" : "no " + one.key();
-                if (had && !isStarting(one, nanos)) {
-                    shown.add(new Shown(one.key(), "", Phrase.of(gone)));
+                String gone = hints ? "hint gone" : "no " + spans.key();
+                if (had && !isStarting(spans, nanos)) {
+                    shown.add(new Shown(spans.key(), "", Phrase.of(gone)));
                 }
             } else if (told.contains(whole)) {
                 Phrase label = label(whole).map(form -> hints ? "hint " + form : form);
-                shown.add(new Shown(one.key(), whole, label));
+                shown.add(new Shown(spans.key(), whole, label));
             } else {
                 others |= !hints;
             }

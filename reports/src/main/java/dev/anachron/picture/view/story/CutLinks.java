@@ -40,7 +40,7 @@ record CutLinks(Set<List<NodeId>> links) {
                 .toList();
     }
 
-    /** Whether it reaches no other of these nodes, and none reaches it. */
+    /** Whether the node reaches no other of these nodes, and none reaches it. */
     boolean isolates(NodeId node, List<NodeId> nodes) {
         return nodes.size() > 1
                 && nodes.stream()

@@ -90,12 +90,12 @@ public final class HistoryDiagram {
                 .sorted()
                 .toList()) {
             distance += GAP;
-            for (Operation one : operations) {
-                if (end(one) == moment) {
+            for (Operation operation : operations) {
+                if (end(operation) == moment) {
                     distance = Math.max(
                             distance,
-                            distances.getOrDefault(begin(one), 0.0)
-                                    + LABEL.width(label(one))
+                            distances.getOrDefault(begin(operation), 0.0)
+                                    + LABEL.width(label(operation))
                                     + GAP);
                 }
             }
@@ -117,18 +117,18 @@ public final class HistoryDiagram {
     }
 
     /** An instant has a left and a right edge, so that operations that meet in it overlap. */
-    private static long begin(Operation one) {
-        return 2 * one.invokedNanos();
+    private static long begin(Operation operation) {
+        return 2 * operation.invokedNanos();
     }
 
-    private static long end(Operation one) {
-        return one.latestEffectNanos() == SimTime.NEVER
+    private static long end(Operation operation) {
+        return operation.latestEffectNanos() == SimTime.NEVER
                 ? Long.MAX_VALUE
-                : 2 * one.returnedNanos() + 1;
+                : 2 * operation.returnedNanos() + 1;
     }
 
-    private String label(Operation one) {
-        return TextWidth.cut(words.apply(one), LABEL, LONGEST_LABEL);
+    private String label(Operation operation) {
+        return TextWidth.cut(words.apply(operation), LABEL, LONGEST_LABEL);
     }
 
     private Drawing draw(String classes, double least) {
@@ -137,7 +137,8 @@ public final class HistoryDiagram {
         ToDoubleFunction<Long> x = moment ->
                 left + distances.getOrDefault(moment, 0.0) * (width - left - GAP) / needed;
         Canvas canvas = new Canvas();
-        for (Row row : rows.stream().filter(one -> one.number() == 0).toList()) {
+        for (Row row :
+                rows.stream().filter(candidate -> candidate.number() == 0).toList()) {
             canvas.text(
                     NAME,
                     Anchor.START,
@@ -146,18 +147,21 @@ public final class HistoryDiagram {
                     TextWidth.cut(row.client().name(), NAME, left - GAP + 1));
             canvas.line(new Style.Paint(Role.FAINT, Pen.THIN), Segment.level(left, width, y(row)));
         }
-        for (Operation one : operations) {
-            Role role = proof.contains(one.id())
+        for (Operation operation : operations) {
+            Role role = proof.contains(operation.id())
                     ? Role.VIOLATION
-                    : !one.ok() ? Role.INDETERMINATE : one.isRead() ? Role.READ : Role.WRITE;
-            double from = x.applyAsDouble(begin(one));
-            Box bar = new Box(from, y(row(one)) - BAR / 2, x.applyAsDouble(end(one)) - from, BAR);
+                    : !operation.ok()
+                            ? Role.INDETERMINATE
+                            : operation.isRead() ? Role.READ : Role.WRITE;
+            double from = x.applyAsDouble(begin(operation));
+            Box bar = new Box(
+                    from, y(row(operation)) - BAR / 2, x.applyAsDouble(end(operation)) - from, BAR);
             canvas.box(
                     new Style.Paint(role, Pen.FAINT),
                     bar,
-                    one.client().owner() + " " + words.apply(one));
+                    operation.client().owner() + " " + words.apply(operation));
             canvas.box(new Style.Paint(role, Pen.THIN), bar, "");
-            canvas.text(LABEL, Anchor.START, from + 2, bar.y() - 9, label(one));
+            canvas.text(LABEL, Anchor.START, from + 2, bar.y() - 9, label(operation));
         }
         if (order != null) {
             drawOrder(canvas, order, x);
@@ -209,8 +213,8 @@ public final class HistoryDiagram {
                 + (proof.isEmpty() ? "" : " The verdict names the orange operations.");
     }
 
-    private Row row(Operation one) {
-        return new Row(one.client().owner(), rowInLane.getOrDefault(one.id(), 0));
+    private Row row(Operation operation) {
+        return new Row(operation.client().owner(), rowInLane.getOrDefault(operation.id(), 0));
     }
 
     private double y(Row row) {

@@ -96,7 +96,7 @@ final class LogMoments {
     static List<NodeId> actors(Claim step) {
         return switch (step) {
             case Proposed proposed -> List.of(proposed.proposer());
-            case ReplicationClaim.ElectedWithout without -> List.of(without.node());
+            case ReplicationClaim.ElectedWithout elected -> List.of(elected.node());
             case ReplicationClaim.Gone gone -> gone.nodes();
             default -> fact(step).stream().map(Noted::node).toList();
         };
@@ -109,8 +109,8 @@ final class LogMoments {
             case Removed removed -> removed.entry().entry().position();
             case KeptConflictingEntry kept -> kept.entry().entry().position();
             case VotedForOlderLog vote -> vote.own().position();
-            case ReplicationClaim.ElectedWithout without ->
-                without.change().version().position();
+            case ReplicationClaim.ElectedWithout elected ->
+                elected.change().version().position();
             default ->
                 fact(step)
                         .map(Noted::fact)

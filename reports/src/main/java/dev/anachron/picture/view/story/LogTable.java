@@ -7,8 +7,8 @@ import java.util.List;
 /**
  * All nodes at one step of a story.
  *
- * @param faults those since the step before, the most important first
- * @param columns their headings
+ * @param faults the faults since the step before, the most important first
+ * @param columns the headings of the columns
  * @param subject the column that the story is about
  * @param wrong whether the step is the mistake
  */

@@ -31,27 +31,31 @@ final class RepeatedRequests {
             } else if (event.atNanos() < step.invokedNanos()) {
                 continue;
             }
-            if (event instanceof Delivered came
-                    && came.from().equals(step.client())
-                    && came.to().equals(step.servedBy())
-                    && came.message() instanceof Request request
-                    && request.command().equals(step.command())) {
-                serial = request.serial();
-                got++;
-                askedAgain |= answered;
-            } else if (event instanceof Sent sent
-                    && sent.from().equals(step.servedBy())
-                    && sent.to().equals(step.client())
-                    && sent.message() instanceof Response response
-                    && response.serial() == serial) {
-                got -= response instanceof Response.Redirect ? 1 : 0;
-                answered |= response instanceof Response.Done;
-            } else if (event instanceof Noted noted
-                    && noted.node().equals(step.servedBy())
-                    && noted.fact() instanceof Fact.Apply apply
-                    && apply.effective()
-                    && step.command().equals(apply.command())) {
-                executed++;
+            switch (event) {
+                case Delivered came
+                when came.from().equals(step.client())
+                        && came.to().equals(step.servedBy())
+                        && came.message() instanceof Request request
+                        && request.command().equals(step.command()) -> {
+                    serial = request.serial();
+                    got++;
+                    askedAgain |= answered;
+                }
+                case Sent sent
+                when sent.from().equals(step.servedBy())
+                        && sent.to().equals(step.client())
+                        && sent.message() instanceof Response response -> {
+                    if (response.serial() == serial) {
+                        got -= response instanceof Response.Redirect ? 1 : 0;
+                        answered |= response instanceof Response.Done;
+                    }
+                }
+                case Noted noted
+                when noted.node().equals(step.servedBy())
+                        && noted.fact() instanceof Fact.Apply apply
+                        && apply.effective()
+                        && step.command().equals(apply.command()) -> executed++;
+                default -> {}
             }
         }
         return got < 2

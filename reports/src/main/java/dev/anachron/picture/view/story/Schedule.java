@@ -88,8 +88,9 @@ final class Schedule {
     }
 
     private boolean isCell(Claim claim) {
-        return claim instanceof OfTransaction one
-                && (one instanceof TransactionStepClaim || !one.who().equals(distributed));
+        return claim instanceof OfTransaction ofTransaction
+                && (ofTransaction instanceof TransactionStepClaim
+                        || !ofTransaction.who().equals(distributed));
     }
 
     /** First the coordinator, then its participants, then the other transactions. */
@@ -279,16 +280,24 @@ final class Schedule {
         String note = cell.note();
         Role role = cell.role();
         for (Claim other : story) {
-            if (other instanceof SkewedSnapshot skew && skew.commit().equals(claim)) {
-                note = "stamped "
-                        + SimTime.moment(Math.max(0, ((Committed) skew.commit().step()).time()))
-                        + " by " + skew.commit().entry().node();
-            } else if (other instanceof Blocked blocked && blocked.first().equals(claim)) {
-                note = "blocked for "
-                        + SimTime.length(blocked.untilNanos() - blocked.first().atNanos());
-            } else if (other instanceof Forgotten lost && lost.step().equals(claim)) {
-                note = lost.unflushed() ? "not flushed to the disk" : note;
-                role = Role.VIOLATION;
+            switch (other) {
+                case SkewedSnapshot skew
+                when skew.commit().equals(claim) ->
+                    note = "stamped "
+                            + SimTime.moment(
+                                    Math.max(0, ((Committed) skew.commit().step()).time()))
+                            + " by " + skew.commit().entry().node();
+                case Blocked blocked
+                when blocked.first().equals(claim) ->
+                    note = "blocked for "
+                            + SimTime.length(
+                                    blocked.untilNanos() - blocked.first().atNanos());
+                case Forgotten lost
+                when lost.step().equals(claim) -> {
+                    note = lost.unflushed() ? "not flushed to the disk" : note;
+                    role = Role.VIOLATION;
+                }
+                default -> {}
             }
         }
         canvas.add(new Mark.Titled(

@@ -32,23 +32,23 @@ import java.util.function.Predicate;
 record ScheduleArrows(Canvas canvas, Map<TransactionStepClaim, Box> boxes) {
     void draw(List<Claim> story) {
         for (Claim claim : story) {
-            if (claim instanceof NoSerialOrder order) {
-                order.cycle().forEach(edge -> arrow(edge.from(), edge.to(), role(edge)));
-            } else if (claim instanceof DirtyRead dirty) {
-                arrow(dirty.write(), dirty.read(), Role.VIOLATION);
-            } else if (claim instanceof TransactionStepClaim took
-                    && took.step() instanceof Waited wait) {
-                wait.blockers()
-                        .forEach(blocker -> lastBefore(
-                                        took,
-                                        entry -> wait.held()
-                                                && entry.attempt().equals(blocker)
-                                                && entry.actions().stream()
-                                                        .anyMatch(action ->
-                                                                action.key().equals(wait.target())))
-                                .ifPresent(holder -> arrow(took, holder, Role.INDETERMINATE)));
-            } else if (claim instanceof TransactionStepClaim took) {
-                messages(took, story);
+            switch (claim) {
+                case NoSerialOrder order ->
+                    order.cycle().forEach(edge -> arrow(edge.from(), edge.to(), role(edge)));
+                case DirtyRead dirty -> arrow(dirty.write(), dirty.read(), Role.VIOLATION);
+                case TransactionStepClaim took
+                when took.step() instanceof Waited wait ->
+                    wait.blockers()
+                            .forEach(blocker -> lastBefore(
+                                            took,
+                                            entry -> wait.held()
+                                                    && entry.attempt().equals(blocker)
+                                                    && entry.actions().stream()
+                                                            .anyMatch(action -> action.key()
+                                                                    .equals(wait.target())))
+                                    .ifPresent(holder -> arrow(took, holder, Role.INDETERMINATE)));
+                case TransactionStepClaim took -> messages(took, story);
+                default -> {}
             }
         }
     }
@@ -85,7 +85,7 @@ record ScheduleArrows(Canvas canvas, Map<TransactionStepClaim, Box> boxes) {
             TransactionStepClaim took, Predicate<JournalEntry> fits) {
         return boxes.keySet().stream()
                 .filter(claim -> claim.entry().isBefore(took.entry()) && fits.test(claim.entry()))
-                .reduce((one, later) -> later);
+                .reduce((_, later) -> later);
     }
 
     private void arrow(TransactionStepClaim source, TransactionStepClaim target, Role role) {

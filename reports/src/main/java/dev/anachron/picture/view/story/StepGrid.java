@@ -77,7 +77,7 @@ final class StepGrid {
     /** Returns its height. */
     private double step(StepRow step, double top) {
         VersionRow row = step.row();
-        double cell = row.cells().stream().allMatch(one -> one.note().text().isEmpty())
+        double cell = row.cells().stream().allMatch(shown -> shown.note().text().isEmpty())
                 ? LOW_CELL
                 : VersionGrid.CELL;
         double height = Math.max(

@@ -52,7 +52,7 @@ record StepRefusals(Dossier run) {
                 .findFirst()
                 .or(() -> replies.stream()
                         .filter(sent -> sent.atNanos() <= atNanos)
-                        .reduce((one, later) -> later))
+                        .reduce((_, later) -> later))
                 .filter(sent -> sent.message() instanceof Response.Redirect redirect
                         && redirect.leader() == null)
                 .isEmpty();

@@ -39,7 +39,7 @@ public sealed interface StoryPair {
                 .orElse(List.of());
     }
 
-    /** The same transactions of a script. Those of a workload differ between runs. */
+    /** Two runs of the same transactions of a script. A workload's transactions differ between runs. */
     record Schedules(Rivals two, List<Claim> bad, List<Claim> good) implements StoryPair {
         private static Optional<StoryPair> of(Rivals two, List<Claim> bad) {
             if (OfferedLoad.hasWorkload(two.failure()) || OfferedLoad.hasWorkload(two.cure())) {
@@ -48,13 +48,14 @@ public sealed interface StoryPair {
             List<Operation> same = new ArrayList<>();
             transactions(bad)
                     .forEach(transaction -> two.cure().operations().stream()
-                            .filter(its -> its.client()
+                            .filter(candidate -> candidate
+                                            .client()
                                             .owner()
                                             .equals(transaction.client().owner())
-                                    && its.command().equals(transaction.command())
-                                    && !same.contains(its))
-                            .min(Comparator.comparingLong(its ->
-                                    Math.abs(its.invokedNanos() - transaction.invokedNanos())))
+                                    && candidate.command().equals(transaction.command())
+                                    && !same.contains(candidate))
+                            .min(Comparator.comparingLong(candidate -> Math.abs(
+                                    candidate.invokedNanos() - transaction.invokedNanos())))
                             .ifPresent(same::add));
             List<Claim> good =
                     TransactionStories.ofTransactions(same, two.cure().dossier());
@@ -81,7 +82,7 @@ public sealed interface StoryPair {
         }
     }
 
-    /** The same clients during the same time. */
+    /** Two runs that show the same clients during the same time. */
     record Outages(Rivals two, List<OutageScene> scenes) implements StoryPair {
         private static Optional<StoryPair> of(Rivals two, List<Claim> bad, List<Claim> good) {
             return OutageScene.told(two.failure(), bad)

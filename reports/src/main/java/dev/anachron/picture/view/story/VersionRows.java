@@ -70,38 +70,39 @@ final class VersionRows {
     /** Null for a claim that adds nothing to the picture. */
     @Nullable
     VersionRow of(Claim claim) {
-        if (claim instanceof ReplicationClaim.OfVersions one
-                && !(one instanceof ReplicationClaim.Overlap)) {
-            return ofVersions(one);
-        } else if (claim instanceof ReplicationClaim.OfRequest one) {
-            return ofRequest(one, one.operation());
-        } else if (claim instanceof ReplicationClaim one) {
-            return ofCopy(one);
-        } else if (claim instanceof Path.Messages some && isFirstObstacle(some)) {
-            boolean lost = some.end() == Path.End.LOST
-                    || some.end() == Path.End.RECEIVER_DOWN
-                    || some.end() == Path.End.QUEUE_FULL;
-            String delay =
-                    some.tookNanos() > 0 ? "takes " + SimTime.length(some.tookNanos()) : "held up";
-            return message(
-                    claim,
-                    some.by().size() == 1
-                            ? new Arrow(some.by().getFirst(), some.to(), lost, lost ? "" : delay)
-                            : null);
-        } else if (isPartitionWithoutArrow(claim) || isLoweredGuarantee(claim)) {
-            return message(claim, null);
-        } else if (claim instanceof EventClaim.Disturbed late) {
-            return message(
-                    claim, new Arrow(late.message().from(), late.message().to()));
-        } else if (claim instanceof EventClaim.Answered
-                || claim instanceof EventClaim.Seen
-                || claim instanceof EventClaim.Completed
-                || (claim instanceof EventClaim.Acknowledged
-                        && !story.has(ReplicationClaim.Made.class)
-                        && stamps.isEmpty())) {
-            return answer(claim, ((Claim.OfOperation) claim).operation());
-        }
-        return null;
+        return switch (claim) {
+            case ReplicationClaim.OfVersions versions -> ofVersions(versions);
+            case ReplicationClaim.OfRequest request -> ofRequest(request, request.operation());
+            case ReplicationClaim copy -> ofCopy(copy);
+            case Path.Messages messages when isFirstObstacle(messages) -> obstacle(messages);
+            case Claim _
+            when isPartitionWithoutArrow(claim) || isLoweredGuarantee(claim) ->
+                message(claim, null);
+            case EventClaim.Disturbed late ->
+                message(claim, new Arrow(late.message().from(), late.message().to()));
+            case EventClaim.Answered answered -> answer(claim, answered.operation());
+            case EventClaim.Seen seen -> answer(claim, seen.operation());
+            case EventClaim.Completed completed -> answer(claim, completed.operation());
+            case EventClaim.Acknowledged acknowledged
+            when !story.has(ReplicationClaim.Made.class) && stamps.isEmpty() ->
+                answer(claim, acknowledged.operation());
+            default -> null;
+        };
+    }
+
+    private VersionRow obstacle(Path.Messages messages) {
+        boolean lost = messages.end() == Path.End.LOST
+                || messages.end() == Path.End.RECEIVER_DOWN
+                || messages.end() == Path.End.QUEUE_FULL;
+        String delay = messages.tookNanos() > 0
+                ? "takes " + SimTime.length(messages.tookNanos())
+                : "held up";
+        return message(
+                messages,
+                messages.by().size() == 1
+                        ? new Arrow(
+                                messages.by().getFirst(), messages.to(), lost, lost ? "" : delay)
+                        : null);
     }
 
     private boolean isPartitionWithoutArrow(Claim claim) {
@@ -123,98 +124,105 @@ final class VersionRows {
                 .isPresent();
     }
 
-    private VersionRow ofVersions(ReplicationClaim.OfVersions claim) {
-        if (claim instanceof ReplicationClaim.Stamped stamped) {
-            return told(
-                    claim,
-                    Role.MARK,
-                    List.of(stamped.stamp().node()),
-                    node -> cell(node, stamped.stamp()));
-        } else if (claim instanceof ReplicationClaim.Outnumbered lost) {
-            return told(claim, Role.VIOLATION, lost.nodes(), node -> cell(node, lost.winner()));
-        } else if (claim instanceof ReplicationClaim.KeptLast kept) {
-            return told(
-                    claim, Role.VIOLATION, List.of(kept.node()), node -> cell(node, kept.last()));
-        } else if (claim instanceof ReplicationClaim.Confirmed confirmed) {
-            return confirmed(confirmed, confirmed.write());
-        } else if (claim instanceof ReplicationClaim.Heard heard) {
-            return heard(heard, heard.operation());
-        }
-        return gone(claim, List.of(((ReplicationClaim.HintDiscarded) claim).node()), "discarded");
+    private @Nullable VersionRow ofVersions(ReplicationClaim.OfVersions claim) {
+        return switch (claim) {
+            case ReplicationClaim.Stamped stamped ->
+                told(
+                        claim,
+                        Role.MARK,
+                        List.of(stamped.stamp().node()),
+                        node -> cell(node, stamped.stamp()));
+            case ReplicationClaim.Outnumbered lost ->
+                told(claim, Role.VIOLATION, lost.nodes(), node -> cell(node, lost.winner()));
+            case ReplicationClaim.KeptLast kept ->
+                told(claim, Role.VIOLATION, List.of(kept.node()), node -> cell(node, kept.last()));
+            case ReplicationClaim.Confirmed confirmed -> confirmed(confirmed, confirmed.write());
+            case ReplicationClaim.Heard heard -> heard(heard, heard.operation());
+            case ReplicationClaim.HintDiscarded hint ->
+                gone(claim, List.of(hint.node()), "discarded");
+            // An overlap has no row, and a story of a surviving value has no such diagram.
+            case ReplicationClaim.Overlap _, ReplicationClaim.Survived _ -> null;
+        };
     }
 
     private @Nullable VersionRow ofCopy(ReplicationClaim claim) {
-        if (claim instanceof ReplicationClaim.Made made
-                && made.noted().fact() instanceof Fact.Written write
-                && stamp(write.version()).isEmpty()
-                && !story.has(ReplicationClaim.Confirmed.class)) {
-            return told(claim, Role.MARK, List.of(made.noted().node()), node -> cell(node, write));
-        } else if (claim instanceof ReplicationClaim.Replaced replaced) {
-            return told(claim, Role.VIOLATION, replaced.nodes(), node -> cell(node, replaced.by()));
-        } else if (claim instanceof ReplicationClaim.Older older
-                && story.has(ReplicationClaim.Gone.class)) {
-            return told(claim, Role.MARK, List.of(older.node()), node -> cell(node, older.older()));
-        } else if (claim instanceof ReplicationClaim.Gone gone) {
-            return gone(
-                    claim,
-                    gone.nodes(),
-                    gone.event() instanceof Noted ? "forgotten" : "not on disk");
-        } else if (claim instanceof ReplicationClaim.Rule) {
-            return message(claim, null);
-        } else if (claim instanceof ReplicationClaim.Unsaved unsaved) {
-            return gone(claim, List.of(unsaved.node()), "crashed");
-        } else if (claim instanceof ReplicationClaim.Decided decided) {
-            return merge(claim, decided.reason().party(), decided.reason().node());
-        } else if (claim instanceof ReplicationClaim.Merged merged
-                && !story.has(ReplicationClaim.Decided.class)) {
-            return merge(claim, merged.message().from(), merged.message().to());
-        }
-        return null;
+        return switch (claim) {
+            case ReplicationClaim.Made made
+            when made.noted().fact() instanceof Fact.Written write
+                    && stamp(write.version()).isEmpty()
+                    && !story.has(ReplicationClaim.Confirmed.class) ->
+                told(claim, Role.MARK, List.of(made.noted().node()), node -> cell(node, write));
+            case ReplicationClaim.Replaced replaced ->
+                told(claim, Role.VIOLATION, replaced.nodes(), node -> cell(node, replaced.by()));
+            case ReplicationClaim.Older older
+            when story.has(ReplicationClaim.Gone.class) ->
+                told(claim, Role.MARK, List.of(older.node()), node -> cell(node, older.older()));
+            case ReplicationClaim.Gone gone ->
+                gone(
+                        claim,
+                        gone.nodes(),
+                        gone.event() instanceof Noted ? "forgotten" : "not on disk");
+            case ReplicationClaim.Rule _ -> message(claim, null);
+            case ReplicationClaim.Unsaved unsaved ->
+                gone(claim, List.of(unsaved.node()), "crashed");
+            case ReplicationClaim.Decided decided ->
+                merge(claim, decided.reason().party(), decided.reason().node());
+            case ReplicationClaim.Merged merged
+            when !story.has(ReplicationClaim.Decided.class) ->
+                merge(claim, merged.message().from(), merged.message().to());
+            default -> null;
+        };
     }
 
     private VersionRow ofRequest(ReplicationClaim.OfRequest claim, Operation operation) {
         Command command = operation.command();
-        if (claim instanceof ReplicationClaim.Executed executed) {
-            return told(
-                    claim,
-                    executed.again() ? Role.VIOLATION : Role.MARK,
-                    List.of(executed.node()),
-                    node -> new Cell(
-                            node,
-                            FOLLOWED,
-                            Line.of(CommandWords.brief(command)),
-                            Line.of(executed.again() ? "second time" : "first time")));
-        } else if (claim instanceof ReplicationClaim.Retried retried) {
-            return message(claim, new Arrow(operation.client().owner(), retried.node()));
-        } else if (claim instanceof ReplicationClaim.Believed believed) {
-            List<Cell> cells = believed.nodes().stream()
-                    .map(node -> new Cell(
-                            node,
-                            Role.VIOLATION,
-                            value(command, operation.value()),
-                            Line.of("Byzantine")))
-                    .toList();
-            return new VersionRow(
-                    claim.atNanos(),
-                    sentence(claim),
-                    Role.VIOLATION,
-                    cells,
-                    believed.nodes(),
-                    null);
-        } else if (claim instanceof ReplicationClaim.Contradicted late) {
-            return told(
-                    claim,
-                    Role.MARK,
-                    late.nodes(),
-                    node -> new Cell(
-                            node, FOLLOWED, value(command, late.value()), Line.of("too late")));
-        }
-        return told(
-                claim,
-                Role.MARK,
-                List.of(operation.client().owner()),
-                node -> new Cell(
-                        node, OLD, Line.of(CommandWords.brief(command)), Line.of("timed out")));
+        return switch (claim) {
+            case ReplicationClaim.Executed executed ->
+                told(
+                        claim,
+                        executed.again() ? Role.VIOLATION : Role.MARK,
+                        List.of(executed.node()),
+                        node -> new Cell(
+                                node,
+                                FOLLOWED,
+                                Line.of(CommandWords.brief(command)),
+                                Line.of(executed.again() ? "second time" : "first time")));
+            case ReplicationClaim.Retried retried ->
+                message(claim, new Arrow(operation.client().owner(), retried.node()));
+            case ReplicationClaim.Believed believed -> {
+                List<Cell> cells = believed.nodes().stream()
+                        .map(node -> new Cell(
+                                node,
+                                Role.VIOLATION,
+                                value(command, operation.value()),
+                                Line.of("Byzantine")))
+                        .toList();
+                yield new VersionRow(
+                        claim.atNanos(),
+                        sentence(claim),
+                        Role.VIOLATION,
+                        cells,
+                        believed.nodes(),
+                        null);
+            }
+            case ReplicationClaim.Contradicted late ->
+                told(
+                        claim,
+                        Role.MARK,
+                        late.nodes(),
+                        node -> new Cell(
+                                node, FOLLOWED, value(command, late.value()), Line.of("too late")));
+            case ReplicationClaim.GaveUp _ ->
+                told(
+                        claim,
+                        Role.MARK,
+                        List.of(operation.client().owner()),
+                        node -> new Cell(
+                                node,
+                                OLD,
+                                Line.of(CommandWords.brief(command)),
+                                Line.of("timed out")));
+        };
     }
 
     private VersionRow confirmed(ReplicationClaim.Confirmed confirmed, Fact.Written write) {
@@ -299,8 +307,8 @@ final class VersionRows {
                 .filter(end -> end instanceof Conclusion.TookEffectLate late
                         ? late.found().equals(operation)
                         : !(end instanceof Conclusion.Diverged)
-                                && end instanceof Claim.OfOperation one
-                                && one.operation().equals(operation))
+                                && end instanceof Claim.OfOperation ofOperation
+                                && ofOperation.operation().equals(operation))
                 .isPresent();
     }
 
@@ -354,7 +362,7 @@ final class VersionRows {
 
     private Cell cell(NodeId node, Stamp stamp) {
         Stamp other = stamps.stream()
-                .filter(one -> !one.version().equals(stamp.version()))
+                .filter(candidate -> !candidate.version().equals(stamp.version()))
                 .findFirst()
                 .orElse(stamp);
         return new Cell(

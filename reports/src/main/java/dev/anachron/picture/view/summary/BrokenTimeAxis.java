@@ -45,9 +45,9 @@ record BrokenTimeAxis(List<Panel> panels, List<Double> left, double width) {
 
     /** The position of a moment in a panel; the edge if it is outside. */
     double x(int panel, long nanos) {
-        Panel one = panels.get(panel);
+        Panel shown = panels.get(panel);
         return new TimeScale(
-                        new TimeSpan(one.fromNanos(), one.toNanos()),
+                        new TimeSpan(shown.fromNanos(), shown.toNanos()),
                         left.get(panel),
                         left.get(panel) + width)
                 .x(nanos);

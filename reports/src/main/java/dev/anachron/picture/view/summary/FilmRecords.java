@@ -38,7 +38,7 @@ final class FilmRecords {
      * A client's operation.
      *
      * @param returnedNanos the end of the run if it never returned
-     * @param mark its mark, as {@link dev.anachron.player.Highlights} numbers them
+     * @param mark the operation's mark, as {@link dev.anachron.player.Highlights} numbers them
      */
     record DrawnOperation(
             Operation operation, int client, int servedBy, long returnedNanos, int mark) {
@@ -75,17 +75,17 @@ final class FilmRecords {
             return command() instanceof Command.Add;
         }
 
-        /** Whether it takes a name if this is free. */
+        /** Whether the operation takes a name if this is free. */
         boolean takes() {
             return command() instanceof Command.PutIfAbsent;
         }
 
-        /** Whether it is about a lock, not about a value. */
+        /** Whether the operation is about a lock, not about a value. */
         boolean locks() {
             return command().locks();
         }
 
-        /** Whether it reads and writes several objects at once, or none. */
+        /** Whether the operation reads and writes several objects at once, or none. */
         boolean isTransaction() {
             return command() instanceof Command.Transaction;
         }
@@ -110,7 +110,7 @@ final class FilmRecords {
                     : Command.Write.NO_TOKEN;
         }
 
-        /** Whether it came from this connection of its client. */
+        /** Whether the operation came from this connection of its client. */
         boolean uses(NodeId connection) {
             return operation.client().equals(connection);
         }

@@ -109,7 +109,7 @@ record KeyEvents(
                                         .version()
                                         .equals(replaced.by().version())
                                 && operation.command().equals(replaced.by().command()));
-            case Claim.OfOperation one -> Stream.of(one.operation());
+            case Claim.OfOperation ofOperation -> Stream.of(ofOperation.operation());
             default -> Stream.empty();
         };
     }

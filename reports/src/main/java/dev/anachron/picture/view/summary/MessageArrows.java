@@ -130,7 +130,7 @@ final class MessageArrows {
                         || (message.came() && axis.panel(message.handledNanos()) >= 0));
     }
 
-    /** Whether it is the wrong answer, or the request that should have been refused. */
+    /** Whether the message is the wrong answer, or the request that should have been refused. */
     private boolean isWrong(Arrow message, DrawnOperation call) {
         PictureSubject subject = keyEvents.subject();
         return call.id() == subject.wrong()
@@ -228,7 +228,7 @@ final class MessageArrows {
     private String words(DrawnOperation call, Arrow message) {
         boolean asks = messages.from(message) == call.client();
         if (call.isTransaction()) {
-            return ""; // its bar has all of it
+            return ""; // the transaction's bar shows all its words
         }
         if (asks
                 && !(message.message() instanceof Request)

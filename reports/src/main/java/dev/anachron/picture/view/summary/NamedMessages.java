@@ -92,7 +92,7 @@ record NamedMessages(KeyEvents keyEvents) {
                 .findFirst();
     }
 
-    /** Whether it is a copy of a change that another message had brought to its receiver. */
+    /** Whether the message is a copy of a change that another message had brought to its receiver. */
     boolean isRepeatedCopy(Arrow message) {
         return keyEvents
                 .claims(ReplicationClaim.Made.class)

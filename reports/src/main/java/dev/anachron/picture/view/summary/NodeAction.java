@@ -25,30 +25,36 @@ import java.util.stream.Stream;
  */
 record NodeAction(NodeId party, int cause, String does) {
     static Optional<NodeAction> of(Claim claim) {
-        if (claim instanceof CoordinationClaim.WrongRelease release) {
-            return of(release.ended(), "takes a release with the wrong token");
-        } else if (claim instanceof GeneralsClaim.Passed passed && differ(passed)) {
-            return of(
-                    passed.general(),
-                    passed.heard() == null ? "gives different orders" : "passes on another order");
-        } else if (claim instanceof ReplicationClaim.Older older && older.from() != null) {
-            return of(
-                    older.node(),
-                    "gets the old " + Captions.brief(older.older().value().text()) + " from "
-                            + older.from());
-        } else if (claim instanceof CoordinationClaim.Fetched fetched) {
-            return of(
-                    fetched.answer(),
-                    "fetches the value " + (fetched.watch() ? "with" : "without") + " a watch");
-        } else if (claim instanceof CoordinationClaim.Connected connected) {
-            return of(connected.client(), "connects to " + connected.server().name());
-        } else if (claim instanceof EventClaim.Stated stated
-                && stated.noted().fact() instanceof Fact.SessionEnds end) {
-            return of(
-                    stated.noted(),
-                    "ends a session after " + SimTime.length(end.silentNanos()) + " of silence");
-        }
-        return Optional.empty();
+        return switch (claim) {
+            case CoordinationClaim.WrongRelease release ->
+                of(release.ended(), "takes a release with the wrong token");
+            case GeneralsClaim.Passed passed
+            when differ(passed) ->
+                of(
+                        passed.general(),
+                        passed.heard() == null
+                                ? "gives different orders"
+                                : "passes on another order");
+            case ReplicationClaim.Older older
+            when older.from() != null ->
+                of(
+                        older.node(),
+                        "gets the old " + Captions.brief(older.older().value().text()) + " from "
+                                + older.from());
+            case CoordinationClaim.Fetched fetched ->
+                of(
+                        fetched.answer(),
+                        "fetches the value " + (fetched.watch() ? "with" : "without") + " a watch");
+            case CoordinationClaim.Connected connected ->
+                of(connected.client(), "connects to " + connected.server().name());
+            case EventClaim.Stated stated
+            when stated.noted().fact() instanceof Fact.SessionEnds end ->
+                of(
+                        stated.noted(),
+                        "ends a session after " + SimTime.length(end.silentNanos())
+                                + " of silence");
+            default -> Optional.empty();
+        };
     }
 
     private static Optional<NodeAction> of(Noted noted, String does) {

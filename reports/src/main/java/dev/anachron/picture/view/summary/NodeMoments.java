@@ -88,10 +88,10 @@ final class NodeMoments {
                 && changesLeader(noted.atNanos())) {
             String does = keyEvents
                     .claims(ReplicationClaim.ElectedWithout.class)
-                    .filter(without -> without.node().equals(noted.node())
-                            && without.atNanos() == noted.atNanos())
+                    .filter(elected -> elected.node().equals(noted.node())
+                            && elected.atNanos() == noted.atNanos())
                     .findFirst()
-                    .map(without -> "takes over without " + Captions.name(without.change()))
+                    .map(elected -> "takes over without " + Captions.name(elected.change()))
                     .orElse(beginsToLead(role) + " leader");
             moments.add(
                     act(noted.atNanos(), noted.cause(), names(List.of(noted.node())) + " " + does));
@@ -118,7 +118,7 @@ final class NodeMoments {
         Optional<Moment> loss = keyEvents.claims().stream()
                 .filter(claim -> claim instanceof ReplicationClaim.Gone
                         || claim instanceof ReplicationClaim.Replaced)
-                .reduce((one, later) -> later)
+                .reduce((_, later) -> later)
                 .map(claim -> claim instanceof ReplicationClaim.Gone gone
                         ? gone(gone)
                         : replaced((ReplicationClaim.Replaced) claim));
@@ -214,10 +214,10 @@ final class NodeMoments {
     }
 
     private void addStop(EventClaim.Processes stop) {
-        boolean one = stop.nodes().size() == 1;
+        boolean single = stop.nodes().size() == 1;
         String does = switch (stop.change()) {
-            case CRASHED -> one ? " crashes" : " crash";
-            case PAUSED -> one ? " pauses" : " pause";
+            case CRASHED -> single ? " crashes" : " crash";
+            case PAUSED -> single ? " pauses" : " pause";
             default -> "";
         };
         if (!does.isEmpty()) {

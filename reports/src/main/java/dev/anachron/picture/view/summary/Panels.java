@@ -192,7 +192,7 @@ final class Panels {
         return retry.isPresent() && !told ? List.of(end) : List.of(start, end);
     }
 
-    /** Whether its messages travel for most of its time, and the story has no other step meanwhile. */
+    /** Whether an operation's messages travel for most of its time, and the story has no other step meanwhile. */
     private static boolean isOnlyDistant(
             KeyEvents keyEvents, DrawnOperation call, List<Moment> ofNodes) {
         long travelNanos = keyEvents.messages().chain(call).stream()

@@ -38,7 +38,7 @@ public record PictureSubject(
         return new PictureSubject(Kind.NOTHING, FilmRecords.NONE, FilmRecords.NONE, 0, "", feats);
     }
 
-    /** Whether it is a typical operation, without an error. */
+    /** Whether the subject is a typical operation, without an error. */
     boolean isTypical() {
         return wrong < 0 && missed >= 0;
     }
@@ -95,13 +95,13 @@ public record PictureSubject(
         LOST("gone!", "lost write", "lost writes");
 
         private final String cry;
-        private final String one;
-        private final String many;
+        private final String singular;
+        private final String plural;
 
-        Kind(String cry, String one, String many) {
+        Kind(String cry, String singular, String plural) {
             this.cry = cry;
-            this.one = one;
-            this.many = many;
+            this.singular = singular;
+            this.plural = plural;
         }
 
         /** What a picture calls it. */
@@ -114,7 +114,7 @@ public record PictureSubject(
             if (additions && (this == LOST || this == LATE)) {
                 return Counts.of(number, this == LOST ? "lost addition" : "late addition");
             }
-            return Counts.of(number, one, many);
+            return Counts.of(number, singular, plural);
         }
 
         /** Whether the request is wrong, not its answer. */

@@ -111,9 +111,9 @@ final class StateBars {
 
     /** Draws the cut network while it lasts. */
     private void drawCuts(int panel) {
-        Panel one = axis.panels().get(panel);
+        Panel shown = axis.panels().get(panel);
         for (Film.Fault fault : lanes.cuts()) {
-            if (fault.atNanos() < one.toNanos() && fault.untilNanos() > one.fromNanos()) {
+            if (fault.atNanos() < shown.toNanos() && fault.untilNanos() > shown.fromNanos()) {
                 double from = axis.x(panel, fault.atNanos());
                 double to = axis.x(panel, fault.untilNanos());
                 Ruler.drawStripes(canvas, Segment.level(from, to, lanes.cutY()), "");
@@ -144,9 +144,9 @@ final class StateBars {
 
     /** Draws the times in which a party is down or paused. */
     private void drawStops(int panel, int party) {
-        Panel one = axis.panels().get(panel);
+        Panel shown = axis.panels().get(panel);
         for (Stop stop : records.stops(party)) {
-            if (acts(stop, one.fromNanos(), one.toNanos())) {
+            if (acts(stop, shown.fromNanos(), shown.toNanos())) {
                 double from = axis.x(panel, stop.fromNanos());
                 double to = axis.x(panel, stop.toNanos());
                 Ruler.drawStripes(canvas, Segment.level(from, to, lanes.of(party)), "");
@@ -198,9 +198,9 @@ final class StateBars {
     }
 
     private void drawBars(int panel, int party) {
-        Panel one = axis.panels().get(panel);
-        List<Held> held = records.held(party, keyEvents.key(), one.fromNanos(), one.toNanos());
-        List<Long> cuts = new ArrayList<>(cuts(one, party, held));
+        Panel shown = axis.panels().get(panel);
+        List<Held> held = records.held(party, keyEvents.key(), shown.fromNanos(), shown.toNanos());
+        List<Long> cuts = new ArrayList<>(cuts(shown, party, held));
         for (int i = 0, next = 1; next < cuts.size(); i = next++) {
             long from = cuts.get(i);
             State state = state(party, held, from, cuts.get(next));
@@ -218,14 +218,14 @@ final class StateBars {
 
     /** A transaction is a bar as long as it lasts, with what it read and wrote. */
     private void drawTransactions(int panel, int party) {
-        Panel one = axis.panels().get(panel);
+        Panel shown = axis.panels().get(panel);
         // Of two that would cover each other, the panel has the one that ends nearer to its moment.
         List<Operation> drawn = Overlaps.apart(keyEvents.calls().stream()
                 .filter(call -> call.client() == party
                         && call.isTransaction()
-                        && call.meets(one.fromNanos(), one.toNanos()))
+                        && call.meets(shown.fromNanos(), shown.toNanos()))
                 .sorted(Comparator.comparingLong(
-                        call -> Math.abs(call.returnedNanos() - one.atNanos())))
+                        call -> Math.abs(call.returnedNanos() - shown.atNanos())))
                 .map(DrawnOperation::operation)
                 .toList());
         for (DrawnOperation call : keyEvents.calls()) {
@@ -237,7 +237,7 @@ final class StateBars {
             box(party, Styles.HAS, from, to, CommandWords.brief(call.command()));
             boolean wrong = call.id() == keyEvents.subject().wrong()
                     && keyEvents.subject().kind() == PictureSubject.Kind.MIXED;
-            boolean waits = !one.has(call.returnedNanos());
+            boolean waits = !shown.has(call.returnedNanos());
             List<String> words = waits
                     ? List.of("waits")
                     : call.ok()
@@ -264,7 +264,7 @@ final class StateBars {
 
     private SortedSet<Long> cuts(Panel panel, int party, List<Held> held) {
         SortedSet<Long> cuts = new TreeSet<>(List.of(panel.fromNanos(), panel.toNanos()));
-        held.forEach(one -> cuts.addAll(List.of(one.fromNanos(), one.toNanos())));
+        held.forEach(holding -> cuts.addAll(List.of(holding.fromNanos(), holding.toNanos())));
         missing(party)
                 .ifPresent(copy -> cuts.addAll(List.of(copy.atNanos(), copy.appendedNanos())));
         keyEvents.subject().feats().forEach(feat -> cuts.add(feat.atNanos()));
@@ -303,15 +303,15 @@ final class StateBars {
     private State state(int party, List<Held> held, long fromNanos, long toNanos) {
         long at = fromNanos + (toNanos - fromNanos) / 2;
         Feat feat = keyEvents.subject().feats().stream()
-                .filter(one -> !one.decided().isEmpty() && one.atNanos() <= at)
-                .filter(one -> one.node().equals(records.name(party)))
+                .filter(decision -> !decision.decided().isEmpty() && decision.atNanos() <= at)
+                .filter(decision -> decision.node().equals(records.name(party)))
                 .reduce((earlier, later) -> later)
                 .orElse(null);
         if (feat != null) {
             return new State(Standing.HAS, feat.decided(), false, feat, "");
         }
         Optional<Held> now = held.stream()
-                .filter(one -> one.fromNanos() <= at && one.toNanos() > at)
+                .filter(holding -> holding.fromNanos() <= at && holding.toNanos() > at)
                 .findFirst();
         String value = now.map(keyEvents::item).orElse("");
         // In a story about clients that compete for a lock, the service's own leader would be taken
@@ -319,7 +319,7 @@ final class StateBars {
         boolean ofLock = !keyEvents.calls().isEmpty()
                 && keyEvents.calls().stream().allMatch(DrawnOperation::locks)
                 && keyEvents.subject().feats().stream()
-                        .allMatch(one -> records.isClient(records.party(one.node())));
+                        .allMatch(decision -> records.isClient(records.party(decision.node())));
         for (Film.Reign reign : ofLock ? List.<Film.Reign>of() : records.film().reigns()) {
             if (reign.party() == party && reign.fromNanos() <= at && reign.toNanos() > at) {
                 return new State(

@@ -149,7 +149,7 @@ final class Strip {
     private void drawAnswers(double bottom, Interval counted) {
         String name = clients.size() > NAMES_AT_MOST ? "clients" : String.join(", ", clients);
         String fitting = Stream.of(name, "clients", "all")
-                .filter(one -> Styles.BIG.width(one) < left - 4)
+                .filter(wording -> Styles.BIG.width(wording) < left - 4)
                 .findFirst()
                 .orElse("");
         canvas.text(Styles.BIG, Anchor.START, 0, bottom - 4, fitting);

@@ -38,7 +38,11 @@ final class SweepAxes {
                 && gaps(values, Scale.LOG).getMax() < gaps(values, Scale.LINEAR).getMax();
     }
 
-    /** That of the results, unless they are shares or the values are spaced as by {@code scale: log}. */
+    /**
+     * The scale of a factor's axis. A factor that suits a logarithm gets one if the results are
+     * shares or its values are spaced as by {@code scale: log}; otherwise the axis follows the
+     * results.
+     */
     static Scale scale(Factor factor, Quantity quantity, Axis.Numbers results) {
         if (!suitsLogarithm(factor)) {
             return results.scale();
@@ -67,7 +71,7 @@ final class SweepAxes {
 
     private static double[] sorted(Factor factor) {
         return factor.numbers().values().stream()
-                .mapToDouble(one -> one)
+                .mapToDouble(number -> number)
                 .sorted()
                 .toArray();
     }

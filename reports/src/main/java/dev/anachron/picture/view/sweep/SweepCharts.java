@@ -44,7 +44,7 @@ public final class SweepCharts {
     /**
      * The curves by the name of their file, the answer first.
      *
-     * @param question their title; empty for a page that has it above
+     * @param question the title of the curves; empty for a page that has it above
      */
     public static Map<String, Figure> curves(Summary summary, String question) {
         SweepCharts all = new SweepCharts(summary);
@@ -205,8 +205,8 @@ public final class SweepCharts {
             Map<String, List<Estimate>> lines,
             Function<CurveChart, Figure> draw) {
         int most = summary.variables().axis().isPresent() ? LINES_PER_CHART : ROWS_PER_CHART;
-        int parts = (lines.size() + most - 1) / most;
-        int size = (lines.size() + parts - 1) / parts;
+        int parts = Math.ceilDiv(lines.size(), most);
+        int size = Math.ceilDiv(lines.size(), parts);
         for (int part = 0; part < Math.min(parts, PARTS_AT_MOST); part++) {
             Map<String, List<Estimate>> some = new LinkedHashMap<>();
             lines.entrySet().stream()

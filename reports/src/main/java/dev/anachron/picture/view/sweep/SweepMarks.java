@@ -151,11 +151,11 @@ final class SweepMarks {
         long labels = points.stream().filter(marked -> !marked.label.isEmpty()).count();
         long every = 1 + (labels - 1) / LABELS_AT_MOST;
         long seen = 0;
-        for (Marked one : points) {
-            boolean named = !one.label.isEmpty() && seen++ % every == 0;
-            Series.Point point =
-                    new Series.Point(one.at, one.shape != Shape.CIRCLE, named ? one.label : "");
-            all.add(new Series.Points("", one.role, one.shape, List.of(point)));
+        for (Marked marked : points) {
+            boolean named = !marked.label.isEmpty() && seen++ % every == 0;
+            Series.Point point = new Series.Point(
+                    marked.at, marked.shape != Shape.CIRCLE, named ? marked.label : "");
+            all.add(new Series.Points("", marked.role, marked.shape, List.of(point)));
         }
     }
 

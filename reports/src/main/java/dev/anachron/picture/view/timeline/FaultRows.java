@@ -21,7 +21,7 @@ record FaultRows(List<Placed> placed) {
      * The position of a fault's window and name.
      *
      * @param label the name; empty if there is no space
-     * @param labelX its beginning
+     * @param labelX where the name begins
      */
     record Placed(FaultReport fault, int row, String label, double labelX) {}
 

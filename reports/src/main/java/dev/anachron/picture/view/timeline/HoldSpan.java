@@ -16,7 +16,7 @@ import java.util.List;
  *
  * @param lock the lock's name
  * @param client the client
- * @param token its fencing token
+ * @param token the fencing token of the grant
  * @param span from the grant until the release, the end of the lease or the end of the run
  * @param expired whether the lease ended it
  */

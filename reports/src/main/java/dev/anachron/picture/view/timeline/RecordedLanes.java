@@ -26,10 +26,10 @@ final class RecordedLanes {
     static SortedMap<NodeId, List<Operation>> of(
             History history, TimeSpan span, Highlights highlights) {
         Map<NodeId, List<Operation>> byClient = new LinkedHashMap<>();
-        for (Operation one : history.operations()) {
-            if (span.meets(one.invokedNanos(), one.returnedNanos())) {
-                byClient.computeIfAbsent(one.client().owner(), _ -> new ArrayList<>())
-                        .add(one);
+        for (Operation operation : history.operations()) {
+            if (span.meets(operation.invokedNanos(), operation.returnedNanos())) {
+                byClient.computeIfAbsent(operation.client().owner(), _ -> new ArrayList<>())
+                        .add(operation);
             }
         }
         SortedMap<NodeId, List<Operation>> lanes = new TreeMap<>();

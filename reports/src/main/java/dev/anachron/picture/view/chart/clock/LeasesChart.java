@@ -176,11 +176,13 @@ public final class LeasesChart extends AbstractChart implements Chart {
     /** The lanes of the clients that sent a write after the service had ended their lock. */
     private static Map<Name, List<Held>> ofLateClients(Run run) {
         Map<Grant, Long> lastWrites = new HashMap<>();
-        for (Operation one : run.history().operations()) {
-            if (one.command() instanceof Command.Write write
+        for (Operation operation : run.history().operations()) {
+            if (operation.command() instanceof Command.Write write
                     && write.token() != Command.Write.NO_TOKEN) {
                 lastWrites.merge(
-                        new Grant(one.client(), write.token()), one.invokedNanos(), Math::max);
+                        new Grant(operation.client(), write.token()),
+                        operation.invokedNanos(),
+                        Math::max);
             }
         }
         Map<Name, List<Held>> lanes = new TreeMap<>();

@@ -170,10 +170,10 @@ final class Painted {
         }
     }
 
-    private void link(double middle, NodeId one, NodeId other, SortedMap<Gripped, Boolean> grips) {
-        Boolean there = grips.get(new Gripped(one, other, true));
-        Boolean back = grips.get(new Gripped(other, one, true));
-        Link link = new Link(at(middle, one), at(middle, other));
+    private void link(double middle, NodeId node, NodeId other, SortedMap<Gripped, Boolean> grips) {
+        Boolean there = grips.get(new Gripped(node, other, true));
+        Boolean back = grips.get(new Gripped(other, node, true));
+        Link link = new Link(at(middle, node), at(middle, other));
         if (there == null && back == null) {
             plain.add(link);
         } else if (Boolean.TRUE.equals(there) || Boolean.TRUE.equals(back)) {

@@ -90,12 +90,12 @@ record Ring(Map<NodeId, Vertex> places, int nodes) {
     double gap() {
         List<Vertex> at = new ArrayList<>(places.values());
         double least = Double.MAX_VALUE;
-        for (int one = 0; one < at.size(); one++) {
-            for (int other = 0; other < one; other++) {
-                double across = Math.abs(at.get(one).x() - at.get(other).x())
-                        - (size(one).x() + size(other).x()) / 2;
-                double down = Math.abs(at.get(one).y() - at.get(other).y())
-                        - (size(one).y() + size(other).y()) / 2;
+        for (int node = 0; node < at.size(); node++) {
+            for (int other = 0; other < node; other++) {
+                double across = Math.abs(at.get(node).x() - at.get(other).x())
+                        - (size(node).x() + size(other).x()) / 2;
+                double down = Math.abs(at.get(node).y() - at.get(other).y())
+                        - (size(node).y() + size(other).y()) / 2;
                 least = Math.min(least, Math.max(across, down));
             }
         }

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 /**
  * Messages of one type that were under way between two parties at a moment.
  *
- * @param count their number
+ * @param count the number of messages
  */
 record UnderWay(NodeId from, NodeId to, String type, int count) {
     private record Way(NodeId from, NodeId to, String type) {}
@@ -34,12 +34,11 @@ record UnderWay(NodeId from, NodeId to, String type, int count) {
             if (found.size() == moments.size()) {
                 return found;
             }
-            if (event instanceof Sent sent && !sent.from().equals(sent.to())) {
-                open.put(sent.id(), sent);
-            } else if (event instanceof Delivered delivered) {
-                open.remove(delivered.id());
-            } else if (event instanceof Dropped dropped) {
-                open.remove(dropped.id());
+            switch (event) {
+                case Sent sent when !sent.from().equals(sent.to()) -> open.put(sent.id(), sent);
+                case Delivered delivered -> open.remove(delivered.id());
+                case Dropped dropped -> open.remove(dropped.id());
+                default -> {}
             }
         }
         while (found.size() < moments.size()) {

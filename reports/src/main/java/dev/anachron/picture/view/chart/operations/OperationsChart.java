@@ -104,7 +104,8 @@ public final class OperationsChart extends AbstractChart implements Chart {
         }
         // Rare kinds are drawn last, so that they stay visible.
         return kinds.entrySet().stream()
-                .sorted((one, other) -> other.getValue().size() - one.getValue().size())
+                .sorted((group, other) ->
+                        other.getValue().size() - group.getValue().size())
                 .map(kind -> bars(kind.getKey(), kind.getValue()))
                 .toList();
     }

@@ -18,7 +18,7 @@ import java.util.TreeSet;
 /**
  * The ends of the logs. If logs differ somewhere, the first different entries instead.
  *
- * @param stills those of all variants, which share their columns
+ * @param stills the states of all variants, which share their columns
  * @param parting for each node, the first index at which the logs of its shard differ between nodes
  *     or moments; 0 if there is none
  */

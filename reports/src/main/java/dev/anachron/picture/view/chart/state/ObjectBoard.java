@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /**
  * The version of each object on each node, and its hints.
  *
- * @param stills those of all variants, which share their columns
+ * @param stills the states of all variants, which share their columns
  * @param siblings whether the store keeps concurrent versions, whose numbers then order nothing
  */
 record ObjectBoard(List<StatesAtMoment> stills, VersionNotation notation, boolean siblings)

@@ -5,11 +5,11 @@ import dev.anachron.picture.model.Role;
 /**
  * A cell in the row of a node.
  *
- * @param column its index in the row, from 0
- * @param role its colour
+ * @param column the cell's index in the row, from 0
+ * @param role the cell's colour
  * @param group the legend's text for the colour; empty for none
  * @param mark the name of the entry or object
- * @param words its content
+ * @param words the content of the entry or object
  * @param framed whether it is certain
  */
 record Tile(int column, Role role, String group, String mark, String words, boolean framed) {}

@@ -44,7 +44,7 @@ public final class VisibilityComparison extends AbstractChart implements Compari
     /**
      * A variant with probing clients.
      *
-     * @param label its name and its own settings; empty if it is the only one
+     * @param label the variant's name and its own settings; empty if it is the only variant
      */
     private record Curve(String label, int number, Judged judged) {
         Visibility visibility() {
@@ -90,13 +90,14 @@ public final class VisibilityComparison extends AbstractChart implements Compari
         /** The published numbers that the picture can show. */
         List<Series.Point> diamonds() {
             List<Series.Point> points = new ArrayList<>();
-            for (Published one : judged.variant().published()) {
-                if (one.measure().equals(FreshAfter.P999_SWEPT.name())) {
-                    points.add(Series.Point.emphasised(one.value(), P999));
+            for (Published published : judged.variant().published()) {
+                if (published.measure().equals(FreshAfter.P999_SWEPT.name())) {
+                    points.add(Series.Point.emphasised(published.value(), P999));
                 }
-                FreshReads.named(one.measure())
+                FreshReads.named(published.measure())
                         .ifPresent(at -> points.add(Series.Point.emphasised(
-                                SimTime.toMillis(at.afterNanos()), Math.min(TOP, one.value()))));
+                                SimTime.toMillis(at.afterNanos()),
+                                Math.min(TOP, published.value()))));
             }
             return points;
         }
