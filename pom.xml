@@ -127,9 +127,8 @@
       Error Prone checks that are off:
         StringSplitter      asks for Guava's Splitter; we have no Guava.
         MissingSummary      a javadoc of only an @return or @see line is fine here.
-        IfChainToSwitch     a switch on patterns is linked when it first runs, so each one delays short commands.
     -->
-    <errorprone.off>-Xep:StringSplitter:OFF -Xep:MissingSummary:OFF -Xep:IfChainToSwitch:OFF</errorprone.off>
+    <errorprone.off>-Xep:StringSplitter:OFF -Xep:MissingSummary:OFF</errorprone.off>
     <!-- Fields that picocli fills in count as initialised. -->
     <nullaway.filled>picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.Spec,picocli.CommandLine.ParentCommand,picocli.CommandLine.ArgGroup</nullaway.filled>
     <errorprone.plugin>-Xplugin:ErrorProne ${errorprone.off} -XepExcludedPaths:.*/target/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:ExcludedFieldAnnotations=${nullaway.filled}</errorprone.plugin>

@@ -17,6 +17,7 @@ import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
 import dev.anachron.trace.TraceEvent.ProcessChanged.Change;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -205,7 +206,7 @@ final class VersionRemains implements Remains {
         vanished.stream()
                 .filter(ancestry::replaces)
                 .reduce((newest, next) -> versions.precedes(newest, next) ? next : newest)
-                .filter(newest -> copies(key, Set.of())
+                .filter(newest -> copies(key, Collections.emptySet())
                         .anyMatch(copy -> copy.compareTo(newest) > 0 && ancestry.replaces(copy)))
                 .ifPresent(newest -> vanished.stream()
                         .filter(version -> versions.precedes(version, newest))
