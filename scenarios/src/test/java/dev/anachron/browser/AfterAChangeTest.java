@@ -64,7 +64,13 @@ class AfterAChangeTest {
                 const row = cells.map(text).join(' | ');
                 const isBad = mark.matches('.bad');
                 const differs = other => found.push(`${name}: the card has ‘${text(mark)}’, but ${other}`);
-                if (value !== '' && !has(row, value) && !(parseFloat(value) === 0 && /\\b(none|no outage)\\b/.test(row))) {
+                // A card counts stale reads, of which the table has the share in each phase.
+                if (text(mark).startsWith(value + ' stale read')) {
+                  const shared = cells.some(cell => cell.dataset.label?.includes('stale reads') && cell.querySelector('.harm'));
+                  if (shared !== parseFloat(value) > 0) {
+                    differs('the shares of stale reads are ' + row);
+                  }
+                } else if (value !== '' && !has(row, value) && !(parseFloat(value) === 0 && /\\b(none|no outage)\\b/.test(row))) {
                   differs('the table has ' + row);
                 }
                 if (isBad && !cells.some(cell => cell.querySelector('.harm'))) {
