@@ -63,57 +63,72 @@ class TraceStoresTest {
         List<Object> seen = new ArrayList<>();
         seen.add(event.getClass());
         seen.add(JsonLines.trace(new Trace(List.of(event), "")).text());
-        if (event instanceof TraceEvent.Sent sent) {
-            seen.add(sent.message().type());
-            seen.add(sent.message().liveSessions());
-            content(sent.message(), seen);
-        } else if (event instanceof TraceEvent.Delivered delivered) {
-            seen.add(delivered.message().type());
-            seen.add(delivered.message().liveSessions());
-            seen.add(delivered.arrivedNanos());
-            content(delivered.message(), seen);
-        } else if (event instanceof TraceEvent.Dropped dropped) {
-            seen.add(dropped.message().type());
-            seen.add(dropped.why());
-            content(dropped.message(), seen);
-        } else if (event instanceof TraceEvent.TimerFired fired) {
-            seen.add(fired.dueNanos());
-            content(fired.timer(), seen);
-        } else if (event instanceof TraceEvent.Saved saved) {
-            content(saved.durable(), seen);
-        } else if (event instanceof Noted noted) {
-            fact(noted.fact(), seen);
-        } else {
-            seen.add(event); // nothing in it is the protocol's own
+        switch (event) {
+            case TraceEvent.Sent sent -> {
+                seen.add(sent.message().type());
+                seen.add(sent.message().liveSessions());
+                content(sent.message(), seen);
+            }
+            case TraceEvent.Delivered delivered -> {
+                seen.add(delivered.message().type());
+                seen.add(delivered.message().liveSessions());
+                seen.add(delivered.arrivedNanos());
+                content(delivered.message(), seen);
+            }
+            case TraceEvent.Dropped dropped -> {
+                seen.add(dropped.message().type());
+                seen.add(dropped.why());
+                content(dropped.message(), seen);
+            }
+            case TraceEvent.TimerFired fired -> {
+                seen.add(fired.dueNanos());
+                content(fired.timer(), seen);
+            }
+            case TraceEvent.Saved saved -> {
+                content(saved.durable(), seen);
+            }
+            case Noted noted -> {
+                fact(noted.fact(), seen);
+            }
+            default -> {
+                seen.add(event); // nothing in it is the protocol's own
+            }
         }
         return seen;
     }
 
     private static void fact(Fact fact, List<Object> seen) {
         seen.add(fact.getClass());
-        if (fact instanceof Fact.Append append) {
-            seen.add(append.entry());
-            content(append.content(), seen);
-        } else if (fact instanceof Fact.Accepted accepted) {
-            seen.add(accepted.proposal());
-            content(accepted.value(), seen);
-        } else if (fact instanceof Fact.Chosen chosen) {
-            seen.add(chosen.proposal());
-            seen.add(String.valueOf(chosen.command()));
-            content(chosen.value(), seen);
-        } else if (fact instanceof Fact.Apply apply) {
-            seen.add(apply.entry());
-            seen.add(String.valueOf(apply.command()));
-            seen.add(apply.effective());
-            content(apply.content(), seen);
-        } else if (fact instanceof Fact.Served served) {
-            seen.add(served.client());
-            seen.add(served.heard());
-            seen.add(served.serial());
-            seen.add(served.how() instanceof Fact.Served.UnderLease);
-            content(served.how(), seen);
-        } else {
-            seen.add(fact);
+        switch (fact) {
+            case Fact.Append append -> {
+                seen.add(append.entry());
+                content(append.content(), seen);
+            }
+            case Fact.Accepted accepted -> {
+                seen.add(accepted.proposal());
+                content(accepted.value(), seen);
+            }
+            case Fact.Chosen chosen -> {
+                seen.add(chosen.proposal());
+                seen.add(String.valueOf(chosen.command()));
+                content(chosen.value(), seen);
+            }
+            case Fact.Apply apply -> {
+                seen.add(apply.entry());
+                seen.add(String.valueOf(apply.command()));
+                seen.add(apply.effective());
+                content(apply.content(), seen);
+            }
+            case Fact.Served served -> {
+                seen.add(served.client());
+                seen.add(served.heard());
+                seen.add(served.serial());
+                seen.add(served.how() instanceof Fact.Served.UnderLease);
+                content(served.how(), seen);
+            }
+            default -> {
+                seen.add(fact);
+            }
         }
     }
 

@@ -18,57 +18,70 @@ record AnswerAuditor(Auditor auditor, Operation operation) {
     boolean isTrue(Conclusion claim) {
         boolean atItsEnd = operation.ok() && claim.atNanos() == operation.returnedNanos();
         boolean afterIt = operation.ok() && claim.atNanos() >= operation.returnedNanos();
-        if (claim instanceof Conclusion.Stale stale) {
-            return atItsEnd && isStale(stale);
-        } else if (claim instanceof Conclusion.WentBack back) {
-            return atItsEnd && wentBack(back, back.before());
-        } else if (claim instanceof Conclusion.Apart apart) {
-            return afterIt
-                    && isRival(apart.other())
-                    && !operation.isRead()
-                    && !apart.other().isRead();
-        } else if (claim instanceof Conclusion.BothTook both) {
-            return afterIt
-                    && operation.command() instanceof Command.Write
-                    && differsFrom(both.look())
-                    && both.look().value().equals(Value.NIL)
-                    && both.look().client().equals(operation.client())
-                    && isRival(both.other())
-                    && !both.other().isRead()
-                    && !both.other().client().equals(operation.client())
-                    && !both.other().precedes(both.look());
-        } else if (claim instanceof Conclusion.DoneAgain again) {
-            return again.count() > 1
-                    && again.count()
-                            <= new RequestAuditor(auditor.trace, operation)
-                                    .versions(again.atNanos())
-                                    .size();
-        } else if (claim instanceof Conclusion.TookEffectLate late) {
-            return isLate(late);
-        } else if (claim instanceof Conclusion.Diverged diverged) {
-            return isDiverged(diverged, diverged.other());
-        } else if (claim instanceof Conclusion.ShortSum sum) {
-            return atItsEnd
-                    && operation.value() instanceof Value.Int shown
-                    && shown.number() < sum.least()
-                    && sum.least()
-                            == changes()
-                                    .filter(one -> one.ok() && one.precedes(operation))
-                                    .mapToLong(one -> ((Command.Add) one.command()).delta())
-                                    .sum();
-        } else if (claim instanceof Conclusion.Altered) {
-            return atItsEnd && isAltered(auditor.trace);
-        } else if (claim instanceof Conclusion.Unwritten) {
-            return afterIt
-                    && operation.isRead()
-                    && changes()
-                            .allMatch(one -> one.command() instanceof Command.Write write
-                                    && !write.value().equals(operation.value()));
-        } else if (claim instanceof Conclusion.Unexplained) {
-            return afterIt;
-
-        } else if (claim instanceof Conclusion.Returned returned) {
-            return atItsEnd && hasReturned(returned.removal(), returned.item());
+        switch (claim) {
+            case Conclusion.Stale stale -> {
+                return atItsEnd && isStale(stale);
+            }
+            case Conclusion.WentBack back -> {
+                return atItsEnd && wentBack(back, back.before());
+            }
+            case Conclusion.Apart apart -> {
+                return afterIt
+                        && isRival(apart.other())
+                        && !operation.isRead()
+                        && !apart.other().isRead();
+            }
+            case Conclusion.BothTook both -> {
+                return afterIt
+                        && operation.command() instanceof Command.Write
+                        && differsFrom(both.look())
+                        && both.look().value().equals(Value.NIL)
+                        && both.look().client().equals(operation.client())
+                        && isRival(both.other())
+                        && !both.other().isRead()
+                        && !both.other().client().equals(operation.client())
+                        && !both.other().precedes(both.look());
+            }
+            case Conclusion.DoneAgain again -> {
+                return again.count() > 1
+                        && again.count()
+                                <= new RequestAuditor(auditor.trace, operation)
+                                        .versions(again.atNanos())
+                                        .size();
+            }
+            case Conclusion.TookEffectLate late -> {
+                return isLate(late);
+            }
+            case Conclusion.Diverged diverged -> {
+                return isDiverged(diverged, diverged.other());
+            }
+            case Conclusion.ShortSum sum -> {
+                return atItsEnd
+                        && operation.value() instanceof Value.Int shown
+                        && shown.number() < sum.least()
+                        && sum.least()
+                                == changes()
+                                        .filter(one -> one.ok() && one.precedes(operation))
+                                        .mapToLong(one -> ((Command.Add) one.command()).delta())
+                                        .sum();
+            }
+            case Conclusion.Altered _ -> {
+                return atItsEnd && isAltered(auditor.trace);
+            }
+            case Conclusion.Unwritten _ -> {
+                return afterIt
+                        && operation.isRead()
+                        && changes()
+                                .allMatch(one -> one.command() instanceof Command.Write write
+                                        && !write.value().equals(operation.value()));
+            }
+            case Conclusion.Unexplained _ -> {
+                return afterIt;
+            }
+            case Conclusion.Returned returned -> {
+                return atItsEnd && hasReturned(returned.removal(), returned.item());
+            }
+            default -> {}
         }
         throw new AssertionError("no check for " + claim.getClass());
     }

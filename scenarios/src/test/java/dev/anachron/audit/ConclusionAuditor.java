@@ -24,16 +24,21 @@ final class ConclusionAuditor {
     }
 
     boolean isTrue(Conclusion claim) {
-        if (claim instanceof Claim.OfOperation one) {
-            return new AnswerAuditor(auditor, one.operation()).isTrue(claim);
-
-        } else if (claim instanceof Conclusion.Lost lost) {
-            return isLost(lost);
-        } else if (claim instanceof Conclusion.Broken broken) {
-            return !broken.facts().isEmpty()
-                    && broken.facts().stream().allMatch(auditor::isInTrace)
-                    && broken.facts().get(broken.facts().size() - 1).atNanos() <= broken.atNanos()
-                    && contradict(broken.facts());
+        switch (claim) {
+            case Claim.OfOperation one -> {
+                return new AnswerAuditor(auditor, one.operation()).isTrue(claim);
+            }
+            case Conclusion.Lost lost -> {
+                return isLost(lost);
+            }
+            case Conclusion.Broken broken -> {
+                return !broken.facts().isEmpty()
+                        && broken.facts().stream().allMatch(auditor::isInTrace)
+                        && broken.facts().get(broken.facts().size() - 1).atNanos()
+                                <= broken.atNanos()
+                        && contradict(broken.facts());
+            }
+            default -> {}
         }
         throw new AssertionError("no check for " + claim.getClass());
     }
@@ -42,29 +47,37 @@ final class ConclusionAuditor {
     private static boolean contradict(List<Noted> facts) {
         Noted last = facts.get(facts.size() - 1);
         Stream<Noted> earlier = facts.stream().limit(facts.size() - 1L);
-        if (last.fact() instanceof Fact.Role role) {
-            return role.leads()
-                    && earlier.anyMatch(one -> !one.node().equals(last.node())
-                            && one.fact() instanceof Fact.Role other
-                            && other.leads()
-                            && other.epoch() == role.epoch());
-        } else if (last.fact() instanceof Fact.Chosen chosen) {
-            return facts.size() == 1
-                    || earlier.anyMatch(one -> one.fact() instanceof Fact.Chosen other
-                            && other.proposal().position() == chosen.proposal().position()
-                            && !other.value().equals(chosen.value()));
-        } else if (last.fact() instanceof Fact.Lease lease) {
-            return earlier.anyMatch(one -> one.fact() instanceof Fact.Lease other
-                    && other.lock().equals(lease.lock())
-                    && !other.client().equals(lease.client()));
-        } else if (last.fact() instanceof Fact.Informed informed) {
-            return earlier.anyMatch(one -> one.node().equals(last.node())
-                    && one.fact() instanceof Fact.Informed other
-                    && other.at().compareTo(informed.at()) > 0);
-        } else if (last.fact() instanceof Fact.Append append) {
-            return facts.size() == 1
-                    || earlier.anyMatch(one -> one.fact() instanceof Fact.Append other
-                            && other.entry().position() == append.entry().position());
+        switch (last.fact()) {
+            case Fact.Role role -> {
+                return role.leads()
+                        && earlier.anyMatch(one -> !one.node().equals(last.node())
+                                && one.fact() instanceof Fact.Role other
+                                && other.leads()
+                                && other.epoch() == role.epoch());
+            }
+            case Fact.Chosen chosen -> {
+                return facts.size() == 1
+                        || earlier.anyMatch(one -> one.fact() instanceof Fact.Chosen other
+                                && other.proposal().position()
+                                        == chosen.proposal().position()
+                                && !other.value().equals(chosen.value()));
+            }
+            case Fact.Lease lease -> {
+                return earlier.anyMatch(one -> one.fact() instanceof Fact.Lease other
+                        && other.lock().equals(lease.lock())
+                        && !other.client().equals(lease.client()));
+            }
+            case Fact.Informed informed -> {
+                return earlier.anyMatch(one -> one.node().equals(last.node())
+                        && one.fact() instanceof Fact.Informed other
+                        && other.at().compareTo(informed.at()) > 0);
+            }
+            case Fact.Append append -> {
+                return facts.size() == 1
+                        || earlier.anyMatch(one -> one.fact() instanceof Fact.Append other
+                                && other.entry().position() == append.entry().position());
+            }
+            default -> {}
         }
         return true;
     }

@@ -48,51 +48,74 @@ record ConsensusAuditor(Auditor auditor) {
         }
         VoteAuditor votes = new VoteAuditor(this);
         LogAuditor logs = new LogAuditor(this);
-        if (claim instanceof Elected one) {
-            return votes.isTrue(one);
-        } else if (claim instanceof VotedTwice one) {
-            return votes.isTrue(one);
-        } else if (claim instanceof VotedForOlderLog one) {
-            return votes.isTrue(one);
-        } else if (claim instanceof Miscounted one) {
-            return votes.isTrue(one);
-        } else if (claim instanceof Quorum one) {
-            return votes.isTrue(one);
-        } else if (claim instanceof Proposed one) {
-            return votes.isTrue(one);
-        } else if (claim instanceof Reported one) {
-            return votes.isTrue(one);
-        } else if (claim instanceof BrokePromise one) {
-            return votes.isTrue(one);
-        } else if (claim instanceof SameBallot one) {
-            return votes.isTrue(one);
-        } else if (claim instanceof PassedOver one) {
-            return votes.isTrue(one);
-        } else if (claim instanceof Misplaced one) {
-            return logs.isTrue(one);
-        } else if (claim instanceof Committed one) {
-            return logs.isTrue(one);
-        } else if (claim instanceof Members one) {
-            return logs.isTrue(one);
-        } else if (claim instanceof Forgot one) {
-            return logs.isTrue(one);
-        } else if (claim instanceof Removed one) {
-            return logs.isTrue(one);
-        } else if (claim instanceof KeptConflictingEntry one) {
-            return logs.isTrue(one);
-        } else if (claim instanceof OutOfOrder one) {
-            return logs.isTrue(one);
-        } else if (claim instanceof Unready one) {
-            return logs.isTrue(one);
-        } else if (claim instanceof Restored one) {
-            return logs.isTrue(one);
-        } else if (claim instanceof Disagreed one) {
-            return logs.isTrue(one);
-        } else if (claim instanceof RuleBroken one) {
-            BrokenRule broken = auditor.trace.aftermath().steps().broken().get(one.rule());
-            return broken != null
-                    && broken.atNanos() == one.atNanos()
-                    && (one.step().isEmpty() || one.step().equals(broken.step()));
+        switch (claim) {
+            case Elected one -> {
+                return votes.isTrue(one);
+            }
+            case VotedTwice one -> {
+                return votes.isTrue(one);
+            }
+            case VotedForOlderLog one -> {
+                return votes.isTrue(one);
+            }
+            case Miscounted one -> {
+                return votes.isTrue(one);
+            }
+            case Quorum one -> {
+                return votes.isTrue(one);
+            }
+            case Proposed one -> {
+                return votes.isTrue(one);
+            }
+            case Reported one -> {
+                return votes.isTrue(one);
+            }
+            case BrokePromise one -> {
+                return votes.isTrue(one);
+            }
+            case SameBallot one -> {
+                return votes.isTrue(one);
+            }
+            case PassedOver one -> {
+                return votes.isTrue(one);
+            }
+            case Misplaced one -> {
+                return logs.isTrue(one);
+            }
+            case Committed one -> {
+                return logs.isTrue(one);
+            }
+            case Members one -> {
+                return logs.isTrue(one);
+            }
+            case Forgot one -> {
+                return logs.isTrue(one);
+            }
+            case Removed one -> {
+                return logs.isTrue(one);
+            }
+            case KeptConflictingEntry one -> {
+                return logs.isTrue(one);
+            }
+            case OutOfOrder one -> {
+                return logs.isTrue(one);
+            }
+            case Unready one -> {
+                return logs.isTrue(one);
+            }
+            case Restored one -> {
+                return logs.isTrue(one);
+            }
+            case Disagreed one -> {
+                return logs.isTrue(one);
+            }
+            case RuleBroken one -> {
+                BrokenRule broken = auditor.trace.aftermath().steps().broken().get(one.rule());
+                return broken != null
+                        && broken.atNanos() == one.atNanos()
+                        && (one.step().isEmpty() || one.step().equals(broken.step()));
+            }
+            default -> {}
         }
         throw new AssertionError("no check for " + claim.getClass());
     }

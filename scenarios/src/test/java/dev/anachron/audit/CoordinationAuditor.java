@@ -30,69 +30,82 @@ import java.util.stream.Stream;
 /** Checks the claims about locks, sessions and watches. */
 record CoordinationAuditor(Auditor auditor) {
     boolean isTrue(CoordinationClaim claim) {
-        if (claim instanceof CoordinationClaim.WrongRelease wrong) {
-            return auditor.happened(wrong.ended(), claim)
-                    && new LockAuditor(auditor)
-                            .foreignRelease(wrong.ended())
-                            .filter(request -> request.client().equals(wrong.client())
-                                    && ((Command.Release) request.command()).token()
-                                            == wrong.token())
-                            .isPresent();
-        } else if (claim instanceof CoordinationClaim.Forgotten forgotten) {
-            return wasForgotten(forgotten);
-        } else if (claim instanceof CoordinationClaim.EndedEarly early) {
-            return wasEarly(early, (Fact.SessionEnds) early.end().fact());
-        } else if (claim instanceof CoordinationClaim.Unlisted unlisted) {
-            List<Fact> then = facts().filter(one -> one.atNanos() == claim.atNanos()
-                            && one.node().equals(unlisted.client()))
-                    .map(Noted::fact)
-                    .toList();
-            return IntStream.range(1, then.size())
-                    .anyMatch(i -> then.get(i - 1) instanceof Fact.Informed news
-                            && news.isNews()
-                            && then.get(i) instanceof Fact.Lease);
-        } else if (claim instanceof CoordinationClaim.Connected connected) {
-            return auditor.trace
-                    .of(Delivered.class)
-                    .anyMatch(one -> one.atNanos() == claim.atNanos()
-                            && one.from().equals(connected.client())
-                            && one.to().equals(connected.server())
-                            && one.message() instanceof SessionMessage.Connect connect
-                            && connect.seen().position() == connected.seen());
-        } else if (claim instanceof CoordinationClaim.SecondNode second) {
-            return nodes(second.client(), second.parent(), claim.atNanos() - 1) == 1
-                    && nodes(second.client(), second.parent(), claim.atNanos()) > 1;
-        } else if (claim instanceof CoordinationClaim.NotDeleted left) {
-            Operation done = left.operation();
-            return done.ok()
-                    && done.returnedNanos() == claim.atNanos()
-                    && left.untilNanos() > claim.atNanos()
-                    && done.command() instanceof Command.Release release
-                    && nodes(done.client(), release.key(), left.untilNanos()) > 0
-                    && facts().noneMatch(one -> one.atNanos() <= left.untilNanos()
-                            && LockAuditor.ends(one, release.token()));
-        } else if (claim instanceof CoordinationClaim.SilentOwner silent) {
-            return queue(silent.parent(), claim.atNanos() - 1)
-                            .limit(1)
-                            .anyMatch(name -> name.startsWith(silent.client() + "-"))
-                    && facts().anyMatch(one -> one.atNanos() == claim.atNanos()
-                            && one.fact() instanceof Fact.SessionEnds end
-                            && Znodes.client(end.session()).equals(silent.client())
-                            && end.timeoutNanos() == silent.timeoutNanos());
-        } else if (claim instanceof CoordinationClaim.Fetched fetched) {
-            return auditor.happened(fetched.answer(), claim)
-                    && fetched.watch() == watches(fetched.answer());
-        } else if (claim instanceof CoordinationClaim.OldCopy old) {
-            return wasOld(old, old.operation());
-        } else if (claim instanceof CoordinationClaim.Herd herd) {
-            Collection<List<Noted>> byChange = facts().filter(
-                            one -> one.fact() instanceof Fact.Informed news && news.isNews())
-                    .collect(Collectors.groupingBy(Noted::fact))
-                    .values();
-            return byChange.stream().mapToLong(List::size).sum() == herd.total()
-                    && byChange.stream()
-                            .anyMatch(woken -> woken.size() == herd.most()
-                                    && woken.get(0).atNanos() == claim.atNanos());
+        switch (claim) {
+            case CoordinationClaim.WrongRelease wrong -> {
+                return auditor.happened(wrong.ended(), claim)
+                        && new LockAuditor(auditor)
+                                .foreignRelease(wrong.ended())
+                                .filter(request -> request.client().equals(wrong.client())
+                                        && ((Command.Release) request.command()).token()
+                                                == wrong.token())
+                                .isPresent();
+            }
+            case CoordinationClaim.Forgotten forgotten -> {
+                return wasForgotten(forgotten);
+            }
+            case CoordinationClaim.EndedEarly early -> {
+                return wasEarly(early, (Fact.SessionEnds) early.end().fact());
+            }
+            case CoordinationClaim.Unlisted unlisted -> {
+                List<Fact> then = facts().filter(one -> one.atNanos() == claim.atNanos()
+                                && one.node().equals(unlisted.client()))
+                        .map(Noted::fact)
+                        .toList();
+                return IntStream.range(1, then.size())
+                        .anyMatch(i -> then.get(i - 1) instanceof Fact.Informed news
+                                && news.isNews()
+                                && then.get(i) instanceof Fact.Lease);
+            }
+            case CoordinationClaim.Connected connected -> {
+                return auditor.trace
+                        .of(Delivered.class)
+                        .anyMatch(one -> one.atNanos() == claim.atNanos()
+                                && one.from().equals(connected.client())
+                                && one.to().equals(connected.server())
+                                && one.message() instanceof SessionMessage.Connect connect
+                                && connect.seen().position() == connected.seen());
+            }
+            case CoordinationClaim.SecondNode second -> {
+                return nodes(second.client(), second.parent(), claim.atNanos() - 1) == 1
+                        && nodes(second.client(), second.parent(), claim.atNanos()) > 1;
+            }
+            case CoordinationClaim.NotDeleted left -> {
+                Operation done = left.operation();
+                return done.ok()
+                        && done.returnedNanos() == claim.atNanos()
+                        && left.untilNanos() > claim.atNanos()
+                        && done.command() instanceof Command.Release release
+                        && nodes(done.client(), release.key(), left.untilNanos()) > 0
+                        && facts().noneMatch(one -> one.atNanos() <= left.untilNanos()
+                                && LockAuditor.ends(one, release.token()));
+            }
+            case CoordinationClaim.SilentOwner silent -> {
+                return queue(silent.parent(), claim.atNanos() - 1)
+                                .limit(1)
+                                .anyMatch(name -> name.startsWith(silent.client() + "-"))
+                        && facts().anyMatch(one -> one.atNanos() == claim.atNanos()
+                                && one.fact() instanceof Fact.SessionEnds end
+                                && Znodes.client(end.session()).equals(silent.client())
+                                && end.timeoutNanos() == silent.timeoutNanos());
+            }
+            case CoordinationClaim.Fetched fetched -> {
+                return auditor.happened(fetched.answer(), claim)
+                        && fetched.watch() == watches(fetched.answer());
+            }
+            case CoordinationClaim.OldCopy old -> {
+                return wasOld(old, old.operation());
+            }
+            case CoordinationClaim.Herd herd -> {
+                Collection<List<Noted>> byChange = facts().filter(
+                                one -> one.fact() instanceof Fact.Informed news && news.isNews())
+                        .collect(Collectors.groupingBy(Noted::fact))
+                        .values();
+                return byChange.stream().mapToLong(List::size).sum() == herd.total()
+                        && byChange.stream()
+                                .anyMatch(woken -> woken.size() == herd.most()
+                                        && woken.get(0).atNanos() == claim.atNanos());
+            }
+            default -> {}
         }
         throw new AssertionError("no check for " + claim.getClass());
     }

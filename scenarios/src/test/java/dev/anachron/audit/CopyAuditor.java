@@ -33,71 +33,92 @@ final class CopyAuditor {
     }
 
     boolean isTrue(ReplicationClaim claim) {
-        if (claim instanceof ReplicationClaim.OfVersions one) {
-            return new VersionAuditor(auditor, trace, holdings).isTrue(one);
-        } else if (claim instanceof ReplicationClaim.OfRequest one) {
-            return new RequestAuditor(trace, one.operation()).isTrue(one);
-        } else if (claim instanceof ReplicationClaim.Made made) {
-            return exists(made.change())
-                    && isAt(made.noted(), made)
-                    && place(made.noted()) == made.change().version().position();
-        } else if (claim instanceof ReplicationClaim.Holders holders) {
-            return exists(holders.change()) && areHolders(holders, after(claim));
-        } else if (claim instanceof ReplicationClaim.Lacked lacked) {
-            return exists(lacked.change())
-                    && acts(lacked.node(), claim)
-                    && around(claim)
-                            .anyMatch(then ->
-                                    !holdings.surelyHas(then.of(lacked.node()), lacked.change()));
-        } else if (claim instanceof ReplicationClaim.Unrepaired left) {
-            return exists(left.change()) && isUnrepaired(left);
-        } else if (claim instanceof ReplicationClaim.Behind behind) {
-            return exists(behind.change())
-                    && acts(behind.node(), claim)
-                    && around(claim).anyMatch(then -> isBehind(behind, then));
-        } else if (claim instanceof ReplicationClaim.ElectedWithout without) {
-            return exists(without.change()) && isElected(without);
-        } else if (claim instanceof ReplicationClaim.Gone gone) {
-            return exists(gone.change()) && losses.isGone(gone);
-        } else if (claim instanceof ReplicationClaim.Replaced replaced) {
-            return exists(replaced.change())
-                    && isNoted(replaced.by())
-                    && losses.isReplaced(replaced);
-        } else if (claim instanceof ReplicationClaim.InPlace other) {
-            return exists(other.change())
-                    && isAt(other.noted(), other)
-                    && other.noted().fact() instanceof Fact.Apply apply
-                    && apply.entry().position() == other.change().version().position()
-                    && (apply.command() == null
-                            || !apply.command().equals(other.change().command()));
-        } else if (claim instanceof ReplicationClaim.Older older) {
-            return isNoted(older.older()) && losses.isReceived(older);
-        } else if (claim instanceof ReplicationClaim.Merged merged) {
-            return losses.isMerged(merged);
-        } else if (claim instanceof ReplicationClaim.Unsaved unsaved) {
-            return losses.isUnsaved(unsaved);
-        } else if (claim instanceof ReplicationClaim.LedOn led) {
-            return ledOn(led);
-        } else if (claim instanceof ReplicationClaim.ClockError clock) {
-            return acts(clock.node(), claim)
-                    && clock.errorNanos()
-                            == holdings.clockErrorNanos(clock.node(), clock.atNanos());
-        } else if (claim instanceof ReplicationClaim.Rule rule) {
-            return trace.reasons().contains(rule.reason())
-                    && rule.reason().kind() == Reason.Kind.ACTS
-                    && rule.reason().atNanos() == rule.atNanos();
-        } else if (claim instanceof ReplicationClaim.Unflushed lost) {
-            return exists(lost.change())
-                    && !lost.nodes().isEmpty()
-                    && lost.nodes().stream().allMatch(node -> losses.isUnflushed(lost, node));
-        } else if (claim instanceof ReplicationClaim.Decided decided) {
-            Reason reason = decided.reason();
-            return trace.reasons().contains(reason)
-                    && reason.atNanos() == decided.atNanos()
-                    && trace.of(Delivered.class)
-                            .anyMatch(got -> got.number() == reason.cause()
-                                    && got.from().equals(reason.party())
-                                    && losses.mayDropAddition(got));
+        switch (claim) {
+            case ReplicationClaim.OfVersions one -> {
+                return new VersionAuditor(auditor, trace, holdings).isTrue(one);
+            }
+            case ReplicationClaim.OfRequest one -> {
+                return new RequestAuditor(trace, one.operation()).isTrue(one);
+            }
+            case ReplicationClaim.Made made -> {
+                return exists(made.change())
+                        && isAt(made.noted(), made)
+                        && place(made.noted()) == made.change().version().position();
+            }
+            case ReplicationClaim.Holders holders -> {
+                return exists(holders.change()) && areHolders(holders, after(claim));
+            }
+            case ReplicationClaim.Lacked lacked -> {
+                return exists(lacked.change())
+                        && acts(lacked.node(), claim)
+                        && around(claim)
+                                .anyMatch(then -> !holdings.surelyHas(
+                                        then.of(lacked.node()), lacked.change()));
+            }
+            case ReplicationClaim.Unrepaired left -> {
+                return exists(left.change()) && isUnrepaired(left);
+            }
+            case ReplicationClaim.Behind behind -> {
+                return exists(behind.change())
+                        && acts(behind.node(), claim)
+                        && around(claim).anyMatch(then -> isBehind(behind, then));
+            }
+            case ReplicationClaim.ElectedWithout without -> {
+                return exists(without.change()) && isElected(without);
+            }
+            case ReplicationClaim.Gone gone -> {
+                return exists(gone.change()) && losses.isGone(gone);
+            }
+            case ReplicationClaim.Replaced replaced -> {
+                return exists(replaced.change())
+                        && isNoted(replaced.by())
+                        && losses.isReplaced(replaced);
+            }
+            case ReplicationClaim.InPlace other -> {
+                return exists(other.change())
+                        && isAt(other.noted(), other)
+                        && other.noted().fact() instanceof Fact.Apply apply
+                        && apply.entry().position() == other.change().version().position()
+                        && (apply.command() == null
+                                || !apply.command().equals(other.change().command()));
+            }
+            case ReplicationClaim.Older older -> {
+                return isNoted(older.older()) && losses.isReceived(older);
+            }
+            case ReplicationClaim.Merged merged -> {
+                return losses.isMerged(merged);
+            }
+            case ReplicationClaim.Unsaved unsaved -> {
+                return losses.isUnsaved(unsaved);
+            }
+            case ReplicationClaim.LedOn led -> {
+                return ledOn(led);
+            }
+            case ReplicationClaim.ClockError clock -> {
+                return acts(clock.node(), claim)
+                        && clock.errorNanos()
+                                == holdings.clockErrorNanos(clock.node(), clock.atNanos());
+            }
+            case ReplicationClaim.Rule rule -> {
+                return trace.reasons().contains(rule.reason())
+                        && rule.reason().kind() == Reason.Kind.ACTS
+                        && rule.reason().atNanos() == rule.atNanos();
+            }
+            case ReplicationClaim.Unflushed lost -> {
+                return exists(lost.change())
+                        && !lost.nodes().isEmpty()
+                        && lost.nodes().stream().allMatch(node -> losses.isUnflushed(lost, node));
+            }
+            case ReplicationClaim.Decided decided -> {
+                Reason reason = decided.reason();
+                return trace.reasons().contains(reason)
+                        && reason.atNanos() == decided.atNanos()
+                        && trace.of(Delivered.class)
+                                .anyMatch(got -> got.number() == reason.cause()
+                                        && got.from().equals(reason.party())
+                                        && losses.mayDropAddition(got));
+            }
+            default -> {}
         }
         throw new AssertionError("no check for " + claim.getClass());
     }

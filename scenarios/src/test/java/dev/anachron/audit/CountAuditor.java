@@ -25,30 +25,38 @@ record CountAuditor(Auditor auditor) {
             Conclusion.Furthest.class);
 
     boolean isTrue(Claim claim) {
-        if (claim instanceof Conclusion.SharedLock shared) {
-            return wasShared(shared, (Command.Write) shared.operation().command());
-        } else if (claim instanceof Conclusion.Empty empty) {
-            return wasEmpty(empty, empty.operation());
-        } else if (claim instanceof Conclusion.Stormed stormed) {
-            return stormed.storm().equals(auditor.trace.aftermath().storm())
-                    && stormed.served()
-                            == operations()
-                                    .filter(one -> one.ok()
-                                            && one.invokedNanos()
-                                                    >= stormed.storm().fromNanos())
-                                    .count();
-        } else if (claim instanceof Conclusion.Stalest stalest) {
-            return stalest.atNanos() == stalest.operation().returnedNanos()
-                    && wasStalest(
-                            stalest, stalest.operation().invokedNanos() - stalest.staleNanos());
-        } else if (claim instanceof Conclusion.Furthest furthest) {
-            return furthest.atNanos() == furthest.operation().returnedNanos()
-                    && auditor.isInHistory(furthest.before())
-                    && furthest.before()
-                            .client()
-                            .owner()
-                            .equals(furthest.operation().client().owner())
-                    && furthest.before().returnedNanos() <= furthest.operation().invokedNanos();
+        switch (claim) {
+            case Conclusion.SharedLock shared -> {
+                return wasShared(shared, (Command.Write) shared.operation().command());
+            }
+            case Conclusion.Empty empty -> {
+                return wasEmpty(empty, empty.operation());
+            }
+            case Conclusion.Stormed stormed -> {
+                return stormed.storm().equals(auditor.trace.aftermath().storm())
+                        && stormed.served()
+                                == operations()
+                                        .filter(one -> one.ok()
+                                                && one.invokedNanos()
+                                                        >= stormed.storm().fromNanos())
+                                        .count();
+            }
+            case Conclusion.Stalest stalest -> {
+                return stalest.atNanos() == stalest.operation().returnedNanos()
+                        && wasStalest(
+                                stalest, stalest.operation().invokedNanos() - stalest.staleNanos());
+            }
+            case Conclusion.Furthest furthest -> {
+                return furthest.atNanos() == furthest.operation().returnedNanos()
+                        && auditor.isInHistory(furthest.before())
+                        && furthest.before()
+                                .client()
+                                .owner()
+                                .equals(furthest.operation().client().owner())
+                        && furthest.before().returnedNanos()
+                                <= furthest.operation().invokedNanos();
+            }
+            default -> {}
         }
         throw new AssertionError("no check for " + claim.getClass());
     }

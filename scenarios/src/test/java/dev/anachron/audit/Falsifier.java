@@ -31,33 +31,50 @@ final class Falsifier {
     }
 
     private static Stream<?> others(@Nullable Object value, int depth) {
-        if (value instanceof Long number) {
-            return Stream.of(number + FAR, number - FAR, number / 2);
-        } else if (value instanceof Integer number) {
-            return Stream.of(number + 1_000, number - 1);
-        } else if (value instanceof Double number) {
-            return Stream.of(2 * number + 1);
-        } else if (value instanceof Boolean flag) {
-            return Stream.of(!flag);
-        } else if (value instanceof String text) {
-            return Stream.of("not " + text);
-        } else if (value instanceof NodeId) {
-            return Stream.of("stranger", "n1", "n2", "n3").map(NodeId::new);
-        } else if (value instanceof Value) {
-            return Stream.of(Value.of(FAR));
-        } else if (value instanceof Shards) {
-            return Stream.of(Trace.NONE.shards());
-        } else if (value instanceof Enum<?> constant) {
-            return Stream.of(constant.getDeclaringClass().getEnumConstants());
-        } else if (value instanceof List<?> list && !list.isEmpty()) {
-            return others(list.get(0), depth)
-                    .map(first -> Stream.concat(Stream.of(first), list.stream().skip(1))
-                            .toList());
-        } else if (value instanceof Map<?, ?>) {
-            return Stream.of(new TreeMap<>());
-        } else if (value instanceof Record whole && depth > 0) {
-            return Stream.of(whole.getClass().getRecordComponents())
-                    .flatMap(part -> changed(whole, part, depth - 1));
+        switch (value) {
+            case Long number -> {
+                return Stream.of(number + FAR, number - FAR, number / 2);
+            }
+            case Integer number -> {
+                return Stream.of(number + 1_000, number - 1);
+            }
+            case Double number -> {
+                return Stream.of(2 * number + 1);
+            }
+            case Boolean flag -> {
+                return Stream.of(!flag);
+            }
+            case String text -> {
+                return Stream.of("not " + text);
+            }
+            case NodeId _ -> {
+                return Stream.of("stranger", "n1", "n2", "n3").map(NodeId::new);
+            }
+            case Value _ -> {
+                return Stream.of(Value.of(FAR));
+            }
+            case Shards _ -> {
+                return Stream.of(Trace.NONE.shards());
+            }
+            case Enum<?> constant -> {
+                return Stream.of(constant.getDeclaringClass().getEnumConstants());
+            }
+            case List<?> list
+            when !list.isEmpty() -> {
+                return others(list.get(0), depth)
+                        .map(first -> Stream.concat(
+                                        Stream.of(first), list.stream().skip(1))
+                                .toList());
+            }
+            case Map<?, ?> _ -> {
+                return Stream.of(new TreeMap<>());
+            }
+            case Record whole
+            when depth > 0 -> {
+                return Stream.of(whole.getClass().getRecordComponents())
+                        .flatMap(part -> changed(whole, part, depth - 1));
+            }
+            default -> {}
         }
         return Stream.empty();
     }

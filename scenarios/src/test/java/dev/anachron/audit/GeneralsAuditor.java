@@ -16,27 +16,32 @@ import java.util.List;
 /** Checks the claims about oral messages. */
 record GeneralsAuditor(Auditor auditor) {
     boolean isTrue(GeneralsClaim claim) {
-        if (claim instanceof GeneralsClaim.Passed passed) {
-            return wasPassed(passed);
-        } else if (claim instanceof GeneralsClaim.Traitors some) {
-            return some.generals() == auditor.run.shard().nodes().size()
-                    && 3 * some.count() >= some.generals()
-                    && some.count() < some.generals()
-                    && some.count()
-                            <= Math.max(
-                                    auditor.trace.aftermath().liars().size(),
-                                    some.generals()
-                                            - auditor.trace
-                                                    .of(Noted.class)
-                                                    .filter(one ->
-                                                            one.fact() instanceof Fact.Chosen)
-                                                    .map(Noted::node)
-                                                    .distinct()
-                                                    .count());
-        } else if (claim instanceof GeneralsClaim.Decided decided) {
-            return wasDecided(
-                    decided,
-                    ((Fact.Chosen) decided.decision().fact()).proposal().position());
+        switch (claim) {
+            case GeneralsClaim.Passed passed -> {
+                return wasPassed(passed);
+            }
+            case GeneralsClaim.Traitors some -> {
+                return some.generals() == auditor.run.shard().nodes().size()
+                        && 3 * some.count() >= some.generals()
+                        && some.count() < some.generals()
+                        && some.count()
+                                <= Math.max(
+                                        auditor.trace.aftermath().liars().size(),
+                                        some.generals()
+                                                - auditor.trace
+                                                        .of(Noted.class)
+                                                        .filter(one ->
+                                                                one.fact() instanceof Fact.Chosen)
+                                                        .map(Noted::node)
+                                                        .distinct()
+                                                        .count());
+            }
+            case GeneralsClaim.Decided decided -> {
+                return wasDecided(
+                        decided,
+                        ((Fact.Chosen) decided.decision().fact()).proposal().position());
+            }
+            default -> {}
         }
         throw new AssertionError("no check for " + claim.getClass());
     }

@@ -15,26 +15,34 @@ import org.jspecify.annotations.Nullable;
 /** Checks the steps about holders of locks and clients of a coordination service. */
 record LockAuditor(Auditor auditor) {
     boolean isTrue(EventClaim step) {
-        if (step instanceof EventClaim.Taken taken) {
-            return auditor.happened(taken.noted(), step)
-                    && auditor.run.history().operations().stream()
-                            .anyMatch(one -> one.client().equals(taken.client())
-                                    && one.command().equals(write(taken.noted())));
-        } else if (step instanceof EventClaim.SentUnderLock sent) {
-            return wasSent(sent, (Command.Write) sent.operation().command());
-        } else if (step instanceof EventClaim.TakenLate late) {
-            return wasTaken(late, (Command.Write) late.operation().command());
-        } else if (step instanceof EventClaim.Holder holder) {
-            return held(holder, (Fact.Lease) holder.noted().fact());
-        } else if (step instanceof EventClaim.Informed informed) {
-            Delivered answer = Ledger.before(auditor.trace, informed.noted())
-                    .of(informed.noted().node())
-                    .heard;
-            return auditor.happened(informed.noted(), step)
-                    && answer != null
-                    && answer.from().equals(informed.server());
-        } else if (step instanceof EventClaim.Woken woken) {
-            return wereWoken(woken);
+        switch (step) {
+            case EventClaim.Taken taken -> {
+                return auditor.happened(taken.noted(), step)
+                        && auditor.run.history().operations().stream()
+                                .anyMatch(one -> one.client().equals(taken.client())
+                                        && one.command().equals(write(taken.noted())));
+            }
+            case EventClaim.SentUnderLock sent -> {
+                return wasSent(sent, (Command.Write) sent.operation().command());
+            }
+            case EventClaim.TakenLate late -> {
+                return wasTaken(late, (Command.Write) late.operation().command());
+            }
+            case EventClaim.Holder holder -> {
+                return held(holder, (Fact.Lease) holder.noted().fact());
+            }
+            case EventClaim.Informed informed -> {
+                Delivered answer = Ledger.before(auditor.trace, informed.noted())
+                        .of(informed.noted().node())
+                        .heard;
+                return auditor.happened(informed.noted(), step)
+                        && answer != null
+                        && answer.from().equals(informed.server());
+            }
+            case EventClaim.Woken woken -> {
+                return wereWoken(woken);
+            }
+            default -> {}
         }
         throw new AssertionError("no check for " + step.getClass());
     }

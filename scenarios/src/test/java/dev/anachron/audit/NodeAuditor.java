@@ -23,55 +23,68 @@ import java.util.stream.IntStream;
 record NodeAuditor(Auditor auditor) {
     boolean isTrue(NodeClaim claim) {
         Trace trace = auditor.trace;
-        if (claim instanceof NodeClaim.Misordered events) {
-            return wereMisordered(events, events.first(), events.second());
-        } else if (claim instanceof NodeClaim.Loop loop) {
-            return isLoop(loop, loop.inputs());
-        } else if (claim instanceof NodeClaim.Threw threw) {
-            return trace.aftermath().exceptions().contains(threw.exception())
-                    && claim.atNanos() == threw.exception().atNanos();
-        } else if (claim instanceof NodeClaim.Refusal refusal) {
-            return trace.reasons().contains(refusal.reason())
-                    && refusal.reason().kind() == Reason.Kind.REFUSES
-                    && claim.atNanos() == refusal.reason().atNanos();
-        } else if (claim instanceof NodeClaim.Unreached unreached) {
-            return auditor.isInHistory(unreached.earlier())
-                    && claim.atNanos() == unreached.operation().returnedNanos()
-                    && trace.of(Delivered.class)
-                            .noneMatch(one -> one.to()
-                                            .equals(unreached.operation().servedBy())
-                                    && auditor.run.shard().nodes().contains(one.from())
-                                    && one.atNanos() >= unreached.earlier().invokedNanos()
-                                    && one.atNanos() <= claim.atNanos());
-        } else if (claim instanceof NodeClaim.Unread unread) {
-            return auditor.isInHistory(unread.other())
-                    && claim.atNanos() == unread.operation().invokedNanos()
-                    && unread.other().command() instanceof Command.Write other
-                    && auditor.run
-                            .history()
-                            .reads()
-                            .filter(read -> read.client()
-                                            .owner()
-                                            .equals(unread.operation().client().owner())
-                                    && read.precedes(unread.operation()))
-                            .noneMatch(read -> read.value().equals(other.value()));
-        } else if (claim instanceof NodeClaim.SameId same) {
-            return auditor.isInHistory(same.earlier())
-                    && !same.earlier().equals(same.operation())
-                    && same.earlier().value().equals(same.operation().value())
-                    && claim.atNanos()
-                            == Math.max(
-                                    same.earlier().returnedNanos(),
-                                    same.operation().returnedNanos());
-        } else if (claim instanceof NodeClaim.Lagging lagging) {
-            return claim.atNanos() == trace.endNanos() && lagged(lagging);
-        } else if (claim instanceof NodeClaim.Traffic traffic) {
-            return claim.atNanos() == trace.endNanos()
-                    && traffic.total() == trace.of(Sent.class).count()
-                    && traffic.count()
-                            == trace.of(Sent.class)
-                                    .filter(one -> one.message().type().equals(traffic.type()))
-                                    .count();
+        switch (claim) {
+            case NodeClaim.Misordered events -> {
+                return wereMisordered(events, events.first(), events.second());
+            }
+            case NodeClaim.Loop loop -> {
+                return isLoop(loop, loop.inputs());
+            }
+            case NodeClaim.Threw threw -> {
+                return trace.aftermath().exceptions().contains(threw.exception())
+                        && claim.atNanos() == threw.exception().atNanos();
+            }
+            case NodeClaim.Refusal refusal -> {
+                return trace.reasons().contains(refusal.reason())
+                        && refusal.reason().kind() == Reason.Kind.REFUSES
+                        && claim.atNanos() == refusal.reason().atNanos();
+            }
+            case NodeClaim.Unreached unreached -> {
+                return auditor.isInHistory(unreached.earlier())
+                        && claim.atNanos() == unreached.operation().returnedNanos()
+                        && trace.of(Delivered.class)
+                                .noneMatch(one -> one.to()
+                                                .equals(unreached.operation().servedBy())
+                                        && auditor.run.shard().nodes().contains(one.from())
+                                        && one.atNanos() >= unreached.earlier().invokedNanos()
+                                        && one.atNanos() <= claim.atNanos());
+            }
+            case NodeClaim.Unread unread -> {
+                return auditor.isInHistory(unread.other())
+                        && claim.atNanos() == unread.operation().invokedNanos()
+                        && unread.other().command() instanceof Command.Write other
+                        && auditor.run
+                                .history()
+                                .reads()
+                                .filter(read -> read.client()
+                                                .owner()
+                                                .equals(unread.operation()
+                                                        .client()
+                                                        .owner())
+                                        && read.precedes(unread.operation()))
+                                .noneMatch(read -> read.value().equals(other.value()));
+            }
+            case NodeClaim.SameId same -> {
+                return auditor.isInHistory(same.earlier())
+                        && !same.earlier().equals(same.operation())
+                        && same.earlier().value().equals(same.operation().value())
+                        && claim.atNanos()
+                                == Math.max(
+                                        same.earlier().returnedNanos(),
+                                        same.operation().returnedNanos());
+            }
+            case NodeClaim.Lagging lagging -> {
+                return claim.atNanos() == trace.endNanos() && lagged(lagging);
+            }
+            case NodeClaim.Traffic traffic -> {
+                return claim.atNanos() == trace.endNanos()
+                        && traffic.total() == trace.of(Sent.class).count()
+                        && traffic.count()
+                                == trace.of(Sent.class)
+                                        .filter(one -> one.message().type().equals(traffic.type()))
+                                        .count();
+            }
+            default -> {}
         }
         throw new AssertionError("no check for " + claim.getClass());
     }

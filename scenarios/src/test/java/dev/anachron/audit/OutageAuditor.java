@@ -26,58 +26,70 @@ import java.util.stream.Stream;
 record OutageAuditor(Auditor auditor) {
 
     boolean isTrue(OutageClaim claim) {
-        if (claim instanceof OutageClaim.Outage outage) {
-            return gotNoAnswer(outage) && outage.refused() == wasRefused(outage);
-
-        } else if (claim instanceof RollCall call) {
-            return new RollCallAuditor(auditor, call).isTrue();
-        } else if (claim instanceof OutageClaim.TimeSpent spent) {
-            return spent.atNanos() == spent.operation().returnedNanos()
-                    && spent.parts().stream().mapToLong(Part::nanos).sum()
-                            == spent.operation().latencyNanos();
-        } else if (claim instanceof OutageClaim.Outlasted wait) {
-            Operation request = wait.operation();
-            return auditor.run.history().operations().contains(request)
-                    && wait.atNanos() == Math.min(request.returnedNanos(), auditor.run.endNanos());
-        } else if (claim instanceof OutageClaim.TimedOut late) {
-            return timers(late.node(), late.atNanos())
-                    .anyMatch(fired -> auditor.trace
-                            .of(Delivered.class)
-                            .anyMatch(one -> one.number() == fired.cause()
-                                    && one.atNanos() == late.atNanos() - late.nanos()));
-        } else if (claim instanceof OutageClaim.Candidacies bids) {
-            List<Noted> all = between(Noted.class, bids.atNanos() - 1, bids.untilNanos())
-                    .filter(one -> one.fact() instanceof Fact.Role role
-                            && role.stands()
-                            && role.kind() != RoleKind.PRE_CANDIDATE
-                            && role.kind() != RoleKind.LOOKING
-                            && (role.kind() == RoleKind.PROPOSER) == bids.proposers())
-                    .toList();
-            return all.stream().map(Noted::node).toList().containsAll(bids.nodes())
-                    && all.size() >= bids.count();
-        } else if (claim instanceof OutageClaim.HeartbeatsWentOn beats) {
-            return leads(beats.leader(), beats.atNanos())
-                    && leads(beats.leader(), beats.untilNanos() - 1)
-                    && beats.followers().stream().allMatch(node -> followed(node, beats));
-        } else if (claim instanceof OutageClaim.Unheard silence) {
-            return wasUnheard(silence);
-        } else if (claim instanceof OutageClaim.SteppedDown end) {
-            return auditor.happened(end.role(), claim)
-                    && auditor.isInTrace(end.input())
-                    && end.role().cause() == end.input().number()
-                    && auditor.before(end.role(), Noted.class)
-                            .filter(one -> one.node().equals(end.role().node())
-                                    && one.fact() instanceof Fact.Role)
-                            .reduce((one, later) -> later)
-                            .filter(one -> Roles.leads(one.fact()))
-                            .isPresent();
-        } else if (claim instanceof OutageClaim.Elections all) {
-            return areWithin(all.stretches(), 0, all.atNanos())
-                    && all.shard().equals(auditor.run.shard().name())
-                    && all.count()
-                            == between(Noted.class, all.fromNanos() - 1, all.atNanos() + 1)
-                                    .filter(one -> Roles.leads(one.fact()))
-                                    .count();
+        switch (claim) {
+            case OutageClaim.Outage outage -> {
+                return gotNoAnswer(outage) && outage.refused() == wasRefused(outage);
+            }
+            case RollCall call -> {
+                return new RollCallAuditor(auditor, call).isTrue();
+            }
+            case OutageClaim.TimeSpent spent -> {
+                return spent.atNanos() == spent.operation().returnedNanos()
+                        && spent.parts().stream().mapToLong(Part::nanos).sum()
+                                == spent.operation().latencyNanos();
+            }
+            case OutageClaim.Outlasted wait -> {
+                Operation request = wait.operation();
+                return auditor.run.history().operations().contains(request)
+                        && wait.atNanos()
+                                == Math.min(request.returnedNanos(), auditor.run.endNanos());
+            }
+            case OutageClaim.TimedOut late -> {
+                return timers(late.node(), late.atNanos())
+                        .anyMatch(fired -> auditor.trace
+                                .of(Delivered.class)
+                                .anyMatch(one -> one.number() == fired.cause()
+                                        && one.atNanos() == late.atNanos() - late.nanos()));
+            }
+            case OutageClaim.Candidacies bids -> {
+                List<Noted> all = between(Noted.class, bids.atNanos() - 1, bids.untilNanos())
+                        .filter(one -> one.fact() instanceof Fact.Role role
+                                && role.stands()
+                                && role.kind() != RoleKind.PRE_CANDIDATE
+                                && role.kind() != RoleKind.LOOKING
+                                && (role.kind() == RoleKind.PROPOSER) == bids.proposers())
+                        .toList();
+                return all.stream().map(Noted::node).toList().containsAll(bids.nodes())
+                        && all.size() >= bids.count();
+            }
+            case OutageClaim.HeartbeatsWentOn beats -> {
+                return leads(beats.leader(), beats.atNanos())
+                        && leads(beats.leader(), beats.untilNanos() - 1)
+                        && beats.followers().stream().allMatch(node -> followed(node, beats));
+            }
+            case OutageClaim.Unheard silence -> {
+                return wasUnheard(silence);
+            }
+            case OutageClaim.SteppedDown end -> {
+                return auditor.happened(end.role(), claim)
+                        && auditor.isInTrace(end.input())
+                        && end.role().cause() == end.input().number()
+                        && auditor.before(end.role(), Noted.class)
+                                .filter(one -> one.node().equals(end.role().node())
+                                        && one.fact() instanceof Fact.Role)
+                                .reduce((one, later) -> later)
+                                .filter(one -> Roles.leads(one.fact()))
+                                .isPresent();
+            }
+            case OutageClaim.Elections all -> {
+                return areWithin(all.stretches(), 0, all.atNanos())
+                        && all.shard().equals(auditor.run.shard().name())
+                        && all.count()
+                                == between(Noted.class, all.fromNanos() - 1, all.atNanos() + 1)
+                                        .filter(one -> Roles.leads(one.fact()))
+                                        .count();
+            }
+            default -> {}
         }
         throw new AssertionError("no check for " + claim.getClass());
     }

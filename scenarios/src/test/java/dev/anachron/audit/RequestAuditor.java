@@ -27,49 +27,56 @@ import java.util.stream.Stream;
 record RequestAuditor(Trace trace, Operation operation) {
 
     boolean isTrue(ReplicationClaim.OfRequest claim) {
-        if (claim instanceof ReplicationClaim.Executed executed) {
-            List<Version> versions = versions(executed.atNanos());
-            return executed.again() == (versions.indexOf(executed.version()) > 0)
-                    && trace.events().stream()
-                            .anyMatch(event -> event.atNanos() == executed.atNanos()
-                                    && event.place().equals(executed.node().name())
-                                    && version(event).equals(executed.version()))
-                    && versions.contains(executed.version());
-        } else if (claim instanceof ReplicationClaim.Retried retried) {
-            return retried.atNanos() <= operation.returnedNanos()
-                    && requests()
-                            .skip(1)
-                            .anyMatch(sent -> sent.atNanos() == retried.atNanos()
-                                    && sent.to().equals(retried.node()));
-        } else if (claim instanceof ReplicationClaim.GaveUp) {
-            return operation.outcome() == Outcome.INFO
-                    && claim.atNanos() == operation.returnedNanos();
-        } else if (claim instanceof ReplicationClaim.Believed believed) {
-            Stream<TraceEvent> before = trace.events().stream()
-                    .takeWhile(event -> !(event instanceof TraceEvent.Completed end
-                            && end.operation() == operation.id()));
-            return claim.atNanos() == operation.returnedNanos()
-                    && trace.aftermath().liars().containsAll(believed.nodes())
-                    && answers(before, operation.value())
-                            .map(Delivered::from)
-                            .distinct()
-                            .sorted()
-                            .toList()
-                            .equals(believed.nodes());
-        } else if (claim instanceof ReplicationClaim.Contradicted late) {
-            List<Delivered> honest = answers(trace.events().stream(), late.value())
-                    .filter(got -> got.atNanos() >= operation.returnedNanos()
-                            && !trace.aftermath().liars().contains(got.from()))
-                    .toList();
-            return !honest.isEmpty()
-                    && honest.get(0).atNanos() == late.atNanos()
-                    && !late.value().equals(operation.value())
-                    && honest.stream()
-                            .map(Delivered::from)
-                            .distinct()
-                            .sorted()
-                            .toList()
-                            .equals(late.nodes());
+        switch (claim) {
+            case ReplicationClaim.Executed executed -> {
+                List<Version> versions = versions(executed.atNanos());
+                return executed.again() == (versions.indexOf(executed.version()) > 0)
+                        && trace.events().stream()
+                                .anyMatch(event -> event.atNanos() == executed.atNanos()
+                                        && event.place().equals(executed.node().name())
+                                        && version(event).equals(executed.version()))
+                        && versions.contains(executed.version());
+            }
+            case ReplicationClaim.Retried retried -> {
+                return retried.atNanos() <= operation.returnedNanos()
+                        && requests()
+                                .skip(1)
+                                .anyMatch(sent -> sent.atNanos() == retried.atNanos()
+                                        && sent.to().equals(retried.node()));
+            }
+            case ReplicationClaim.GaveUp _ -> {
+                return operation.outcome() == Outcome.INFO
+                        && claim.atNanos() == operation.returnedNanos();
+            }
+            case ReplicationClaim.Believed believed -> {
+                Stream<TraceEvent> before = trace.events().stream()
+                        .takeWhile(event -> !(event instanceof TraceEvent.Completed end
+                                && end.operation() == operation.id()));
+                return claim.atNanos() == operation.returnedNanos()
+                        && trace.aftermath().liars().containsAll(believed.nodes())
+                        && answers(before, operation.value())
+                                .map(Delivered::from)
+                                .distinct()
+                                .sorted()
+                                .toList()
+                                .equals(believed.nodes());
+            }
+            case ReplicationClaim.Contradicted late -> {
+                List<Delivered> honest = answers(trace.events().stream(), late.value())
+                        .filter(got -> got.atNanos() >= operation.returnedNanos()
+                                && !trace.aftermath().liars().contains(got.from()))
+                        .toList();
+                return !honest.isEmpty()
+                        && honest.get(0).atNanos() == late.atNanos()
+                        && !late.value().equals(operation.value())
+                        && honest.stream()
+                                .map(Delivered::from)
+                                .distinct()
+                                .sorted()
+                                .toList()
+                                .equals(late.nodes());
+            }
+            default -> {}
         }
         throw new AssertionError("no check for " + claim.getClass());
     }

@@ -33,44 +33,58 @@ final class StepAuditor {
     }
 
     boolean isTrue(EventClaim step) {
-        if (step instanceof EventClaim.Fault fault) {
-            return auditor.happened(fault.event(), step);
-        } else if (step instanceof EventClaim.Processes all) {
-            return !all.nodes().isEmpty()
-                    && all.nodes().stream()
-                            .allMatch(node -> trace.of(ProcessChanged.class)
-                                    .anyMatch(one -> one.node().equals(node)
-                                            && one.atNanos() == all.atNanos()
-                                            && one.change() == all.change()
-                                            && one.fault() == all.fault()));
-        } else if (step instanceof EventClaim.Clock clock) {
-            return auditor.happened(clock.clock(), step);
-        } else if (step instanceof EventClaim.Stated stated) {
-            return auditor.happened(stated.noted(), step)
-                    && new LockAuditor(auditor).foreignRelease(stated.noted()).isEmpty();
-        } else if (step instanceof EventClaim.Led led) {
-            return hadLed(led);
-        } else if (step instanceof EventClaim.Unaware unaware) {
-            return wasUnaware(unaware);
-        } else if (step instanceof EventClaim.Disturbed disturbed) {
-            Delivered message = disturbed.message();
-            return auditor.happened(message, step)
-                    && trace.of(Sent.class)
-                            .anyMatch(sent -> sent.id() == message.id()
-                                    && sent.atNanos() == disturbed.sentNanos())
-                    && (message.disturbance() != null || message.arrivedNanos() < message.atNanos())
-                    && (disturbed.next() == null || cameFirst(message, disturbed.next()));
-        } else if (step instanceof EventClaim.Outdated old) {
-            return auditor.happened(old.message(), step)
-                    && old.epoch() < old.own().epoch()
-                    && old.own()
-                            .equals(Ledger.before(trace, old.message())
-                                    .of(old.message().to())
-                                    .role)
-                    && DescriptionSearch.saysNumber(
-                            old.message().message(), old.own().era(), old.epoch())
-                    && trace.events().stream()
-                            .anyMatch(effect -> effect.cause() == old.message().number());
+        switch (step) {
+            case EventClaim.Fault fault -> {
+                return auditor.happened(fault.event(), step);
+            }
+            case EventClaim.Processes all -> {
+                return !all.nodes().isEmpty()
+                        && all.nodes().stream()
+                                .allMatch(node -> trace.of(ProcessChanged.class)
+                                        .anyMatch(one -> one.node().equals(node)
+                                                && one.atNanos() == all.atNanos()
+                                                && one.change() == all.change()
+                                                && one.fault() == all.fault()));
+            }
+            case EventClaim.Clock clock -> {
+                return auditor.happened(clock.clock(), step);
+            }
+            case EventClaim.Stated stated -> {
+                return auditor.happened(stated.noted(), step)
+                        && new LockAuditor(auditor)
+                                .foreignRelease(stated.noted())
+                                .isEmpty();
+            }
+            case EventClaim.Led led -> {
+                return hadLed(led);
+            }
+            case EventClaim.Unaware unaware -> {
+                return wasUnaware(unaware);
+            }
+            case EventClaim.Disturbed disturbed -> {
+                Delivered message = disturbed.message();
+                return auditor.happened(message, step)
+                        && trace.of(Sent.class)
+                                .anyMatch(sent -> sent.id() == message.id()
+                                        && sent.atNanos() == disturbed.sentNanos())
+                        && (message.disturbance() != null
+                                || message.arrivedNanos() < message.atNanos())
+                        && (disturbed.next() == null || cameFirst(message, disturbed.next()));
+            }
+            case EventClaim.Outdated old -> {
+                return auditor.happened(old.message(), step)
+                        && old.epoch() < old.own().epoch()
+                        && old.own()
+                                .equals(Ledger.before(trace, old.message())
+                                        .of(old.message().to())
+                                        .role)
+                        && DescriptionSearch.saysNumber(
+                                old.message().message(), old.own().era(), old.epoch())
+                        && trace.events().stream()
+                                .anyMatch(effect ->
+                                        effect.cause() == old.message().number());
+            }
+            default -> {}
         }
         return step instanceof Claim.OfOperation one
                 ? isTrue(step, one.operation())
@@ -79,38 +93,47 @@ final class StepAuditor {
 
     private boolean isTrue(EventClaim step, Operation operation) {
         boolean returned = operation.ok() && step.atNanos() == operation.returnedNanos();
-        if (step instanceof EventClaim.Acknowledged) {
-            return returned && !operation.isRead();
-        } else if (step instanceof EventClaim.Completed done) {
-            return returned
-                    && done.server().equals(operation.servedBy())
-                    && done.number() == number(operation);
-        } else if (step instanceof EventClaim.Seen seen) {
-            return returned
-                    && operation.isRead()
-                    && isItem(seen.item())
-                    && seen.sources().stream().allMatch(one -> gave(one, operation));
-        } else if (step instanceof EventClaim.Asked asked) {
-            return asked.server() == null
-                    ? asked.atNanos() == operation.invokedNanos()
-                    : isDuring(asked.atNanos(), operation)
-                            && trace.of(Sent.class)
-                                    .anyMatch(sent -> sent.atNanos() == asked.atNanos()
-                                            && sent.from().equals(operation.client())
-                                            && sent.to().equals(asked.server()));
-        } else if (step instanceof EventClaim.Answered answered) {
-            return wasAnswered(answered, operation);
-        } else if (step instanceof EventClaim.ForeignMarker marker) {
-            return wasForeign(marker, operation);
-        } else if (step instanceof EventClaim.Belated belated) {
-            return returned
-                    && auditor.isInHistory(belated.newer())
-                    && belated.newer()
-                            .command()
-                            .key()
-                            .equals(operation.command().key())
-                    && belated.newer().version().precedes(operation.version())
-                    && operation.invokedNanos() < belated.newer().invokedNanos();
+        switch (step) {
+            case EventClaim.Acknowledged _ -> {
+                return returned && !operation.isRead();
+            }
+            case EventClaim.Completed done -> {
+                return returned
+                        && done.server().equals(operation.servedBy())
+                        && done.number() == number(operation);
+            }
+            case EventClaim.Seen seen -> {
+                return returned
+                        && operation.isRead()
+                        && isItem(seen.item())
+                        && seen.sources().stream().allMatch(one -> gave(one, operation));
+            }
+            case EventClaim.Asked asked -> {
+                return asked.server() == null
+                        ? asked.atNanos() == operation.invokedNanos()
+                        : isDuring(asked.atNanos(), operation)
+                                && trace.of(Sent.class)
+                                        .anyMatch(sent -> sent.atNanos() == asked.atNanos()
+                                                && sent.from().equals(operation.client())
+                                                && sent.to().equals(asked.server()));
+            }
+            case EventClaim.Answered answered -> {
+                return wasAnswered(answered, operation);
+            }
+            case EventClaim.ForeignMarker marker -> {
+                return wasForeign(marker, operation);
+            }
+            case EventClaim.Belated belated -> {
+                return returned
+                        && auditor.isInHistory(belated.newer())
+                        && belated.newer()
+                                .command()
+                                .key()
+                                .equals(operation.command().key())
+                        && belated.newer().version().precedes(operation.version())
+                        && operation.invokedNanos() < belated.newer().invokedNanos();
+            }
+            default -> {}
         }
         return new LockAuditor(auditor).isTrue(step);
     }

@@ -71,46 +71,67 @@ final class TransactionAuditor {
 
     boolean isTrue(TransactionClaim claim) {
         AnomalyAuditor anomalies = new AnomalyAuditor(journal);
-        if (claim instanceof TransactionClaim.OfTransaction one
-                && !one.who().equals(journal.named(one.operation()))) {
-            return false;
-        } else if (claim instanceof TransactionStepClaim one) {
-            return journal.isTrue(one);
-        } else if (claim instanceof Reported one) {
-            return one.noted().fact() instanceof Fact.Progress step
-                    && journal.facts(one.who(), step.stage()).anyMatch(one.noted()::equals);
-        } else if (claim instanceof NoSerialOrder one) {
-            return anomalies.isTrue(one);
-        } else if (claim instanceof Missed one) {
-            return anomalies.isTrue(one);
-        } else if (claim instanceof SkewedSnapshot one) {
-            return anomalies.isTrue(one);
-        } else if (claim instanceof SplitSnapshot one) {
-            return anomalies.isTrue(one);
-        } else if (claim instanceof Unchecked one) {
-            return anomalies.isTrue(one);
-        } else if (claim instanceof DirtyRead one) {
-            return anomalies.isTrue(one);
-        } else if (claim instanceof Retried one) {
-            return retried(one);
-        } else if (claim instanceof GaveUp one) {
-            return gaveUp(one);
-        } else if (claim instanceof Undelivered one) {
-            return undelivered(one);
-        } else if (claim instanceof Forgotten one) {
-            return forgotten(one);
-        } else if (claim instanceof CommittedTwice one) {
-            return committedTwice(one);
-        } else if (claim instanceof Unvoted one) {
-            return unvoted(one);
-        } else if (claim instanceof Deadlock one) {
-            return deadlock(one);
-        } else if (claim instanceof Blocked one) {
-            return blocked(one);
-        } else if (claim instanceof OwnWait one) {
-            return ownWait(one);
-        } else if (claim instanceof AbortCount one) {
-            return abortCount(one);
+        switch (claim) {
+            case TransactionClaim.OfTransaction one
+            when !one.who().equals(journal.named(one.operation())) -> {
+                return false;
+            }
+            case TransactionStepClaim one -> {
+                return journal.isTrue(one);
+            }
+            case Reported one -> {
+                return one.noted().fact() instanceof Fact.Progress step
+                        && journal.facts(one.who(), step.stage()).anyMatch(one.noted()::equals);
+            }
+            case NoSerialOrder one -> {
+                return anomalies.isTrue(one);
+            }
+            case Missed one -> {
+                return anomalies.isTrue(one);
+            }
+            case SkewedSnapshot one -> {
+                return anomalies.isTrue(one);
+            }
+            case SplitSnapshot one -> {
+                return anomalies.isTrue(one);
+            }
+            case Unchecked one -> {
+                return anomalies.isTrue(one);
+            }
+            case DirtyRead one -> {
+                return anomalies.isTrue(one);
+            }
+            case Retried one -> {
+                return retried(one);
+            }
+            case GaveUp one -> {
+                return gaveUp(one);
+            }
+            case Undelivered one -> {
+                return undelivered(one);
+            }
+            case Forgotten one -> {
+                return forgotten(one);
+            }
+            case CommittedTwice one -> {
+                return committedTwice(one);
+            }
+            case Unvoted one -> {
+                return unvoted(one);
+            }
+            case Deadlock one -> {
+                return deadlock(one);
+            }
+            case Blocked one -> {
+                return blocked(one);
+            }
+            case OwnWait one -> {
+                return ownWait(one);
+            }
+            case AbortCount one -> {
+                return abortCount(one);
+            }
+            default -> {}
         }
         throw new AssertionError("no check for " + claim.getClass());
     }

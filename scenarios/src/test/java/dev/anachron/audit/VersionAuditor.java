@@ -30,31 +30,40 @@ record VersionAuditor(Auditor auditor, Trace trace, Holdings holdings) {
 
     boolean isTrue(ReplicationClaim.OfVersions claim) {
         Ledger then = Ledger.after(trace, claim.atNanos());
-        if (claim instanceof ReplicationClaim.Stamped stamped) {
-            return stamped.atNanos() == stamped.stamp().atNanos() && isGiven(stamped.stamp());
-        } else if (claim instanceof ReplicationClaim.Outnumbered lost) {
-            return isOutnumbered(lost, then);
-        } else if (claim instanceof ReplicationClaim.Survived survived) {
-            return hasSurvived(survived, survived.removal(), survived.survivor());
-        } else if (claim instanceof ReplicationClaim.KeptLast kept) {
-            return isGiven(kept.first())
-                    && isGiven(kept.last())
-                    && stores(kept.node(), kept.first().version(), Holding.TAKEN)
-                            .anyMatch(nanos -> nanos <= kept.atNanos())
-                    && stores(kept.node(), kept.last().version(), Holding.TAKEN)
-                            .anyMatch(nanos -> nanos == kept.atNanos())
-                    && !then.of(kept.node()).versions.contains(kept.first().version());
-        } else if (claim instanceof ReplicationClaim.Confirmed confirmed) {
-            return isConfirmed(confirmed, then);
-        } else if (claim instanceof ReplicationClaim.Heard heard) {
-            return isHeard(heard, then);
-        } else if (claim instanceof ReplicationClaim.HintDiscarded discarded) {
-            Version version = discarded.write().version();
-            return writes(version).anyMatch(discarded.write()::equals)
-                    && stores(discarded.node(), version, Holding.DISCARDED)
-                            .anyMatch(nanos -> nanos == discarded.atNanos())
-                    && then.nodes().stream()
-                            .noneMatch(node -> then.of(node).merged.contains(version));
+        switch (claim) {
+            case ReplicationClaim.Stamped stamped -> {
+                return stamped.atNanos() == stamped.stamp().atNanos() && isGiven(stamped.stamp());
+            }
+            case ReplicationClaim.Outnumbered lost -> {
+                return isOutnumbered(lost, then);
+            }
+            case ReplicationClaim.Survived survived -> {
+                return hasSurvived(survived, survived.removal(), survived.survivor());
+            }
+            case ReplicationClaim.KeptLast kept -> {
+                return isGiven(kept.first())
+                        && isGiven(kept.last())
+                        && stores(kept.node(), kept.first().version(), Holding.TAKEN)
+                                .anyMatch(nanos -> nanos <= kept.atNanos())
+                        && stores(kept.node(), kept.last().version(), Holding.TAKEN)
+                                .anyMatch(nanos -> nanos == kept.atNanos())
+                        && !then.of(kept.node()).versions.contains(kept.first().version());
+            }
+            case ReplicationClaim.Confirmed confirmed -> {
+                return isConfirmed(confirmed, then);
+            }
+            case ReplicationClaim.Heard heard -> {
+                return isHeard(heard, then);
+            }
+            case ReplicationClaim.HintDiscarded discarded -> {
+                Version version = discarded.write().version();
+                return writes(version).anyMatch(discarded.write()::equals)
+                        && stores(discarded.node(), version, Holding.DISCARDED)
+                                .anyMatch(nanos -> nanos == discarded.atNanos())
+                        && then.nodes().stream()
+                                .noneMatch(node -> then.of(node).merged.contains(version));
+            }
+            default -> {}
         }
         throw new AssertionError("no check for " + claim.getClass());
     }

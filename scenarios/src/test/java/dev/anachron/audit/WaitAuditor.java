@@ -90,7 +90,8 @@ record WaitAuditor(Dossier run, Audits audits) {
         return run.trace()
                 .of(Delivered.class)
                 .<Passage>mapMulti((got, found) -> {
-                    if (named.remove(got.id()) instanceof Sent sent) {
+                    Sent sent = named.remove(got.id());
+                    if (sent != null) {
                         long diskNanos = flushingNanos(got);
                         found.accept(new Passage(
                                 got.arrivedNanos() - sent.atNanos(),

@@ -15,14 +15,20 @@ final class Changes {
 
     /** The value or item that a command puts into its object. */
     static Optional<Value> argument(Command command) {
-        if (command instanceof Command.Write write) {
-            return Optional.of(write.value());
-        } else if (command instanceof Command.CompareAndSet cas) {
-            return Optional.of(cas.value());
-        } else if (command instanceof Command.PutIfAbsent put) {
-            return Optional.of(put.value());
-        } else if (command instanceof Command.Insert insert) {
-            return Optional.of(insert.item());
+        switch (command) {
+            case Command.Write write -> {
+                return Optional.of(write.value());
+            }
+            case Command.CompareAndSet cas -> {
+                return Optional.of(cas.value());
+            }
+            case Command.PutIfAbsent put -> {
+                return Optional.of(put.value());
+            }
+            case Command.Insert insert -> {
+                return Optional.of(insert.item());
+            }
+            default -> {}
         }
         return command instanceof Command.Append append
                 ? Optional.of(append.item())
@@ -59,34 +65,43 @@ final class Changes {
         Command command = operation.command();
         Value next = held;
         Value answer = operation.value();
-        if (command instanceof Command.Read) {
-            answer = held;
-        } else if (command instanceof Command.Write write) {
-            next = write.value();
-        } else if (command instanceof Command.Delete) {
-            next = Value.NIL;
-        } else if (command instanceof Command.Add add) {
-            next = Value.of(number(held) + add.delta());
-            answer = add.answers() ? next : answer;
-        } else if (command instanceof Command.CompareAndSet cas) {
-            next = held.equals(cas.expected()) ? cas.value() : held;
-            answer = Value.of(held.equals(cas.expected()));
-        } else if (command instanceof Command.PutIfAbsent put) {
-            next = held.equals(Value.NIL) ? put.value() : held;
-            answer = Value.of(held.equals(Value.NIL));
-        } else if (command instanceof Command.Append append
-                && append.item() instanceof Value.Text word) {
-            next = new Value.Text(
-                    (held instanceof Value.Text text ? text.content() : "") + word.content());
-        } else {
-            List<Value> items =
-                    new ArrayList<>(held instanceof Value.Items set ? set.items() : List.of());
-            if (command instanceof Command.Remove remove) {
-                items.remove(remove.item());
-            } else {
-                items.add(((Command.Insert) command).item());
+        switch (command) {
+            case Command.Read _ -> {
+                answer = held;
             }
-            next = Value.Items.of(items);
+            case Command.Write write -> {
+                next = write.value();
+            }
+            case Command.Delete _ -> {
+                next = Value.NIL;
+            }
+            case Command.Add add -> {
+                next = Value.of(number(held) + add.delta());
+                answer = add.answers() ? next : answer;
+            }
+            case Command.CompareAndSet cas -> {
+                next = held.equals(cas.expected()) ? cas.value() : held;
+                answer = Value.of(held.equals(cas.expected()));
+            }
+            case Command.PutIfAbsent put -> {
+                next = held.equals(Value.NIL) ? put.value() : held;
+                answer = Value.of(held.equals(Value.NIL));
+            }
+            case Command.Append append
+            when append.item() instanceof Value.Text word -> {
+                next = new Value.Text(
+                        (held instanceof Value.Text text ? text.content() : "") + word.content());
+            }
+            default -> {
+                List<Value> items =
+                        new ArrayList<>(held instanceof Value.Items set ? set.items() : List.of());
+                if (command instanceof Command.Remove remove) {
+                    items.remove(remove.item());
+                } else {
+                    items.add(((Command.Insert) command).item());
+                }
+                next = Value.Items.of(items);
+            }
         }
         return !operation.ok() || same(answer, operation.value()) ? List.of(next) : List.of();
     }

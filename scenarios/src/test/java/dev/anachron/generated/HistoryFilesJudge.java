@@ -149,14 +149,20 @@ final class HistoryFilesJudge implements Judge {
 
     /** A value as {@link Edn} returns it. */
     private static Object tokens(Value value) {
-        if (value instanceof Value.Items set) {
-            return new HashSet<>(tokens(set.items()));
-        } else if (value instanceof Value.Listing list) {
-            return tokens(list.values());
-        } else if (value instanceof Value.Siblings siblings) {
-            return tokens(siblings.values());
-        } else if (value instanceof Value.Actions done) {
-            return tokens(done.actions().stream().map(Action::value).toList());
+        switch (value) {
+            case Value.Items set -> {
+                return new HashSet<>(tokens(set.items()));
+            }
+            case Value.Listing list -> {
+                return tokens(list.values());
+            }
+            case Value.Siblings siblings -> {
+                return tokens(siblings.values());
+            }
+            case Value.Actions done -> {
+                return tokens(done.actions().stream().map(Action::value).toList());
+            }
+            default -> {}
         }
         return value.text();
     }

@@ -159,17 +159,22 @@ record Recount(String key, List<Operation> changes, List<Operation> reads) {
 
     private static boolean lacks(Value shown, Operation change, List<Operation> possible) {
         Command command = change.command();
-        if (command instanceof Command.Append) {
-            return !shows(shown, change);
-        } else if (command instanceof Command.Insert insert) {
-            Command removal = new Command.Remove(insert.key(), insert.item());
-            return !shows(shown, change)
-                    && possible.stream()
-                            .filter(one -> one.command().equals(removal))
-                            .allMatch(one -> Changes.before(one, change));
-        } else if (command instanceof Command.Remove remove) {
-            return ValuesJudge.parts(shown).anyMatch(remove.item()::equals)
-                    && isOlder(remove.item(), change, possible);
+        switch (command) {
+            case Command.Append _ -> {
+                return !shows(shown, change);
+            }
+            case Command.Insert insert -> {
+                Command removal = new Command.Remove(insert.key(), insert.item());
+                return !shows(shown, change)
+                        && possible.stream()
+                                .filter(one -> one.command().equals(removal))
+                                .allMatch(one -> Changes.before(one, change));
+            }
+            case Command.Remove remove -> {
+                return ValuesJudge.parts(shown).anyMatch(remove.item()::equals)
+                        && isOlder(remove.item(), change, possible);
+            }
+            default -> {}
         }
         return ValuesJudge.parts(shown).allMatch(value -> isOlder(value, change, possible));
     }

@@ -115,48 +115,61 @@ public final class Rewording {
 
     private static TraceEvent event(TraceEvent event) {
         long at = event.atNanos();
-        if (event instanceof Sent old) {
-            return new Sent(
-                    at, old.id(), old.from(), old.to(), message(old.message()), old.cause());
-        } else if (event instanceof Delivered old) {
-            return new Delivered(
-                    at,
-                    old.arrivedNanos(),
-                    old.id(),
-                    old.from(),
-                    old.to(),
-                    message(old.message()),
-                    old.number(),
-                    old.disturbance());
-        } else if (event instanceof Dropped old) {
-            return new Dropped(
-                    at,
-                    old.id(),
-                    old.from(),
-                    old.to(),
-                    message(old.message()),
-                    words(old.why()),
-                    old.disturbance());
-        } else if (event instanceof TimerFired old) {
-            return new TimerFired(
-                    at,
-                    old.dueNanos(),
-                    old.node(),
-                    new OtherTimer(old.timer()),
-                    old.number(),
-                    old.cause());
-        } else if (event instanceof Saved old) {
-            return new Saved(
-                    at, old.node(), new OtherText(old.durable()), old.cause(), old.flushNanos());
-        } else if (event instanceof Noted old) {
-            return new Noted(at, old.node(), fact(old.fact()), old.cause(), old.omitted());
-        } else if (event instanceof FaultChanged old) {
-            return new FaultChanged(
-                    at,
-                    old.fault(),
-                    old.began(),
-                    words(old.what()),
-                    description(old.description()));
+        switch (event) {
+            case Sent old -> {
+                return new Sent(
+                        at, old.id(), old.from(), old.to(), message(old.message()), old.cause());
+            }
+            case Delivered old -> {
+                return new Delivered(
+                        at,
+                        old.arrivedNanos(),
+                        old.id(),
+                        old.from(),
+                        old.to(),
+                        message(old.message()),
+                        old.number(),
+                        old.disturbance());
+            }
+            case Dropped old -> {
+                return new Dropped(
+                        at,
+                        old.id(),
+                        old.from(),
+                        old.to(),
+                        message(old.message()),
+                        words(old.why()),
+                        old.disturbance());
+            }
+            case TimerFired old -> {
+                return new TimerFired(
+                        at,
+                        old.dueNanos(),
+                        old.node(),
+                        new OtherTimer(old.timer()),
+                        old.number(),
+                        old.cause());
+            }
+            case Saved old -> {
+                return new Saved(
+                        at,
+                        old.node(),
+                        new OtherText(old.durable()),
+                        old.cause(),
+                        old.flushNanos());
+            }
+            case Noted old -> {
+                return new Noted(at, old.node(), fact(old.fact()), old.cause(), old.omitted());
+            }
+            case FaultChanged old -> {
+                return new FaultChanged(
+                        at,
+                        old.fault(),
+                        old.began(),
+                        words(old.what()),
+                        description(old.description()));
+            }
+            default -> {}
         }
         return event;
     }
@@ -173,33 +186,43 @@ public final class Rewording {
     }
 
     private static Fact fact(Fact fact) {
-        if (fact instanceof Fact.Role old) {
-            return new Fact.Role(
-                    words(old.role()), words(old.era()), old.epoch(), old.leads(), old.kind());
-        } else if (fact instanceof Fact.Voted old) {
-            return new Fact.Voted(old.candidate(), words(old.era()), old.epoch());
-        } else if (fact instanceof Fact.Append old) {
-            return new Fact.Append(old.entry(), content(old.content()));
-        } else if (fact instanceof Fact.Apply old) {
-            return new Fact.Apply(
-                    old.entry(), content(old.content()), old.command(), old.effective());
-        } else if (fact instanceof Fact.Accepted old) {
-            return new Fact.Accepted(old.proposal(), content(old.value()));
-        } else if (fact instanceof Fact.Chosen old) {
-            return new Fact.Chosen(old.proposal(), content(old.value()), old.command());
-        } else if (fact instanceof Fact.Served old) {
-            Described how = old.how() instanceof Fact.Served.UnderLease leased
-                    ? new Fact.Served.UnderLease(content(leased.how()))
-                    : content(old.how());
-            return new Fact.Served(old.client(), old.serial(), how, old.heard());
-        } else if (fact instanceof Fact.Progress old) {
-            return new Fact.Progress(
-                    old.client(),
-                    old.serial(),
-                    content(old.what()),
-                    old.stage(),
-                    old.answer(),
-                    old.waitNanos());
+        switch (fact) {
+            case Fact.Role old -> {
+                return new Fact.Role(
+                        words(old.role()), words(old.era()), old.epoch(), old.leads(), old.kind());
+            }
+            case Fact.Voted old -> {
+                return new Fact.Voted(old.candidate(), words(old.era()), old.epoch());
+            }
+            case Fact.Append old -> {
+                return new Fact.Append(old.entry(), content(old.content()));
+            }
+            case Fact.Apply old -> {
+                return new Fact.Apply(
+                        old.entry(), content(old.content()), old.command(), old.effective());
+            }
+            case Fact.Accepted old -> {
+                return new Fact.Accepted(old.proposal(), content(old.value()));
+            }
+            case Fact.Chosen old -> {
+                return new Fact.Chosen(old.proposal(), content(old.value()), old.command());
+            }
+            case Fact.Served old -> {
+                Described how = old.how() instanceof Fact.Served.UnderLease leased
+                        ? new Fact.Served.UnderLease(content(leased.how()))
+                        : content(old.how());
+                return new Fact.Served(old.client(), old.serial(), how, old.heard());
+            }
+            case Fact.Progress old -> {
+                return new Fact.Progress(
+                        old.client(),
+                        old.serial(),
+                        content(old.what()),
+                        old.stage(),
+                        old.answer(),
+                        old.waitNanos());
+            }
+            default -> {}
         }
         return fact;
     }

@@ -2,6 +2,7 @@ package dev.anachron.summary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.anachron.check.requests.OperationKind;
 import dev.anachron.check.requests.RequestAccount;
 import dev.anachron.cli.Ran;
 import dev.anachron.engine.Simulation;
@@ -227,7 +228,7 @@ class OverviewTest {
         List<Figure> bands = OverviewChart.of(report).columns().getFirst().figures();
 
         for (RequestAccount kind : RequestAccount.of(report.main().dossier())) {
-            Figure band = bands.get(kind.kind().ordinal());
+            Figure band = bands.get(kind.kind() == OperationKind.READ ? 0 : 1);
             double slowest = kind.sent().answered().max().millis();
             assertThat(points(band, "request")).allMatch(at -> at.y() <= slowest);
             assertThat(band.series())

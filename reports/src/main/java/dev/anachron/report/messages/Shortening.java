@@ -30,7 +30,7 @@ public final class Shortening {
         int tail = letters - 1 - head;
         int differs = others.stream()
                 .filter(other -> !other.equals(text))
-                .mapToInt(other -> common(other, text))
+                .mapToInt(other -> common(text, other))
                 .reduce(0, Math::max);
         int last = text.length() - tail;
         int from = differs < head ? last : Math.max(head, Math.min(last, differs - tail / 2));

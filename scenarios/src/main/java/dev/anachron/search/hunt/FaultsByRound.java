@@ -157,44 +157,50 @@ final class FaultsByRound {
     private void end(int round, long afterNanos, String owner) {
         RandomFaultKind kind = random.pick(endings);
         List<String> others = random.shuffled(rivals);
-        if (kind == RandomFaultKind.HOLD) {
-            Object peers = serving || random.chance(0.5) ? "all" : others.subList(1, others.size());
-            int rounds = serving ? 1 : random.pick(List.of(1, 1, 2, 2, 3));
-            add(kind, round, afterNanos, rounds, TREES.map("from", peers, "to", owner));
-            if (random.chance(0.6)) {
+        switch (kind) {
+            case HOLD -> {
+                Object peers =
+                        serving || random.chance(0.5) ? "all" : others.subList(1, others.size());
+                int rounds = serving ? 1 : random.pick(List.of(1, 1, 2, 2, 3));
+                add(kind, round, afterNanos, rounds, TREES.map("from", peers, "to", owner));
+                if (random.chance(0.6)) {
+                    add(
+                            kind,
+                            round,
+                            afterNanos + delayNanos(),
+                            rounds,
+                            TREES.map("from", owner, "to", peers));
+                }
+            }
+            case CRASH -> {
+                add(kind, round, afterNanos, 1, owner);
+            }
+            case DELAY -> {
+                // A cut does not stop the messages that are on their way.
                 add(
                         kind,
                         round,
-                        afterNanos + delayNanos(),
-                        rounds,
-                        TREES.map("from", owner, "to", peers));
+                        afterNanos,
+                        1,
+                        TREES.map(
+                                "from",
+                                "all",
+                                "to",
+                                owner,
+                                "by",
+                                SimTime.span(Times.rounded(
+                                        random.between(0, 2 * scales.timeoutNanos())))));
+                cut(round, afterNanos + delayNanos(), List.of(owner));
             }
-        } else if (kind == RandomFaultKind.CRASH) {
-            add(kind, round, afterNanos, 1, owner);
-        } else if (kind == RandomFaultKind.DELAY) {
-            // A cut does not stop the messages that are on their way.
-            add(
-                    kind,
-                    round,
-                    afterNanos,
-                    1,
-                    TREES.map(
-                            "from",
-                            "all",
-                            "to",
-                            owner,
-                            "by",
-                            SimTime.span(
-                                    Times.rounded(random.between(0, 2 * scales.timeoutNanos())))));
-            cut(round, afterNanos + delayNanos(), List.of(owner));
-        } else {
-            boolean accompanied = others.size() > 3 && random.chance(0.6);
-            cut(
-                    round,
-                    afterNanos,
-                    accompanied
-                            ? List.of(owner, random.pick(rivals.subList(2, rivals.size())))
-                            : List.of(owner));
+            default -> {
+                boolean accompanied = others.size() > 3 && random.chance(0.6);
+                cut(
+                        round,
+                        afterNanos,
+                        accompanied
+                                ? List.of(owner, random.pick(rivals.subList(2, rivals.size())))
+                                : List.of(owner));
+            }
         }
     }
 

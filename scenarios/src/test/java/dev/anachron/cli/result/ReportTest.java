@@ -71,8 +71,10 @@ class ReportTest {
                         "charts/why.png",
                         "charts/side-by-side.png",
                         "roaming/charts/latency.png",
+                        "roaming/charts/latency-2.png",
                         "roaming/charts/staleness.png",
                         "sticky/charts/latency.png",
+                        "sticky/charts/latency-2.png",
                         "sticky/charts/staleness.png");
         assertThat(charts(all))
                 .contains(
@@ -98,7 +100,9 @@ class ReportTest {
                 .extracting(file -> Path.of(file).getFileName().toString())
                 .containsOnly(
                         "latency.png",
+                        "latency-2.png",
                         "latency.svg",
+                        "latency-2.svg",
                         "staleness.png",
                         "staleness.svg",
                         "timeline.svg");
@@ -122,10 +126,13 @@ class ReportTest {
                         "charts/latency-by-variant.png",
                         "charts/staleness-by-variant.png",
                         "roaming/charts/latency.png",
+                        "roaming/charts/latency-2.png",
                         "roaming/charts/staleness.png",
                         "sticky/charts/latency.png",
+                        "sticky/charts/latency-2.png",
                         "sticky/charts/staleness.png",
                         "version-token/charts/latency.png",
+                        "version-token/charts/latency-2.png",
                         "version-token/charts/staleness.png");
         assertThat(charts(shared)).isEmpty();
     }

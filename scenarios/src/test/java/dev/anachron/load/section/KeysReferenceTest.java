@@ -87,22 +87,28 @@ class KeysReferenceTest {
     }
 
     private static String value(Syntax form) {
-        if (form instanceof Syntax.Single single && single.only()) {
-            return code(single.words());
-        } else if (form instanceof Syntax.Keys map) {
-            return map.keys().size() > 3
-                    ? "more keys"
-                    : code("{ " + String.join(", ", Key.names(map.keys())) + " }");
-        } else if (form instanceof Syntax.Defined defined) {
-            return switch (defined) {
-                case LATENCY -> "[latencies](#latencies)";
-                case PROTOCOL -> "[protocols](catalogue.md#protocols)";
-                case SETTINGS -> "[settings](catalogue.md#protocols)";
-                case WORKLOAD -> "[workloads](catalogue.md#workloads)";
-                case FAULT -> "[faults](#faults)";
-                case EXPECT, PUBLISHED -> "[example](scenario.md#expect)";
-                case VARIANT -> "[paths](scenario.md#variants-and-paths)";
-            };
+        switch (form) {
+            case Syntax.Single single
+            when single.only() -> {
+                return code(single.words());
+            }
+            case Syntax.Keys map -> {
+                return map.keys().size() > 3
+                        ? "more keys"
+                        : code("{ " + String.join(", ", Key.names(map.keys())) + " }");
+            }
+            case Syntax.Defined defined -> {
+                return switch (defined) {
+                    case LATENCY -> "[latencies](#latencies)";
+                    case PROTOCOL -> "[protocols](catalogue.md#protocols)";
+                    case SETTINGS -> "[settings](catalogue.md#protocols)";
+                    case WORKLOAD -> "[workloads](catalogue.md#workloads)";
+                    case FAULT -> "[faults](#faults)";
+                    case EXPECT, PUBLISHED -> "[example](scenario.md#expect)";
+                    case VARIANT -> "[paths](scenario.md#variants-and-paths)";
+                };
+            }
+            default -> {}
         }
         return "";
     }
@@ -117,12 +123,17 @@ class KeysReferenceTest {
 
     /** The alternatives, without the lists and maps around them. */
     private static Stream<Syntax> forms(Syntax syntax) {
-        if (syntax instanceof Syntax.Either either) {
-            return either.forms().stream().flatMap(KeysReferenceTest::forms);
-        } else if (syntax instanceof Syntax.ListOf list) {
-            return forms(list.item());
-        } else if (syntax instanceof Syntax.MapOf map) {
-            return forms(map.value());
+        switch (syntax) {
+            case Syntax.Either either -> {
+                return either.forms().stream().flatMap(KeysReferenceTest::forms);
+            }
+            case Syntax.ListOf list -> {
+                return forms(list.item());
+            }
+            case Syntax.MapOf map -> {
+                return forms(map.value());
+            }
+            default -> {}
         }
         return Stream.of(syntax);
     }
