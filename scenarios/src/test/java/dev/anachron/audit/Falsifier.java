@@ -74,7 +74,7 @@ final class Falsifier {
                 return Stream.of(whole.getClass().getRecordComponents())
                         .flatMap(part -> changed(whole, part, depth - 1));
             }
-            default -> {}
+            case null, default -> {}
         }
         return Stream.empty();
     }
