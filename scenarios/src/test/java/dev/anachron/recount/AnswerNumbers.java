@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
+import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict.Status;
+import dev.anachron.check.lost.Losses;
+import dev.anachron.check.staleness.ReadStaleness;
+import dev.anachron.check.staleness.Staleness;
 import dev.anachron.recount.Recount.RowKey;
 import dev.anachron.recount.RequestCount.Fate;
 import dev.anachron.report.SimilarViolations;
@@ -56,6 +60,18 @@ final class AnswerNumbers {
                 && !OF_TABLES.matcher(sentence).find();
     }
 
+    /** A read can lack only lost writes if it is stale, and a lost write of its key came before it. */
+    private long staleAfterLosses() {
+        Dossier run = recount.runs(variant).getFirst().dossier();
+        return Staleness.measured(run, "").stream()
+                .filter(ReadStaleness::stale)
+                .map(ReadStaleness::read)
+                .filter(read -> Losses.writes(run).stream()
+                        .anyMatch(lost -> lost.precedes(read)
+                                && lost.command().key().equals(read.command().key())))
+                .count();
+    }
+
     private void prices() {
         String instead = ", instead of ([\\d.]+ (?:%|m?s))";
         take(
@@ -98,6 +114,10 @@ final class AnswerNumbers {
         take(
                 "longest outage took (?:over )?([\\d.]+ m?s \\([\\w ]+\\))",
                 one -> assertThat(one.group(1)).isEqualTo(recount.outage(variant)));
+        take(
+                "\\((\\d+) lacked only lost writes\\)",
+                found -> assertThat(Long.parseLong(found.group(1)))
+                        .isBetween(1L, staleAfterLosses()));
         take("there was no outage", _ -> assertThat(recount.outage(variant)).isEqualTo("none"));
         take("no read was stale", _ -> assertThat(stale).isZero());
         take("no acknowledged write was lost", _ -> assertThat(whole.lost).isZero());
