@@ -80,40 +80,48 @@ final class SqlTransaction {
     }
 
     private void execute(Statement statement, String key) throws SQLException {
-        if (statement instanceof Statement.ReadAll all) {
-            // A range, so that the index is used: a scan would lock the whole table.
-            List<List<String>> found = Sql.rows(
-                    connection,
-                    SELECT + "key >= ? and key < ? and version > 0 order by key",
-                    all.beginning(),
-                    all.beginning() + Character.toString(Character.MAX_CODE_POINT));
-            actions.add(new Action(Action.Kind.LOOKED, key, Value.of(found.size()), 0, ""));
-            found.forEach(row -> note(action(Action.Kind.FOUND, row)));
-        } else if (statement instanceof Statement.Write write) {
-            write(key, write.value());
-        } else if (statement instanceof Statement.Change change) {
-            write(key, numbers.getOrDefault(key, 0L) + change.by());
-        } else if (statement instanceof Statement.Add add) {
-            // Locks the row as UPDATE does, and returns the version that the sum is made from.
-            Action before =
-                    action(Action.Kind.READ, upsert(key, initially, 0, "", "value = o.value"));
-            note(before);
-            write(
-                    key,
-                    (before.value() instanceof Value.Int number ? number.number() : 0) + add.by());
-        } else if (statement instanceof Statement.Append append) {
-            Value item = Value.of(append.item());
-            Action list = change(
-                    key,
-                    new Value.Listing(List.of(item)),
-                    "case o.version when 0 then '[' else o.value end || substr(excluded.value, 2)");
-            actions.add(new Action(Action.Kind.APPEND, key, item, list.version(), name));
-        } else {
-            List<List<String>> found = Sql.rows(connection, SELECT + "key = ?", key);
-            note(
-                    found.isEmpty()
-                            ? new Action(Action.Kind.READ, key, initially, 0, "")
-                            : action(Action.Kind.READ, found.get(0)));
+        switch (statement) {
+            case Statement.ReadAll all -> {
+                // A range, so that the index is used: a scan would lock the whole table.
+                List<List<String>> found = Sql.rows(
+                        connection,
+                        SELECT + "key >= ? and key < ? and version > 0 order by key",
+                        all.beginning(),
+                        all.beginning() + Character.toString(Character.MAX_CODE_POINT));
+                actions.add(new Action(Action.Kind.LOOKED, key, Value.of(found.size()), 0, ""));
+                found.forEach(row -> note(action(Action.Kind.FOUND, row)));
+            }
+            case Statement.Write write -> {
+                write(key, write.value());
+            }
+            case Statement.Change change -> {
+                write(key, numbers.getOrDefault(key, 0L) + change.by());
+            }
+            case Statement.Add add -> {
+                // Locks the row as UPDATE does, and returns the version that the sum is made from.
+                Action before =
+                        action(Action.Kind.READ, upsert(key, initially, 0, "", "value = o.value"));
+                note(before);
+                write(
+                        key,
+                        (before.value() instanceof Value.Int number ? number.number() : 0)
+                                + add.by());
+            }
+            case Statement.Append append -> {
+                Value item = Value.of(append.item());
+                Action list = change(
+                        key,
+                        new Value.Listing(List.of(item)),
+                        "case o.version when 0 then '[' else o.value end || substr(excluded.value, 2)");
+                actions.add(new Action(Action.Kind.APPEND, key, item, list.version(), name));
+            }
+            default -> {
+                List<List<String>> found = Sql.rows(connection, SELECT + "key = ?", key);
+                note(
+                        found.isEmpty()
+                                ? new Action(Action.Kind.READ, key, initially, 0, "")
+                                : action(Action.Kind.READ, found.get(0)));
+            }
         }
     }
 

@@ -14,33 +14,45 @@ final class Summaries {
     private Summaries() {}
 
     static String of(ApiMessage data) {
-        if (data instanceof FetchRequestData fetch) {
-            var part = fetch.topics().get(0).partitions().get(0);
-            return "epoch=" + part.currentLeaderEpoch() + " last=" + part.fetchOffset() + "@"
-                    + part.lastFetchedEpoch();
-        } else if (data instanceof FetchResponseData fetch && !fetch.responses().isEmpty()) {
-            var part = fetch.responses().get(0).partitions().get(0);
-            var diverging = part.divergingEpoch();
-            return leader(
-                            part.currentLeader().leaderEpoch(),
-                            part.currentLeader().leaderId(),
-                            part.errorCode())
-                    + (part.highWatermark() < 0 ? "" : " high-watermark=" + part.highWatermark())
-                    + (diverging.epoch() < 0
-                            ? ""
-                            : " diverging=" + diverging.endOffset() + "@" + diverging.epoch());
-        } else if (data instanceof VoteRequestData vote) {
-            var part = vote.topics().get(0).partitions().get(0);
-            return "epoch=" + part.replicaEpoch() + " last=" + part.lastOffset() + "@"
-                    + part.lastOffsetEpoch() + (part.preVote() ? " pre-vote" : "");
-        } else if (data instanceof VoteResponseData vote && !vote.topics().isEmpty()) {
-            var part = vote.topics().get(0).partitions().get(0);
-            return leader(part.leaderEpoch(), part.leaderId(), part.errorCode()) + " granted="
-                    + part.voteGranted();
-        } else if (data instanceof BeginQuorumEpochRequestData begin) {
-            return "epoch=" + begin.topics().get(0).partitions().get(0).leaderEpoch();
-        } else if (data instanceof EndQuorumEpochRequestData end) {
-            return "epoch=" + end.topics().get(0).partitions().get(0).leaderEpoch();
+        switch (data) {
+            case FetchRequestData fetch -> {
+                var part = fetch.topics().get(0).partitions().get(0);
+                return "epoch=" + part.currentLeaderEpoch() + " last=" + part.fetchOffset() + "@"
+                        + part.lastFetchedEpoch();
+            }
+            case FetchResponseData fetch
+            when !fetch.responses().isEmpty() -> {
+                var part = fetch.responses().get(0).partitions().get(0);
+                var diverging = part.divergingEpoch();
+                return leader(
+                                part.currentLeader().leaderEpoch(),
+                                part.currentLeader().leaderId(),
+                                part.errorCode())
+                        + (part.highWatermark() < 0
+                                ? ""
+                                : " high-watermark=" + part.highWatermark())
+                        + (diverging.epoch() < 0
+                                ? ""
+                                : " diverging=" + diverging.endOffset() + "@" + diverging.epoch());
+            }
+            case VoteRequestData vote -> {
+                var part = vote.topics().get(0).partitions().get(0);
+                return "epoch=" + part.replicaEpoch() + " last=" + part.lastOffset() + "@"
+                        + part.lastOffsetEpoch() + (part.preVote() ? " pre-vote" : "");
+            }
+            case VoteResponseData vote
+            when !vote.topics().isEmpty() -> {
+                var part = vote.topics().get(0).partitions().get(0);
+                return leader(part.leaderEpoch(), part.leaderId(), part.errorCode()) + " granted="
+                        + part.voteGranted();
+            }
+            case BeginQuorumEpochRequestData begin -> {
+                return "epoch=" + begin.topics().get(0).partitions().get(0).leaderEpoch();
+            }
+            case EndQuorumEpochRequestData end -> {
+                return "epoch=" + end.topics().get(0).partitions().get(0).leaderEpoch();
+            }
+            default -> {}
         }
         return "";
     }
