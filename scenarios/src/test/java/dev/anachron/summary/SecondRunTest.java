@@ -54,7 +54,7 @@ class SecondRunTest {
         how-many-liars          | why      | 0: null                                            | …
         raft-log-figure         | why      | c1: write y=7                                      | writes 7
         session-token-failover  | why      | the replica notices and refuses                    | stayed with
-        gc-pause-lock           | overview | violated mutual-exclusion                          | violated linearizability
+        gc-pause-lock           | overview | ✗.mutual-exclusion                                 | linearizability
         """)
     void aPictureShows(String scenario, String chart, String shown, String omitted)
             throws IOException {

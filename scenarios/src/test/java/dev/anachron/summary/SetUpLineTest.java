@@ -263,9 +263,8 @@ class SetUpLineTest {
                 .contains("Raft · 3 nodes · heartbeat", "‘base’: reads: read-index");
         assertThat(out.resolve("charts/overview.svg"))
                 .content(UTF_8)
-                .contains(
-                        "Raft · 3 nodes · heartbeat",
-                        "‘base’: reads: read-index; ‘other’: reads: local");
+                .contains("Raft · 3 nodes · heartbeat")
+                .containsSubsequence(">base<", ">reads: read-index<", ">other<", ">reads: local<");
     }
 
     @Test

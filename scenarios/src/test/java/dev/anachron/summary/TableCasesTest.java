@@ -93,15 +93,16 @@ class TableCasesTest {
     @ParameterizedTest(name = "{0}: {2}")
     @CsvSource(delimiter = '|', textBlock = """
         decades           | curve    | ms, log scale                                 | seed<
-        median            | overview | latency                                       | unsent
+        median            | overview | read median                                   | unsent
         early-pause-sweep | curve    | A fault came before                           | 150ms..300ms’
-        early-pause-sweep | overview | After the pause. 150ms..300ms: 4.1 ms. 2s..4s | 2s..4s: 4.1 ms. During
+        early-pause-sweep | overview | After the pause 150ms..300ms 4.1 ms 2s..4s    | 2s..4s 4.1 ms During
         oldest            | overview | All requests of 6 seeds                       | intervals
         """)
-    void aChartOfASweepShows(String name, String chart, String shown, String omitted) {
+    void aChartOfASweepShows(String name, String chart, String shown, String omitted)
+            throws IOException {
         said("sweep", name);
-        assertThat(out.resolve("charts/" + chart + ".svg"))
-                .content()
+        assertThat(Files.readString(out.resolve("charts/" + chart + ".svg"))
+                        .replaceAll("</text><text[^>]*>", " "))
                 .contains(shown)
                 .doesNotContain(omitted);
     }

@@ -299,7 +299,7 @@ final class OverviewLayout {
     }
 
     private static List<String> lines(String words, TextStyle look, double room) {
-        String shown = TextWidth.brief(words, LETTERS_AT_MOST).replace(" · ", "\u00a0· ");
+        String shown = TextWidth.brief(words, LETTERS_AT_MOST);
         return TextWidth.wrapped(shown, look, room, Integer.MAX_VALUE);
     }
 

@@ -32,7 +32,7 @@ class MutantsTest {
     @Test
     @Tag("slow")
     void oneWorkerRunsJobsUntilAMutantLoops() throws Exception {
-        Mutant faulty = mutant("paxos.Proposer.take:negate:1");
+        Mutant faulty = mutant("paxos.Proposer.take:call-onAccepted:1");
         try (WorkerProcess worker = new WorkerProcess()) {
             assertThat(worker.run(faulty.job(10))).startsWith("found").endsWith("calm-fails");
             assertThat(worker.run(new Job(faulty.scenario(), Map.of(), 0.5)))
