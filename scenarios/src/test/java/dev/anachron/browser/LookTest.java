@@ -127,7 +127,7 @@ class LookTest {
                     .extracting(chart -> chart.getAttribute("data-picture"))
                     .containsExactly(charts.split(" ", -1));
             assertThat(opened.in(1, ".more .charts").first().textContent())
-                    .contains("Staleness over time");
+                    .contains("reads were stale", "Read latency over time");
             assertThat(String.join(
                             "|",
                             opened.page().locator("main > section > h2:visible").allTextContents()))
