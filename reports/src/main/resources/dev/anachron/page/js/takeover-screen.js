@@ -212,6 +212,10 @@ export class TakeOverScreen {
   write() {
     const run = this.run;
     this.keep();
+    // Only a new plan gets an origin, so that leaving the page does not undo a reset of the results.
+    if (this.challenge && this.written !== run.plan() && run.isOwn()) {
+      keepOrigin(run.plan(), []);
+    }
     this.written = run.plan();
     return run.fragment().then(fragment => {
       if (this.run !== null) {
@@ -225,9 +229,6 @@ export class TakeOverScreen {
     const run = this.run;
     if (run?.isOwn() && (run.borrowed.length === 0 || run.plan().actions.length > 0)) {
       keepPlans(run.start, run.plans.filter(plan => run.isOwn(plan)), Math.floor(run.stage.at));
-      if (this.challenge) {
-        keepOrigin(run.plan(), []);
-      }
     }
   }
 

@@ -61,7 +61,7 @@ function linked({ start, plan, atNanos }, wasOwn) {
   const kept = keptPlans(start);
   const isKept = kept !== null && JSON.stringify(kept.plans[kept.plans.length - 1]) === JSON.stringify(plan);
   const plans = isKept ? kept.plans : TakeOver.stepsTo(plan, isExercise);
-  return { start, plans, atNanos, borrowed: !isExercise || wasOwn || originOf(plan) ? [] : plan.actions };
+  return { start, plans, atNanos, borrowed: !isExercise || wasOwn || originOf(plan) ? [] : plans[plans.length - 1].actions };
 }
 
 /**
