@@ -40,7 +40,7 @@ public record VariantRows(
     /**
      * The requests of one kind in a row.
      *
-     * @param block the phase under which it stands; a control's row of the whole run stands under each fault
+     * @param block the phase under which the row is drawn; a control's only row is repeated under each fault
      */
     public record Line(Phase block, Row row, OperationKind kind) {
         public Row.Requests requests() {

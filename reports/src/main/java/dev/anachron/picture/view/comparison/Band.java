@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * A stripe across all panels: one row of the table, in the block of a phase.
  *
- * @param phase the block's phase, since the only row of a control stands in the block of each fault
+ * @param phase the block's phase, since the only row of a control is repeated in the block of each fault
  * @param names one for each column of {@link Names}
  * @param height the least at which the band can be read
  */

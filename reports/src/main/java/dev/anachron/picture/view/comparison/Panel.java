@@ -108,7 +108,7 @@ record Panel(
                         .toList()));
     }
 
-    /** A refusal has no dot, since its time is no latency. Its word stands at the slow end, as it ranks there. */
+    /** A refusal has no dot, since its time is no latency. The word "refused" is at the slow end, where a refusal ranks. */
     void draw(Canvas canvas, Row row, Role colour, double y) {
         Amount amount = column.in(row);
         String text = column.text(row);
