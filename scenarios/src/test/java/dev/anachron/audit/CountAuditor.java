@@ -3,6 +3,7 @@ package dev.anachron.audit;
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.check.lock.FencedWrites;
+import dev.anachron.check.lock.LostUpdate;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
 import dev.anachron.explain.Claim;
@@ -81,7 +82,7 @@ record CountAuditor(Auditor auditor) {
             }
         }
         Fact.Lease successor = next == null ? null : (Fact.Lease) next.fact();
-        FencedWrites.LostUpdate update = shared.update();
+        LostUpdate update = shared.update();
         return Objects.equals(shared.successor(), successor == null ? null : successor.client())
                 && shared.both()
                         == (successor != null

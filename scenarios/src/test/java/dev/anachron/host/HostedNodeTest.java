@@ -13,6 +13,7 @@ import dev.anachron.base.Version;
 import dev.anachron.base.VersionVector;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
+import dev.anachron.check.invariant.InvariantChecker;
 import dev.anachron.check.invariant.StateMachineSafety;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
@@ -259,7 +260,8 @@ class HostedNodeTest {
             Request read = request("reader", new Command.Read("x"));
             seen.add(Value.brief(Objects.requireNonNull(registers.answer(read)).value()));
         });
-        Verdict verdict = new StateMachineSafety().check(new Dossier(run.history(), run.trace()));
+        Verdict verdict = new InvariantChecker(new StateMachineSafety())
+                .check(new Dossier(run.history(), run.trace()));
         assertThat(verdict.status()).as(mistake).isEqualTo(safety);
         assertThat(seen).containsExactly(x, x);
     }

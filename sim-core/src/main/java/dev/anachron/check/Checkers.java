@@ -13,6 +13,7 @@ import dev.anachron.check.invariant.ConsistentFacts;
 import dev.anachron.check.invariant.Durability;
 import dev.anachron.check.invariant.ElectionSafety;
 import dev.anachron.check.invariant.Integrity;
+import dev.anachron.check.invariant.InvariantChecker;
 import dev.anachron.check.invariant.LeaderAppendOnly;
 import dev.anachron.check.invariant.LeaderCompleteness;
 import dev.anachron.check.invariant.LogMatching;
@@ -52,19 +53,19 @@ public final class Checkers {
 
     /** The consistency models and invariants for clients that send single operations, in order of name. */
     public static final List<Checker> GENERAL = List.of(
-            new Agreement(),
+            new InvariantChecker(new Agreement()),
             new Causal(),
             new CausalConvergence(),
             new ClockCondition(),
             new ConsistentPrefix(),
             new Convergence(),
             DURABILITY,
-            new ElectionSafety(),
-            new Integrity(),
-            new LeaderAppendOnly(),
-            new LeaderCompleteness(),
+            new InvariantChecker(new ElectionSafety()),
+            new InvariantChecker(new Integrity()),
+            new InvariantChecker(new LeaderAppendOnly()),
+            new InvariantChecker(new LeaderCompleteness()),
             new Linearizable(),
-            new LogMatching(),
+            new InvariantChecker(new LogMatching()),
             new MonotonicReads(),
             new MonotonicWrites(),
             new MutualExclusion(),
@@ -73,7 +74,7 @@ public final class Checkers {
             new Regular(),
             new Safe(),
             new Sequential(),
-            new StateMachineSafety(),
+            new InvariantChecker(new StateMachineSafety()),
             new StrongClockCondition(),
             new Termination(),
             new TokenOrder(),
@@ -96,7 +97,7 @@ public final class Checkers {
     /** The rules for single steps of a node, and the check that the facts behind them agree. A run is judged only by the rules that it expects. */
     public static final List<Checker> STEP_RULES = Stream.<Checker>concat(
                     Stream.of(StepRule.values()).map(StepRuleChecker::new),
-                    Stream.of(new ConsistentFacts()))
+                    Stream.of(new InvariantChecker(new ConsistentFacts())))
             .toList();
 
     private Checkers() {}

@@ -3,7 +3,7 @@ package dev.anachron.explain;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
 import dev.anachron.check.Change;
-import dev.anachron.check.lock.FencedWrites;
+import dev.anachron.check.lock.LostUpdate;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.Storm;
 import dev.anachron.trace.TraceEvent.Noted;
@@ -109,7 +109,7 @@ public sealed interface Conclusion extends Claim {
             Operation operation,
             @Nullable NodeId successor,
             boolean both,
-            FencedWrites.@Nullable LostUpdate update)
+            @Nullable LostUpdate update)
             implements AboutOperation {}
 
     /** Facts contradict an invariant; the last one broke it. */

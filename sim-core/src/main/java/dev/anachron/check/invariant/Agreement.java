@@ -25,17 +25,11 @@ public final class Agreement extends Invariant {
     static final String NO_DECISION = "no node noted a decision";
 
     public Agreement() {
-        super("agreement", "No two nodes decide differently: one value is chosen for an instance.");
-    }
-
-    @Override
-    List<Class<? extends Fact>> watched() {
-        return List.of(Fact.Chosen.class);
-    }
-
-    @Override
-    String nothingToSee() {
-        return NO_DECISION;
+        super(
+                "agreement",
+                "No two nodes decide differently: one value is chosen for an instance.",
+                List.of(Fact.Chosen.class),
+                NO_DECISION);
     }
 
     @Override
@@ -76,7 +70,7 @@ public final class Agreement extends Invariant {
                     && other.fact() instanceof Fact.Chosen rival
                     && !rival.value().equals(chosen.value())) {
                 return broken(
-                        noted.node() + " decided " + told(chosen) + " at "
+                        noted.node() + " decided " + decisionText(chosen) + " at "
                                 + SimTime.moment(noted.atNanos()) + ", but " + other.node()
                                 + " had decided \"" + ShownText.of(rival.value()) + "\" at "
                                 + SimTime.moment(other.atNanos()) + ".",
@@ -89,7 +83,7 @@ public final class Agreement extends Invariant {
     }
 
     /** {@code "write x=7" for instance 5}. */
-    static String told(Fact.Chosen chosen) {
+    static String decisionText(Fact.Chosen chosen) {
         return "\"" + ShownText.of(chosen.value()) + "\" for instance "
                 + chosen.proposal().position();
     }

@@ -1,6 +1,5 @@
 package dev.anachron.check.invariant;
 
-import dev.anachron.check.Verdict;
 import dev.anachron.check.Violation;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.BrokenRule;
@@ -13,22 +12,14 @@ public final class ConsistentFacts extends Invariant {
     public ConsistentFacts() {
         super(
                 FactContradictions.PROMISE,
-                "The facts that a node notes about its log do not contradict each other.");
+                "The facts that a node notes about its log do not contradict each other.",
+                FactContradictions.FACTS,
+                "no node noted an entry of its log");
     }
 
     @Override
-    List<Class<? extends Fact>> watched() {
-        return FactContradictions.FACTS;
-    }
-
-    @Override
-    boolean concerns(Fact watched) {
-        return watched instanceof Fact.Append;
-    }
-
-    @Override
-    String nothingToSee() {
-        return "no node noted an entry of its log";
+    boolean concerns(Fact fact) {
+        return fact instanceof Fact.Append;
     }
 
     @Override
@@ -39,10 +30,5 @@ public final class ConsistentFacts extends Invariant {
             BrokenRule found = contradictions.of(List.of(noted.node()));
             return found == null ? null : StepRuleChecker.verdict(found).with(Violation.Plain.NONE);
         };
-    }
-
-    /** The verdict on a property that seems broken after this contradiction. */
-    static Verdict undecided(BrokenRule contradiction) {
-        return Verdict.unknown("Facts contradict each other: " + contradiction.reason());
     }
 }

@@ -13,23 +13,17 @@ import org.jspecify.annotations.Nullable;
 /** Election Safety: at most one node is elected leader in a term. */
 public final class ElectionSafety extends Invariant {
     public ElectionSafety() {
-        super("election-safety", "At most one node becomes leader in a term.");
-    }
-
-    @Override
-    List<Class<? extends Fact>> watched() {
-        return List.of(Fact.Role.class);
+        super(
+                "election-safety",
+                "At most one node becomes leader in a term.",
+                List.of(Fact.Role.class),
+                "no node became leader");
     }
 
     /** A node that does not lead cannot break this. */
     @Override
-    boolean concerns(Fact watched) {
-        return Roles.leads(watched);
-    }
-
-    @Override
-    String nothingToSee() {
-        return "no node became leader";
+    boolean concerns(Fact fact) {
+        return Roles.leads(fact);
     }
 
     @Override

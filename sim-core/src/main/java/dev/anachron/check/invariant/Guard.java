@@ -26,9 +26,19 @@ import org.jspecify.annotations.Nullable;
  * or after it.
  */
 public final class Guard {
+    /** The properties that are checked together; all others are checked alone. */
+    static final List<Invariant> INVARIANTS = List.of(
+            new Agreement(),
+            new ElectionSafety(),
+            new Integrity(),
+            new LeaderAppendOnly(),
+            new LeaderCompleteness(),
+            new LogMatching(),
+            new StateMachineSafety());
+
     /** The names of the properties. */
     public static final List<String> PROMISES =
-            Invariants.TOGETHER.stream().map(Invariant::name).toList();
+            INVARIANTS.stream().map(invariant -> invariant.name).toList();
 
     private final List<Property> properties;
     private final LogStates states;
@@ -36,7 +46,7 @@ public final class Guard {
     /** A property that was broken, with the verdict. */
     public record Breach(String promise, Verdict verdict) {}
 
-    /** Follows from the properties, so it is no part of the state that a search compares. */
+    /** By kind of fact, the properties that watch it. This follows from the properties, so it is no part of the state that a search compares. */
     private final transient ByFact<Property[]> watching = new ByFact<>();
 
     private final transient Function<Fact, Property[]> findWatchers = this::watchers;
@@ -51,8 +61,8 @@ public final class Guard {
     /** A guard of those properties that are among these promises. */
     public Guard(Collection<String> promises) {
         this(
-                Invariants.TOGETHER.stream()
-                        .filter(invariant -> promises.contains(invariant.name()))
+                INVARIANTS.stream()
+                        .filter(invariant -> promises.contains(invariant.name))
                         .toList(),
                 new LogStates(true));
     }
@@ -65,9 +75,9 @@ public final class Guard {
     /** Whether the event matters to any of the properties. */
     public static boolean concerns(Insight event) {
         return event instanceof Noted noted
-                && Invariants.TOGETHER.stream()
+                && INVARIANTS.stream()
                         .filter(invariant ->
-                                invariant.watched().contains(noted.fact().getClass()))
+                                invariant.watched.contains(noted.fact().getClass()))
                         .anyMatch(invariant -> invariant.concerns(noted.fact()));
     }
 
@@ -106,23 +116,23 @@ public final class Guard {
                         .toList()
                         .equals(contradiction.facts());
         if (contradiction == null || !(isSameFact || property.invariant.readsLogs())) {
-            return new Breach(property.invariant.name(), verdict);
+            return new Breach(property.invariant.name, verdict);
         }
-        property.broken = isSameFact ? verdict : ConsistentFacts.undecided(contradiction);
+        property.broken = isSameFact ? verdict : StepRuleChecker.undecided(contradiction);
         return new Breach(FactContradictions.PROMISE, StepRuleChecker.verdict(contradiction));
     }
 
     private Property[] watchers(Fact fact) {
         List<Property> watchers = new ArrayList<>(properties);
-        watchers.removeIf(property -> !property.invariant.watched().contains(fact.getClass()));
+        watchers.removeIf(property -> !property.invariant.watched.contains(fact.getClass()));
         return watchers.toArray(new Property[0]);
     }
 
-    /** Whether it has seen a fact that could have broken this property. */
+    /** Whether the guard has seen a fact that could have broken this property. */
     public boolean hasTested(String promise) {
         return properties.stream()
-                .anyMatch(property ->
-                        property.facts > 0 && property.invariant.name().equals(promise));
+                .anyMatch(
+                        property -> property.facts > 0 && property.invariant.name.equals(promise));
     }
 
     boolean areAllBroken() {
@@ -132,7 +142,7 @@ public final class Guard {
     /** The verdicts so far, by the names of the properties. */
     Map<String, Verdict> verdicts() {
         Map<String, Verdict> verdicts = new LinkedHashMap<>();
-        properties.forEach(property -> verdicts.put(property.invariant.name(), property.verdict()));
+        properties.forEach(property -> verdicts.put(property.invariant.name, property.verdict()));
         return verdicts;
     }
 
@@ -142,7 +152,7 @@ public final class Guard {
         private final Watch watch;
         private @Nullable Verdict broken;
 
-        /** Decides no later breach, so a search does not compare it. */
+        /** The number of facts that tested the property. It decides no breach, so a search does not compare it. */
         private transient long facts;
 
         Property(Invariant invariant) {
@@ -163,7 +173,7 @@ public final class Guard {
                 return broken;
             }
             return facts == 0
-                    ? Verdict.untested("Nothing to judge: " + invariant.nothingToSee() + ".")
+                    ? Verdict.untested("Nothing to judge: " + invariant.nothingToSee + ".")
                     : Verdict.valid("Held throughout; " + Counts.of(facts, "node report")
                             + (facts == 1 ? " was" : " were") + " checked.");
         }

@@ -20,17 +20,9 @@ public final class Integrity extends Invariant {
     public Integrity() {
         super(
                 "integrity",
-                "A node decides once: it never changes its decision, not even by a crash.");
-    }
-
-    @Override
-    List<Class<? extends Fact>> watched() {
-        return List.of(Fact.Chosen.class);
-    }
-
-    @Override
-    String nothingToSee() {
-        return Agreement.NO_DECISION;
+                "A node decides once: it never changes its decision, not even by a crash.",
+                List.of(Fact.Chosen.class),
+                Agreement.NO_DECISION);
     }
 
     @Override
@@ -53,7 +45,7 @@ public final class Integrity extends Invariant {
             return null;
         }
         return broken(
-                noted.node() + " decided " + Agreement.told(chosen) + " at "
+                noted.node() + " decided " + Agreement.decisionText(chosen) + " at "
                         + SimTime.moment(noted.atNanos()) + ", after it had decided \""
                         + ShownText.of(before.value()) + "\" at " + SimTime.moment(first.atNanos())
                         + ".",

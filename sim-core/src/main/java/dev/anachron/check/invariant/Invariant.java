@@ -1,8 +1,6 @@
 package dev.anachron.check.invariant;
 
 import dev.anachron.base.NodeId;
-import dev.anachron.check.AbstractChecker;
-import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.spi.Fact;
@@ -15,9 +13,23 @@ import org.jspecify.annotations.Nullable;
  * A safety property of Raft (Ongaro and Ousterhout, 2014, figure 3) or of consensus. It is checked
  * at every event, by a small state machine that stops at the first fact that breaks it.
  */
-abstract class Invariant extends AbstractChecker {
-    Invariant(String name, String promise) {
-        super(name, promise);
+public abstract class Invariant {
+
+    final String name;
+    final String promise;
+
+    /** The kinds of facts that the property needs. A search does not compare this constant. */
+    final transient List<Class<? extends Fact>> watched;
+
+    /** Why nothing can be judged without such facts: {@code no node became leader}. */
+    final transient String nothingToSee;
+
+    Invariant(
+            String name, String promise, List<Class<? extends Fact>> watched, String nothingToSee) {
+        this.name = name;
+        this.promise = promise;
+        this.watched = watched;
+        this.nothingToSee = nothingToSee;
     }
 
     /** The state of the property during one run. */
@@ -35,7 +47,7 @@ abstract class Invariant extends AbstractChecker {
         default void turnedByzantine(NodeId node) {}
     }
 
-    /** Whether it relies on logs as facts describe them. */
+    /** Whether the property relies on logs as facts describe them. */
     boolean readsLogs() {
         return false;
     }
@@ -43,28 +55,9 @@ abstract class Invariant extends AbstractChecker {
     /** A new watch for a run. */
     abstract Watch watch();
 
-    /** The kinds of facts that the property needs. */
-    abstract List<Class<? extends Fact>> watched();
-
     /** Whether a fact is a test of the property. Some facts are only needed to judge later ones. */
-    boolean concerns(Fact watched) {
+    boolean concerns(Fact fact) {
         return true;
-    }
-
-    /**
-     * The reason why nothing could be judged if there are no such facts:
-     * {@code no node noted a role}.
-     */
-    abstract String nothingToSee();
-
-    @Override
-    public boolean needsTrace() {
-        return true;
-    }
-
-    @Override
-    public final Verdict check(Dossier part) {
-        return Invariants.verdict(this, part);
     }
 
     /** The verdict on a broken property. The evidence ends with the fact that broke it. */

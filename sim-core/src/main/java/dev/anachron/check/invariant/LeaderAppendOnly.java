@@ -14,17 +14,9 @@ public final class LeaderAppendOnly extends Invariant {
     public LeaderAppendOnly() {
         super(
                 "leader-append-only",
-                "A leader only appends to its log: it never removes or overwrites an entry.");
-    }
-
-    @Override
-    List<Class<? extends Fact>> watched() {
-        return List.of(Fact.Append.class, Fact.Truncate.class);
-    }
-
-    @Override
-    String nothingToSee() {
-        return "no node noted a change of its log";
+                "A leader only appends to its log: it never removes or overwrites an entry.",
+                List.of(Fact.Append.class, Fact.Truncate.class),
+                "no node noted a change of its log");
     }
 
     @Override

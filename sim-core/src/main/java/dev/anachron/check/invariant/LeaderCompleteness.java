@@ -47,27 +47,19 @@ public final class LeaderCompleteness extends Invariant {
     public LeaderCompleteness() {
         super(
                 "leader-completeness",
-                "An entry committed in one term is in the log of every leader of a later term.");
+                "An entry committed in one term is in the log of every leader of a later term.",
+                List.of(Fact.Role.class, Fact.Commit.class),
+                "no node noted a commitment");
     }
 
     @Override
-    List<Class<? extends Fact>> watched() {
-        return List.of(Fact.Role.class, Fact.Commit.class);
-    }
-
-    @Override
-    boolean concerns(Fact watched) {
-        return watched instanceof Fact.Commit;
+    boolean concerns(Fact fact) {
+        return fact instanceof Fact.Commit;
     }
 
     @Override
     boolean readsLogs() {
         return true;
-    }
-
-    @Override
-    String nothingToSee() {
-        return "no node noted a commitment";
     }
 
     @Override

@@ -24,22 +24,14 @@ public final class LogMatching extends Invariant {
     public LogMatching() {
         super(
                 "log-matching",
-                "Logs that share an entry of the same index and term are the same up to that entry.");
-    }
-
-    @Override
-    List<Class<? extends Fact>> watched() {
-        return List.of(Fact.Append.class);
+                "Logs that share an entry of the same index and term are the same up to that entry.",
+                List.of(Fact.Append.class),
+                "no node noted an entry of its log");
     }
 
     @Override
     boolean readsLogs() {
         return true;
-    }
-
-    @Override
-    String nothingToSee() {
-        return "no node noted an entry of its log";
     }
 
     @Override

@@ -22,22 +22,14 @@ public final class StateMachineSafety extends Invariant {
         super(
                 "state-machine-safety",
                 "No two nodes apply different entries at the same index, and each applies them in"
-                        + " order.");
+                        + " order.",
+                List.of(Fact.Apply.class, Fact.Snapshot.class),
+                "no node noted that it applied an entry");
     }
 
     @Override
-    List<Class<? extends Fact>> watched() {
-        return List.of(Fact.Apply.class, Fact.Snapshot.class);
-    }
-
-    @Override
-    boolean concerns(Fact watched) {
-        return !(watched instanceof Fact.Snapshot snapshot) || snapshot.installed();
-    }
-
-    @Override
-    String nothingToSee() {
-        return "no node noted that it applied an entry";
+    boolean concerns(Fact fact) {
+        return !(fact instanceof Fact.Snapshot snapshot) || snapshot.installed();
     }
 
     @Override

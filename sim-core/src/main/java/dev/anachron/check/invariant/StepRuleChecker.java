@@ -45,7 +45,7 @@ public final class StepRuleChecker extends AbstractChecker {
                                     ? " Clocks must be right, too."
                                     : ""));
         } else if (steps.contradiction() != null) {
-            return ConsistentFacts.undecided(steps.contradiction());
+            return undecided(steps.contradiction());
         }
         return tests == 0
                 ? Verdict.untested("Nothing to judge: no node noted or reported what it needs.")
@@ -60,5 +60,10 @@ public final class StepRuleChecker extends AbstractChecker {
                                 broken.facts().stream().map(Evidence::of),
                                 Stream.of(new Evidence(-1, broken.atNanos(), broken.reason())))
                         .toList());
+    }
+
+    /** The verdict on a property that seems broken after this contradiction. */
+    static Verdict undecided(BrokenRule contradiction) {
+        return Verdict.unknown("Facts contradict each other: " + contradiction.reason());
     }
 }

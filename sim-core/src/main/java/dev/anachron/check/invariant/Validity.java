@@ -43,7 +43,7 @@ public final class Validity extends AbstractChecker {
                 decisions += 1 + noted.omitted();
                 if (chosen.command() != null && !proposed.contains(chosen.command())) {
                     return Verdict.invalid(
-                            noted.node() + " decided " + Agreement.told(chosen) + " at "
+                            noted.node() + " decided " + Agreement.decisionText(chosen) + " at "
                                     + SimTime.moment(noted.atNanos())
                                     + ", which no client had asked for.",
                             List.of(Evidence.of(noted)));

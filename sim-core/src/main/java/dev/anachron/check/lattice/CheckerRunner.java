@@ -110,7 +110,8 @@ public final class CheckerRunner {
             }
         }
         Map<String, Verdict> closed = closed(verdicts);
-        if (Lattice.is(verdicts, LINEARIZABLE, Status.UNKNOWN) && !answersViolate(checkers)) {
+        if (LevelMap.hasStatus(verdicts, LINEARIZABLE, Status.UNKNOWN)
+                && !answersViolate(checkers)) {
             closed.put(LINEARIZABLE, verdicts.get(LINEARIZABLE));
         }
         return closed;
@@ -124,7 +125,7 @@ public final class CheckerRunner {
                         .toList()));
         return checkers.stream()
                 .filter(checker -> Lattice.implied(LINEARIZABLE).contains(checker.name()))
-                .filter(checker -> Lattice.is(verdicts, checker.name(), Status.INVALID))
+                .filter(checker -> LevelMap.hasStatus(verdicts, checker.name(), Status.INVALID))
                 .anyMatch(checker -> checker.judge(answers).status() == Status.INVALID);
     }
 
@@ -184,7 +185,7 @@ public final class CheckerRunner {
     }
 
     private static boolean holds(String name, Map<String, Verdict> verdicts) {
-        return Lattice.is(verdicts, name, Status.VALID);
+        return LevelMap.hasStatus(verdicts, name, Status.VALID);
     }
 
     /**
@@ -252,7 +253,7 @@ public final class CheckerRunner {
     }
 
     private static void violate(Map<String, Verdict> verdicts, String name) {
-        if (Lattice.is(verdicts, name, Status.INVALID)) {
+        if (LevelMap.hasStatus(verdicts, name, Status.INVALID)) {
             return;
         }
         for (Level level : Lattice.LEVELS) {

@@ -1,7 +1,6 @@
 package dev.anachron.check.lattice;
 
 import dev.anachron.check.Verdict;
-import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.lattice.Level.Availability;
 
 import java.util.LinkedHashMap;
@@ -100,7 +99,7 @@ public final class Lattice {
         return MAP.has(name);
     }
 
-    /** All models that it implies, without itself. */
+    /** All other models that a model implies. */
     public static SortedSet<String> implied(String name) {
         return MAP.implied(name);
     }
@@ -131,10 +130,5 @@ public final class Lattice {
     /** The strongest models that hold and were tested: no other such model implies them. */
     public static List<String> strongest(Map<String, Verdict> verdicts) {
         return MAP.strongest(verdicts, Verdict::tested);
-    }
-
-    static boolean is(Map<String, Verdict> verdicts, String name, Status status) {
-        Verdict verdict = verdicts.get(name);
-        return verdict != null && verdict.status() == status;
     }
 }

@@ -84,7 +84,7 @@ public final class LevelMap {
         return new LevelMap(some);
     }
 
-    /** From the strongest to the weakest. */
+    /** The models, from the strongest to the weakest. */
     public List<Level> levels() {
         return levels;
     }
@@ -99,7 +99,7 @@ public final class LevelMap {
         return known(byName.get(name), name);
     }
 
-    /** All models that it implies, without itself. */
+    /** All other models that a model implies. */
     public SortedSet<String> implied(String name) {
         return known(implied.get(name), name);
     }
@@ -144,7 +144,7 @@ public final class LevelMap {
     public List<String> strongest(Map<String, Verdict> verdicts, Predicate<Verdict> counts) {
         List<String> held = levels.stream()
                 .map(Level::name)
-                .filter(name -> Lattice.is(verdicts, name, Status.VALID))
+                .filter(name -> hasStatus(verdicts, name, Status.VALID))
                 .filter(name -> counts.test(verdicts.get(name)))
                 .toList();
         return held.stream()
@@ -158,7 +158,7 @@ public final class LevelMap {
                 ? provedBy(verdicts, name).isPresent()
                 : has(name)
                         && implied(name).stream()
-                                .anyMatch(weaker -> Lattice.is(verdicts, weaker, Status.INVALID));
+                                .anyMatch(weaker -> hasStatus(verdicts, weaker, Status.INVALID));
     }
 
     /** A violated model that this one implies and that implies no other violated one. */
@@ -168,10 +168,10 @@ public final class LevelMap {
         return proving.isPresent() ? proving : allBrokenBelow(verdicts, name).findFirst();
     }
 
-    /** All such models. */
+    /** All violated models that this one implies and that imply no other violated one. */
     public Stream<String> allBrokenBelow(Map<String, Verdict> verdicts, String name) {
         return implied(name).stream()
-                .filter(weaker -> Lattice.is(verdicts, weaker, Status.INVALID))
+                .filter(weaker -> hasStatus(verdicts, weaker, Status.INVALID))
                 .filter(weaker -> !followsFromWeaker(verdicts, weaker));
     }
 
@@ -188,5 +188,11 @@ public final class LevelMap {
         return Verdict.invalid(
                 "It includes " + weaker + ", which is violated: " + broken.reason(),
                 broken.evidence());
+    }
+
+    /** Whether a model was judged, and with this result. */
+    static boolean hasStatus(Map<String, Verdict> verdicts, String name, Status status) {
+        Verdict verdict = verdicts.get(name);
+        return verdict != null && verdict.status() == status;
     }
 }

@@ -1,6 +1,5 @@
 package dev.anachron.check.linearizability;
 
-import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 
 import java.util.ArrayList;
@@ -8,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -33,8 +33,12 @@ record Clash(Entries entries, int entry, long ownValue, long otherValue, int fro
         return entries.operation(entry);
     }
 
-    /** The operations of both clusters that were called by then. */
-    List<Operation> operations() {
+    /**
+     * The operations of both clusters that were called by then.
+     *
+     * @param contradict whether some operations contradict each other
+     */
+    List<Operation> operations(Predicate<List<Operation>> contradict) {
         List<Integer> concerned = new ArrayList<>();
         for (int i = from; i < to && entries.called(i) <= entries.answered(entry); i++) {
             if (entries.content(i) == ownValue || entries.content(i) == otherValue) {
@@ -42,23 +46,21 @@ record Clash(Entries entries, int entry, long ownValue, long otherValue, int fro
             }
         }
         List<Integer> few = concerned.size() <= AT_MOST ? concerned : fewOf(concerned);
-        return withoutReads(ownValue, withoutReads(otherValue, few)).stream()
-                .map(entries::operation)
-                .toList();
+        return operationsAt(
+                withoutReads(ownValue, withoutReads(otherValue, few, contradict), contradict));
     }
 
     /** Leaves out the reads of one value if the others contradict each other without them. */
-    private List<Integer> withoutReads(long content, List<Integer> some) {
+    private List<Integer> withoutReads(
+            long content, List<Integer> some, Predicate<List<Operation>> contradict) {
         List<Integer> fewer = some.stream()
                 .filter(i -> entries.writes(i) || i == entry || entries.content(i) != content)
                 .toList();
-        return clashes(fewer) ? fewer : some;
+        return contradict.test(operationsAt(fewer)) ? fewer : some;
     }
 
-    private boolean clashes(List<Integer> some) {
-        List<Operation> operations = some.stream().map(entries::operation).toList();
-        Zones zones = Zones.of(new History(operations));
-        return zones.registers().iterator().next().clash() != null;
+    private List<Operation> operationsAt(List<Integer> some) {
+        return some.stream().map(entries::operation).toList();
     }
 
     /**

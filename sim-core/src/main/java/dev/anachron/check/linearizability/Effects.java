@@ -178,7 +178,11 @@ final class Effects {
     /** The state after the effect, or {@link #IMPOSSIBLE}. */
     int step(int effect, int state) {
         if (set != null) {
-            return set.step(state, effect, effects.get(effect).command());
+            Command command = effects.get(effect).command();
+            if (command.readsOnly()) {
+                return set.answers(state, effect) ? state : IMPOSSIBLE;
+            }
+            return set.after(state, command);
         }
         int at = state - first[effect];
         if (at < 0 || at >= steps[effect].length) {

@@ -9,7 +9,6 @@ import dev.anachron.check.TimedEvidence;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.linearizability.JustInTimeSearch.Answer;
 import dev.anachron.check.linearizability.JustInTimeSearch.Found;
-import dev.anachron.check.linearizability.Zones.Register;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.OperationWords;
@@ -65,7 +64,7 @@ public final class Linearizable extends AbstractChecker {
         Zones zones = run.answer(Zones.QUESTION);
         Clash first = firstClash(zones);
         if (first != null) {
-            List<Operation> operations = first.operations();
+            List<Operation> operations = first.operations(Zones::clash);
             return invalid(
                     history,
                     withFailedChanges(operations, history),
@@ -188,7 +187,7 @@ public final class Linearizable extends AbstractChecker {
 
     /** If a search gives up, a single answer may still show a contradiction. */
     private static @Nullable Wording bySuspects(History history, List<Operation> operations) {
-        return Wording.simple(Suspects.latestFirst(operations), operations, history.words());
+        return Wordings.simple(Suspects.latestFirst(operations), operations, history.words());
     }
 
     /** The operations with their times in the history. */
@@ -231,13 +230,13 @@ public final class Linearizable extends AbstractChecker {
 
     private static Wording wording(
             List<Operation> told, EncodedCalls encoded, Found found, OperationWords words) {
-        Wording simple = Wording.simple(
+        Wording simple = Wordings.simple(
                 told.stream()
                         .filter(operation -> operation.id() == found.stuck())
                         .toList(),
                 told,
                 words);
-        return simple != null ? simple : Wording.of(core(encoded, found, told), told, words);
+        return simple != null ? simple : Wordings.of(core(encoded, found, told), told, words);
     }
 
     private static Verdict invalid(History history, Wording wording) {

@@ -48,14 +48,16 @@ final class SetStates {
         answers.add(command.readsOnly() && result != null ? sets.of(result) : ANY);
     }
 
-    /** The state after an effect, or {@link Effects#IMPOSSIBLE}. It is quicker to compute than to remember. */
-    int step(int state, int effect, Command command) {
-        if (!command.readsOnly()) {
-            work += sets.words(set(state));
-            return sets.after(set(state), command) + 1;
-        }
+    /** The state after a change, which is quicker to compute than to remember. */
+    int after(int state, Command change) {
+        work += sets.words(set(state));
+        return sets.after(set(state), change) + 1;
+    }
+
+    /** Whether the read with this effect can have got its answer in a state. */
+    boolean answers(int state, int effect) {
         int answer = answers.get(effect);
-        return answer == ANY || answer == set(state) ? state : Effects.IMPOSSIBLE;
+        return answer == ANY || answer == set(state);
     }
 
     /** The number of words that changes have copied. */

@@ -4,7 +4,6 @@ import static dev.anachron.check.linearizability.Clusters.INITIAL;
 import static dev.anachron.check.linearizability.Clusters.NONE;
 
 import dev.anachron.base.SimTime;
-import dev.anachron.check.linearizability.Zones.Register;
 
 /**
  * Finds the first return at which a register is not linearizable, by one pass over its calls and

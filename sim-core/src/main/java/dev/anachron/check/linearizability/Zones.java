@@ -1,19 +1,18 @@
 package dev.anachron.check.linearizability;
 
-import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Dossier.Question;
 import dev.anachron.check.ObjectKind;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
+
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Decides all registers of a history whose written values are unique, in one pass, by the zones of
@@ -44,79 +43,6 @@ final class Zones {
     private final SortedMap<String, Register> registers = new TreeMap<>();
     private final Map<String, Register> byKey = new LinkedHashMap<>();
 
-    static final class Register {
-        private final String key;
-        private final int number;
-        private int entries;
-        private int writes;
-        private int end;
-        /**
-         * Whether there was a command that neither reads nor writes. Later operations do not matter
-         * then.
-         */
-        private boolean foreign;
-
-        private boolean undecided;
-        private @Nullable Clash clash;
-
-        private Register(String key, int number) {
-            this.key = key;
-            this.number = number;
-        }
-
-        private void add(Command command) {
-            entries++;
-            writes += command instanceof Command.Write ? 1 : 0;
-            foreign = Entries.foreign(command);
-        }
-
-        String key() {
-            return key;
-        }
-
-        /** The first entry of the register. */
-        int begin() {
-            return end - entries;
-        }
-
-        /** The end of its entries. */
-        int end() {
-            return end;
-        }
-
-        /** The number of its writes. */
-        int writes() {
-            return writes;
-        }
-
-        /** Marks it as undecided. */
-        void leave() {
-            undecided = true;
-        }
-
-        void clash(Clash found) {
-            clash = found;
-        }
-
-        /**
-         * Whether zones cannot decide it: a value was written twice, or there are other commands
-         * than reads and writes.
-         */
-        boolean undecided() {
-            return undecided;
-        }
-
-        /** The reason why it is not linearizable; null if it is, or if it is undecided. */
-        @Nullable
-        Clash clash() {
-            return clash;
-        }
-
-        boolean isUndecidedOrBroken() {
-            return undecided || clash != null;
-        }
-    }
-
     private Zones() {}
 
     static Zones of(History history) {
@@ -127,13 +53,18 @@ final class Zones {
         return zones;
     }
 
+    /** Whether these operations on one register contradict each other. */
+    static boolean clash(List<Operation> operations) {
+        return of(new History(operations)).registers().iterator().next().clash() != null;
+    }
+
     /** Before its first addition a counter looks like a register, but a read of 0 then needs no write. */
     private Zones leavingCounters(Dossier run) {
         for (Register register : registers.values()) {
-            if (register.clash != null
-                    && register.clash.stuck().value().equals(Value.of(0))
-                    && run.kind(register.key) instanceof ObjectKind.Counter) {
-                register.clash = null;
+            Clash clash = register.clash();
+            if (clash != null
+                    && clash.stuck().value().equals(Value.of(0))
+                    && run.kind(register.key()) instanceof ObjectKind.Counter) {
                 register.leave();
             }
         }
@@ -152,22 +83,22 @@ final class Zones {
         int last = 0;
         for (Operation operation : operations) {
             String key = operation.command().key();
-            if (register == null || !register.key.equals(key)) {
-                register = byKey.computeIfAbsent(key, k -> new Register(k, byKey.size()));
+            if (register == null || !register.key().equals(key)) {
+                register = byKey.computeIfAbsent(key, name -> new Register(name, byKey.size()));
             }
-            boolean counts = !register.foreign && Entries.counts(operation);
+            boolean counts = !register.foreign() && Entries.counts(operation);
             if (counts) {
                 register.add(operation.command());
                 last = place;
             }
-            objectOf[place++] = counts ? register.number : Entries.NO_OBJECT;
+            objectOf[place++] = counts ? register.number() : Entries.NO_OBJECT;
         }
         int[] begins = new int[byKey.size()];
         int end = 0;
         for (Register laidOut : byKey.values()) {
-            begins[laidOut.number] = end;
-            end += laidOut.entries;
-            laidOut.end = end;
+            begins[laidOut.number()] = end;
+            laidOut.beginAt(end);
+            end = laidOut.end();
         }
         return new Entries(operations.subList(0, Math.min(last + 1, place)), objectOf, begins);
     }

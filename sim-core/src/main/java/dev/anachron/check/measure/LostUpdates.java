@@ -4,8 +4,7 @@ import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.ProofRoles;
 import dev.anachron.check.Violation;
-import dev.anachron.check.lock.FencedWrites;
-import dev.anachron.check.lock.FencedWrites.LostUpdate;
+import dev.anachron.check.lock.LostUpdate;
 import dev.anachron.check.lock.MutualExclusion;
 import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.check.txn.OverwrittenUpdates;
@@ -24,7 +23,7 @@ public final class LostUpdates extends AbstractMeasure {
     public static List<LostUpdate> of(Dossier run) {
         return IsolationChecker.judges(run.history())
                 ? OverwrittenUpdates.of(run)
-                : FencedWrites.lost(run);
+                : LostUpdate.underLock(run);
     }
 
     @Override

@@ -27,11 +27,11 @@ public final class Attempt {
         this.operation = operation;
         this.earlier = earlier;
         if (outcome() == Outcome.OK) {
-            Recorded.actions(operation).forEach(this::told);
+            Contents.actions(operation).forEach(this::told);
             return;
         }
         int guards = 0;
-        for (Statement statement : Recorded.statements(operation)) {
+        for (Statement statement : Contents.statements(operation)) {
             if (statement instanceof Statement.OnlyIf) {
                 guards++;
             } else if (statement.writes()) {

@@ -42,8 +42,8 @@ public final class BankChecker extends AbstractChecker {
     private static final Question<List<Operation>> READS =
             run -> run.history().operations().stream()
                     .filter(operation -> operation.ok()
-                            && !Recorded.actions(operation).isEmpty()
-                            && Recorded.actions(operation).stream()
+                            && !Contents.actions(operation).isEmpty()
+                            && Contents.actions(operation).stream()
                                     .noneMatch(action -> action.kind().writes()))
                     .toList();
 
@@ -70,7 +70,7 @@ public final class BankChecker extends AbstractChecker {
         boolean moves = false;
         for (Operation operation : history.operations()) {
             long sum = 0;
-            for (Statement statement : Recorded.statements(operation)) {
+            for (Statement statement : Contents.statements(operation)) {
                 if (statement instanceof Statement.Change change) {
                     sum += change.by();
                     moves = true;
@@ -127,7 +127,7 @@ public final class BankChecker extends AbstractChecker {
     private static List<Operation> audits(Dossier run) {
         SortedSet<String> accounts = new TreeSet<>();
         for (Operation operation : run.history().operations()) {
-            Recorded.statements(operation).stream()
+            Contents.statements(operation).stream()
                     .filter(statement -> statement.writes() && operation.outcome() != Outcome.FAIL)
                     .forEach(statement -> accounts.add(statement.target()));
         }
@@ -139,12 +139,12 @@ public final class BankChecker extends AbstractChecker {
                 .ifPresent(read -> accounts.addAll(keys(read)));
         return whole.stream()
                 .filter(read -> keys(read).equals(accounts)
-                        && Recorded.actions(read).size() == accounts.size())
+                        && Contents.actions(read).size() == accounts.size())
                 .toList();
     }
 
     private static SortedSet<String> keys(Operation read) {
-        return Recorded.actions(read).stream()
+        return Contents.actions(read).stream()
                 .map(Action::key)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
@@ -158,7 +158,7 @@ public final class BankChecker extends AbstractChecker {
                                 : state.objects().values().stream()
                                         .map(FinalState.Content::initial),
                         run.history().operations().stream()
-                                .flatMap(operation -> Recorded.actions(operation).stream())
+                                .flatMap(operation -> Contents.actions(operation).stream())
                                 .filter(action -> action.kind() == Action.Kind.READ
                                         && action.writer().isEmpty()
                                         && action.version() == 0)
@@ -177,7 +177,7 @@ public final class BankChecker extends AbstractChecker {
         for (Operation read : reads) {
             int number = builder.call(read.process(), read.client().name(), 0);
             builder.returned(number, read.outcome());
-            for (Action action : Recorded.actions(read)) {
+            for (Action action : Contents.actions(read)) {
                 long balance = action.value() instanceof Value.Int known ? known.number() : 0;
                 builder.add(
                         Transactions.Kind.READ,

@@ -58,11 +58,6 @@ final class CommitOrder {
         };
     }
 
-    /** A receiver of reads by transactions that had seen another writer of the same key. */
-    interface Sink {
-        void read(int seen, int reader, int read);
-    }
-
     /** The transaction that was seen must come before the one whose write was read. */
     private void must(int seen, int by, int read) {
         int saw = reads.saw(read);

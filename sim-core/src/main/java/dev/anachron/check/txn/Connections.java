@@ -1,10 +1,8 @@
 package dev.anachron.check.txn;
 
 import dev.anachron.check.order.ClientOrder;
-import dev.anachron.check.order.IntList;
 
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -17,45 +15,7 @@ final class Connections {
 
     Connections(Transactions on) {
         this.on = on;
-        int[] sessions = new int[on.sessions()];
-        boolean[] open = new boolean[on.sessions()];
-        for (int session = 0; session < sessions.length; session++) {
-            open[on.owner(session)] = ++sessions[on.owner(session)] > 1;
-        }
-        IntList moments = new IntList();
-        for (int i = 0; i < on.size(); i++) {
-            if (open[on.owner(on.session(i))]) {
-                moments.add(i);
-                if (on.answered(i)) {
-                    moments.add(~i);
-                }
-            }
-        }
-        this.order = new ClientOrder(on.size(), steps(moments.toArray()), open);
-    }
-
-    private int[][] steps(int[] all) {
-        long[] byMoment = Arrays.stream(all)
-                .mapToLong(step ->
-                        (long) (step < 0 ? on.returned(~step) : on.call(step)) << Integer.SIZE
-                                | Integer.toUnsignedLong(step))
-                .sorted()
-                .toArray();
-        Map<Integer, IntList> byOwner = new LinkedHashMap<>();
-        for (long packed : byMoment) {
-            int step = (int) packed;
-            byOwner.computeIfAbsent(
-                            on.owner(on.session(step < 0 ? ~step : step)), any -> new IntList())
-                    .add(step);
-        }
-        int[][] steps = new int[on.sessions()][];
-        Arrays.fill(steps, new int[0]);
-        byOwner.forEach((owner, own) -> steps[owner] = own.toArray());
-        return steps;
-    }
-
-    ClientOrder order() {
-        return order;
+        this.order = on.clientOrder();
     }
 
     /** Adds the edges between committed transactions of different connections that follow each other directly. */
@@ -74,7 +34,7 @@ final class Connections {
     }
 
     /** Tells, for each operation, the last writers of its key on the other connections of its client. */
-    void lastWriters(CommitOrder.Sink sink) {
+    void lastWriters(Reads.Sink sink) {
         for (int client = 0; client < order.clients(); client++) {
             Map<Integer, Latest> byKey = new LinkedHashMap<>();
             for (int step : order.steps(client)) {

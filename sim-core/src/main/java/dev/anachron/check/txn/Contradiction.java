@@ -129,7 +129,7 @@ final class Contradiction {
                 on,
                 writers.committed(),
                 sink -> edges.forEach(edge -> sink.edge(edge[0], edge[1], edge[2])));
-        return new Ordering(on, writers, reads, graph).forbidden(level, IsolationJudge.BUDGET);
+        return new Ordering(on, writers, reads, graph).forbidden(level, Ordering.BUDGET);
     }
 
     /** Leaves out transactions as long as no order fits the others. */

@@ -1,6 +1,5 @@
 package dev.anachron.check.txn;
 
-import dev.anachron.base.Command;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Dossier.Question;
@@ -47,8 +46,7 @@ public final class IsolationChecker implements Checker {
 
     /** Whether a run's clients asked for transactions. */
     public static boolean judges(History history) {
-        return !history.operations().isEmpty()
-                && history.operations().getFirst().command() instanceof Command.Transaction;
+        return Contents.areTransactions(history);
     }
 
     @Override

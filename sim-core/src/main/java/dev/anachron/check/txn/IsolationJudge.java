@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class IsolationJudge {
     /** The default number of steps of a search. */
-    public static final long BUDGET = 200_000_000;
+    public static final long BUDGET = Ordering.BUDGET;
 
     private final Transactions told;
     private final MixedObjects mixed;

@@ -46,7 +46,7 @@ final class MetTransfers {
             if (!operation.ok() || operation.returnedNanos() > wrong.atNanos()) {
                 continue;
             }
-            for (Action write : Recorded.actions(operation)) {
+            for (Action write : Contents.actions(operation)) {
                 Action read = write.kind().writes() ? readBefore(write, operation) : null;
                 if (read != null) {
                     String balance = read.key() + " " + read.version();
@@ -63,7 +63,7 @@ final class MetTransfers {
     /** The read from which a write was computed; null if there was none. */
     private static @Nullable Action readBefore(Action write, Operation operation) {
         Action last = null;
-        for (Action action : Recorded.actions(operation)) {
+        for (Action action : Contents.actions(operation)) {
             if (action.equals(write)) {
                 return last;
             }
@@ -90,12 +90,12 @@ final class MetTransfers {
     /** The read saw what a transfer gave to one account, and not yet what it took from the other. */
     private Optional<Verdict> half() {
         Map<String, Long> seen = new TreeMap<>();
-        Recorded.actions(history.operation(wrong.operation()))
+        Contents.actions(history.operation(wrong.operation()))
                 .forEach(read -> seen.put(read.key(), read.version()));
         for (Operation operation : history.operations()) {
             Action there = null;
             Action missing = null;
-            for (Action write : Recorded.actions(operation)) {
+            for (Action write : Contents.actions(operation)) {
                 if (write.kind().writes() && seen.containsKey(write.key())) {
                     boolean visible = seen.get(write.key()) >= write.version();
                     there = visible ? write : there;
@@ -118,7 +118,7 @@ final class MetTransfers {
     }
 
     private static Action written(Operation operation, String key) {
-        return Recorded.actions(operation).stream()
+        return Contents.actions(operation).stream()
                 .filter(action -> action.kind().writes() && action.key().equals(key))
                 .findFirst()
                 .orElseThrow();

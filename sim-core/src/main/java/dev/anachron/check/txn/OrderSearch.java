@@ -163,7 +163,7 @@ final class OrderSearch {
             ordering = order;
             if (level.time() == Time.REAL && !triedWithout) {
                 triedWithout = true;
-                int[] chain = new StaleReaders(on, known, map, budget).chainWithout(verdict);
+                int[] chain = new StaleReaders(on, known, this::searchStrict).chainWithout(verdict);
                 if (chain.length > 0) {
                     arrange(chain);
                     likely = true;
@@ -171,6 +171,21 @@ final class OrderSearch {
             }
         }
         return verdict;
+    }
+
+    /** Searches anew, in a history without some readers. */
+    private StaleReaders.Strict searchStrict(Transactions fewer) {
+        Anomalies none = new Anomalies();
+        Writers itsWriters = new Writers(fewer);
+        Versions versions = Versions.of(fewer, itsWriters, none);
+        Reads itsReads = new Reads(fewer, itsWriters, versions, none);
+        // No reader sees the words of this verdict, so its transactions need no numbers.
+        AnomalyText unnumbered = new AnomalyText(fewer, itsWriters, _ -> 0);
+        OrderSearch search =
+                new OrderSearch(fewer, itsWriters, itsReads, versions, unnumbered, map, budget);
+        Verdict violation =
+                search.find(Objects.requireNonNull(Isolation.of("strict-serializable")));
+        return new StaleReaders.Strict(violation, search.arranged());
     }
 
     /** Whether a level needs no search. */
@@ -189,8 +204,7 @@ final class OrderSearch {
         return impossible(level, order.contradiction());
     }
 
-    @Nullable
-    Verdict find(Isolation level) {
+    private @Nullable Verdict find(Isolation level) {
         long left = budget;
         BitSet touched = new BitSet();
         boolean together = false;

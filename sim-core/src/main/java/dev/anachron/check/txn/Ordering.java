@@ -7,6 +7,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A history with one order of writes, and the cycles in it that levels forbid. */
 final class Ordering {
+    /** The default number of steps of a search for a cycle. */
+    static final long BUDGET = 200_000_000;
+
     private final Transactions on;
     private final Writers writers;
     private final Reads reads;

@@ -3,7 +3,7 @@ package dev.anachron.check.txn;
 import dev.anachron.base.Action;
 import dev.anachron.base.Value;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.lock.FencedWrites.LostUpdate;
+import dev.anachron.check.lock.LostUpdate;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.FinalState;
 import java.util.LinkedHashMap;
@@ -77,7 +77,7 @@ public final class OverwrittenUpdates {
     private static Map<String, Update> updates(Operation transaction) {
         Map<String, Action> reads = new LinkedHashMap<>();
         Map<String, Update> updates = new LinkedHashMap<>();
-        for (Action action : Recorded.actions(transaction)) {
+        for (Action action : Contents.actions(transaction)) {
             if (action.kind().writes()) {
                 Action read = action.kind() == Action.Kind.WRITE ? reads.get(action.key()) : null;
                 updates.merge(

@@ -89,13 +89,13 @@ final class Precedence implements Graph.Edges {
                 if (before >= 0) {
                     sink.edge(before, i, Edge.SESSION.label());
                 }
+                // A later transaction may come before one of unknown outcome.
                 if (on.answered(i)) {
-                    last[on.session(i)] =
-                            i; // a later transaction may come before one of unknown outcome
+                    last[on.session(i)] = i;
                 }
             }
         }
-        on.connections().neighbours(writers, sink);
+        new Connections(on).neighbours(writers, sink);
     }
 
     private static void edge(int from, int to, int label, Graph.Sink sink) {

@@ -299,4 +299,9 @@ final class Reads {
         }
         return false;
     }
+
+    /** A receiver of reads by transactions that had seen another writer of the same key. */
+    interface Sink {
+        void read(int seen, int reader, int read);
+    }
 }

@@ -1,8 +1,5 @@
 package dev.anachron.check.txn;
 
-import dev.anachron.base.Action;
-import dev.anachron.base.Command;
-import dev.anachron.base.Statement;
 import dev.anachron.base.Value;
 import dev.anachron.check.Dossier;
 import dev.anachron.history.History;
@@ -55,7 +52,7 @@ public final class Recorded {
      */
     public static SortedSet<Integer> aborted(History history, Trace trace) {
         SortedSet<Integer> aborted = new TreeSet<>();
-        if (!IsolationChecker.judges(history)) {
+        if (!Contents.areTransactions(history)) {
             return aborted;
         }
         Set<String> committed = new LinkedHashSet<>(committed(trace));
@@ -82,7 +79,7 @@ public final class Recorded {
         return trace.of(Noted.class)
                 .flatMap(noted -> noted.fact() instanceof Fact.Progress progress
                                 && progress.stage() == Stage.COMMITTED
-                        ? Stream.of(progress.client().name() + "#" + progress.serial())
+                        ? Stream.of(TransactionNames.of(progress.client(), progress.serial()))
                         : Stream.empty())
                 .toList();
     }
@@ -99,16 +96,6 @@ public final class Recorded {
 
     private static Operation failed(Operation operation) {
         return operation.part(operation.command(), Outcome.FAIL, operation.value());
-    }
-
-    static List<Statement> statements(Operation operation) {
-        return operation.command() instanceof Command.Transaction transaction
-                ? transaction.statements()
-                : List.of();
-    }
-
-    static List<Action> actions(Operation operation) {
-        return operation.value() instanceof Value.Actions done ? done.actions() : List.of();
     }
 
     /** A call or a return. */

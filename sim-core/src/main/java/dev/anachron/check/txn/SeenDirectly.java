@@ -1,6 +1,5 @@
 package dev.anachron.check.txn;
 
-import dev.anachron.check.txn.CommitOrder.Sink;
 import dev.anachron.check.txn.Isolation.Forbids;
 import dev.anachron.check.txn.Isolation.Time;
 
@@ -40,7 +39,7 @@ final class SeenDirectly {
         Arrays.fill(seenBy, NONE);
     }
 
-    void into(Sink sink) {
+    void into(Reads.Sink sink) {
         for (int reader = 0; reader < on.size(); reader++) {
             if (on.ok(reader)) {
                 for (int i = on.first(reader); i < on.end(reader); i++) {
@@ -60,7 +59,7 @@ final class SeenDirectly {
         }
         if (level.time() == Time.SESSION) {
             sessions(sink);
-            on.connections().lastWriters((writer, reader, i) -> {
+            new Connections(on).lastWriters((writer, reader, i) -> {
                 if (on.ok(reader) && counts(i)) {
                     sink.read(writer, reader, i);
                 }
@@ -78,7 +77,7 @@ final class SeenDirectly {
      *
      * @param by the first read that saw the other transaction
      */
-    private void compare(int seen, int reader, int by, Sink sink) {
+    private void compare(int seen, int reader, int by, Reads.Sink sink) {
         int after = level.forbids() == Forbids.VANISHING ? by : on.first(reader) - 1;
         if (on.end(seen) - on.first(seen) <= 4 * (on.end(reader) - on.first(reader))) {
             for (int i = on.first(seen); i < on.end(seen); i++) {
@@ -112,7 +111,7 @@ final class SeenDirectly {
     }
 
     /** Of the writers before a read in its session, the last one is enough. */
-    private void sessions(Sink sink) {
+    private void sessions(Reads.Sink sink) {
         int[] last = new int[on.keys().size()];
         Arrays.fill(last, NONE);
         Sessions sessions = new Sessions(on, writers);

@@ -2,7 +2,6 @@ package dev.anachron.check.txn;
 
 import dev.anachron.check.order.ClientOrder;
 import dev.anachron.check.order.IntList;
-import dev.anachron.check.txn.CommitOrder.Sink;
 
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -106,7 +105,7 @@ final class SeenThroughOthers {
                 ofClient.computeIfAbsent(after, any -> new IntList()).add(before);
             }
         };
-        on.connections().order().linkOpen(graph, writers::committed);
+        on.clientOrder().linkOpen(graph, writers::committed);
     }
 
     /** Copies the rows and places of a key's writers, so that each read finds them together in memory. */
@@ -119,7 +118,7 @@ final class SeenThroughOthers {
     }
 
     /** Visits each transaction after all that it saw. Those on a cycle of reads are left out. */
-    void into(Sink sink) {
+    void into(Reads.Sink sink) {
         int[] all = nodes.toArray();
         int[] open = new int[clocks.length];
         int[] first = new int[clocks.length + 1];
@@ -173,7 +172,7 @@ final class SeenThroughOthers {
         }
     }
 
-    private void visit(int transaction, Sink sink) {
+    private void visit(int transaction, Reads.Sink sink) {
         int[] clock = free.isEmpty() ? new int[sessions.rows()] : free.pop();
         Arrays.fill(clock, 0);
         each(transaction, earlier -> {
@@ -210,7 +209,7 @@ final class SeenThroughOthers {
     }
 
     /** Of the writers of a key that were seen, the last one of each session is enough. */
-    private void compare(int read, int reader, int[] clock, Sink sink) {
+    private void compare(int read, int reader, int[] clock, Reads.Sink sink) {
         int end = begin[on.key(read) + 1];
         int saw = reads.saw(read);
         int source = saw < 0 ? NONE : writers.owner(saw);

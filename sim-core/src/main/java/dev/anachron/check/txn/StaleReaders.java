@@ -3,32 +3,33 @@ package dev.anachron.check.txn;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Verdict.Status;
-import dev.anachron.check.lattice.LevelMap;
-
-import java.util.Objects;
 import java.util.OptionalInt;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the order of writes in a store that is right but for some transactions that read old snapshots. The others show
  * the order by their times, and it may allow a weaker level, with the old reads in their places.
  */
 final class StaleReaders {
-    /** So many of them are left out, one after the other. */
+    /** At most so many readers are left out, one after the other. */
     private static final int MOST = 8;
 
-    private static final Isolation STRICT =
-            Objects.requireNonNull(Isolation.of("strict-serializable"));
+    /**
+     * The result of a search for a strictly serializable order.
+     *
+     * @param violation why none was found; null if {@code order} is one
+     */
+    record Strict(@Nullable Verdict violation, Versions order) {}
 
     private final Transactions all;
     private final Versions known;
-    private final LevelMap map;
-    private final long budget;
+    private final Function<Transactions, Strict> search;
 
-    StaleReaders(Transactions all, Versions known, LevelMap map, long budget) {
+    StaleReaders(Transactions all, Versions known, Function<Transactions, Strict> search) {
         this.all = all;
         this.known = known;
-        this.map = map;
-        this.budget = budget;
+        this.search = search;
     }
 
     /**
@@ -48,22 +49,10 @@ final class StaleReaders {
                 return new int[0];
             }
             left = left.without(reader.getAsInt());
-            Anomalies none = new Anomalies();
-            Writers writers = new Writers(left);
-            Versions versions = Versions.of(left, writers, none);
-            Reads reads = new Reads(left, writers, versions, none);
-            // No reader sees the words of this verdict, so its transactions need no numbers.
-            OrderSearch search = new OrderSearch(
-                    left,
-                    writers,
-                    reads,
-                    versions,
-                    new AnomalyText(left, writers, transaction -> 0),
-                    map,
-                    budget);
-            verdict = search.find(STRICT);
+            Strict found = search.apply(left);
+            verdict = found.violation();
             if (verdict == null) {
-                int[] chain = search.arranged().chain();
+                int[] chain = found.order().chain();
                 return keepsWhatIsKnown(chain) ? chain : new int[0];
             }
         }

@@ -1,10 +1,14 @@
 package dev.anachron.check.txn;
 
 import dev.anachron.base.NodeId;
+import dev.anachron.check.order.ClientOrder;
+import dev.anachron.check.order.IntList;
 import dev.anachron.history.Outcome;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -45,202 +49,217 @@ public final class Transactions {
             return ordinal();
         }
 
-        /** Whether it changes its key. */
+        /** Whether the operation changes its key. */
         public boolean writes() {
             return this == WRITE || this == APPEND;
         }
     }
 
-    private final int size;
-    private final int[] session;
-    private final int[] owners;
-    private final int[] call;
-    private final int[] line;
-    private final int[] returned;
-    private final Outcome[] outcome;
-    private final int[] first;
-    private final int[] end;
-    private final byte[] kind;
-    private final int[] key;
-    private final int[] value;
-    private final int[] length;
-    private final int[] elements;
-    private final BitSet listsByCondition;
-    private final BitSet withReads;
-    /** The history whose texts are shown; null for this one. */
-    private final @Nullable Transactions told;
+    /**
+     * Who called each transaction, and when. {@code owners} and {@code clients} are by session.
+     *
+     * @param withReads the transactions without an answer whose reads are known
+     */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Calls(
+            int[] session,
+            int[] call,
+            int[] line,
+            int[] returned,
+            BitSet withReads,
+            int[] owners,
+            List<String> clients) {}
 
-    private final boolean growing;
-    private final boolean ofRun;
-    private final boolean hinted;
-    private final BitSet guessed;
-    private final boolean timed;
-    private final List<String> clients;
-    private final Names keys;
-    private final Names values;
-    private @Nullable Connections connections;
+    /** The operations. {@code first} and {@code end} are by transaction, and {@code elements} holds all lists. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Table(
+            int[] first,
+            int[] end,
+            byte[] kind,
+            int[] key,
+            int[] value,
+            int[] length,
+            BitSet listsByCondition,
+            int[] elements) {
 
-    Transactions(TransactionsBuilder made) {
-        this.size = made.session.size();
-        this.session = made.session.toArray();
-        this.owners = made.owners.toArray();
-        this.call = made.call.toArray();
-        this.line = made.lines.toArray();
-        this.returned = made.returned.toArray();
-        this.outcome = made.outcome.toArray(new Outcome[0]);
-        this.first = made.first.toArray();
-        this.end = made.end.toArray();
-        int operations = made.key.size();
-        this.kind = new byte[operations];
-        this.key = made.key.toArray();
-        this.value = made.value.toArray();
-        this.length = made.length.toArray();
-        this.elements = made.elements.toArray();
-        this.listsByCondition = made.listsByCondition;
-        this.withReads = made.withReads;
-        this.told = null;
-        this.growing = made.growing;
-        this.ofRun = made.ofRun;
-        this.hinted = made.hinted;
-        this.guessed = made.guessed;
-        this.timed = made.timed;
-        this.clients = List.copyOf(made.clients);
-        this.keys = made.keys;
-        this.values = made.values;
-        for (int i = 0; i < operations; i++) {
-            kind[i] = (byte) made.kind.get(i);
+        /** A copy without the operations on some keys. The others stay in their order. */
+        private Table without(BitSet keys) {
+            int[] place = new int[key.length + 1];
+            for (int i = 0; i < key.length; i++) {
+                place[i + 1] = place[i] + (keys.get(key[i]) ? 0 : 1);
+            }
+            int count = place[key.length];
+            Table fewer = new Table(
+                    Arrays.stream(first).map(i -> place[i]).toArray(),
+                    Arrays.stream(end).map(i -> place[i]).toArray(),
+                    new byte[count],
+                    new int[count],
+                    new int[count],
+                    new int[count],
+                    new BitSet(),
+                    elements);
+            for (int i = 0; i < key.length; i++) {
+                if (place[i] < place[i + 1]) {
+                    fewer.kind[place[i]] = kind[i];
+                    fewer.key[place[i]] = key[i];
+                    fewer.value[place[i]] = value[i];
+                    fewer.length[place[i]] = length[i];
+                    fewer.listsByCondition.set(place[i], listsByCondition.get(i));
+                }
+            }
+            return fewer;
         }
     }
 
-    /** Copies a history with other outcomes, and without some keys. The other operations stay in their order. */
-    private Transactions(
-            Transactions all, Outcome[] outcome, BitSet without, @Nullable Transactions told) {
-        this.size = all.size;
-        this.session = all.session;
-        this.owners = all.owners;
-        this.call = all.call;
-        this.line = all.line;
-        this.returned = all.returned;
+    /** What the source of a history says about all of it. The methods of the same names explain each part. */
+    record Source(
+            Names keys,
+            Names values,
+            boolean growing,
+            boolean ofRun,
+            boolean hinted,
+            boolean timed,
+            BitSet guessed) {}
+
+    private final Calls calls;
+    private final Outcome[] outcome;
+    private final Table table;
+    private final Source source;
+
+    /** The history whose texts are shown; null for this one. */
+    private @Nullable Transactions shown;
+
+    private @Nullable ClientOrder clientOrder;
+
+    Transactions(Calls calls, Outcome[] outcome, Table table, Source source) {
+        this.calls = calls;
         this.outcome = outcome;
-        int[] place = new int[all.operations() + 1];
-        for (int i = 0; i < all.operations(); i++) {
-            place[i + 1] = place[i] + (without.get(all.key[i]) ? 0 : 1);
-        }
-        this.first = Arrays.stream(all.first).map(i -> place[i]).toArray();
-        this.end = Arrays.stream(all.end).map(i -> place[i]).toArray();
-        int count = place[all.operations()];
-        this.kind = new byte[count];
-        this.key = new int[count];
-        this.value = new int[count];
-        this.length = new int[count];
-        this.listsByCondition = new BitSet();
-        for (int i = 0; i < all.operations(); i++) {
-            if (place[i] < place[i + 1]) {
-                kind[place[i]] = all.kind[i];
-                key[place[i]] = all.key[i];
-                value[place[i]] = all.value[i];
-                length[place[i]] = all.length[i];
-                listsByCondition.set(place[i], all.listsByCondition.get(i));
-            }
-        }
-        this.elements = all.elements;
-        this.withReads = all.withReads;
-        this.told = told;
-        this.growing = all.growing;
-        this.ofRun = all.ofRun;
-        this.hinted = all.hinted;
-        this.guessed = all.guessed;
-        this.timed = all.timed;
-        this.clients = all.clients;
-        this.keys = all.keys;
-        this.values = all.values;
+        this.table = table;
+        this.source = source;
     }
 
     /** A copy of this history without the operations on some keys. */
     Transactions without(BitSet keys) {
-        return new Transactions(this, outcome, keys, null);
+        return new Transactions(calls, outcome, table.without(keys), source);
     }
 
     /** A copy of this history as if the given transaction, which only read, had been aborted. */
     Transactions without(int reader) {
-        Outcome[] others = outcome.clone();
-        others[reader] = Outcome.FAIL;
-        return new Transactions(this, others, new BitSet(), told);
+        Transactions changed = new Transactions(calls, outcome.clone(), table, source);
+        changed.outcome[reader] = Outcome.FAIL;
+        changed.shown = shown;
+        return changed;
     }
 
     /** A copy of this history in which some reads of lists return one item each. */
     Transactions asRegisters(int[] reads, IntUnaryOperator item) {
-        Transactions changed = new Transactions(this, outcome, new BitSet(), this);
+        Transactions changed = without(new BitSet());
+        changed.shown = this;
         for (int read : reads) {
-            changed.kind[read] =
+            changed.table.kind[read] =
                     (byte) (byCondition(read) ? Kind.READ_BY_CONDITION : Kind.READ).code();
-            changed.value[read] = item.applyAsInt(read);
+            changed.table.value[read] = item.applyAsInt(read);
         }
         return changed;
     }
 
     public int size() {
-        return size;
+        return outcome.length;
     }
 
     /** The number of all operations. */
     public int operations() {
-        return key.length;
+        return table.key.length;
     }
 
     /** The session of a transaction; sessions are numbered by their first calls. */
     public int session(int transaction) {
-        return session[transaction];
+        return calls.session[transaction];
     }
 
     public int sessions() {
-        return clients.size();
+        return calls.clients.size();
     }
 
     /** The first session of the same client. Each connection of an open client is a session. */
     int owner(int session) {
-        return owners[session];
+        return calls.owners[session];
     }
 
-    Connections connections() {
-        if (connections == null) {
-            connections = new Connections(this);
+    /** The order between the connections of each open client. */
+    ClientOrder clientOrder() {
+        if (clientOrder == null) {
+            int[] sessions = new int[sessions()];
+            boolean[] open = new boolean[sessions()];
+            for (int session = 0; session < sessions.length; session++) {
+                open[owner(session)] = ++sessions[owner(session)] > 1;
+            }
+            clientOrder = new ClientOrder(size(), stepsOf(open), open);
         }
-        return connections;
+        return clientOrder;
+    }
+
+    /** By open client, its calls and answers in the order of time. An answer is the complement of its transaction. */
+    private int[][] stepsOf(boolean[] open) {
+        IntList all = new IntList();
+        for (int i = 0; i < size(); i++) {
+            if (open[owner(session(i))]) {
+                all.add(i);
+                if (answered(i)) {
+                    all.add(~i);
+                }
+            }
+        }
+        long[] byMoment = Arrays.stream(all.toArray())
+                .mapToLong(step -> (long) (step < 0 ? returned(~step) : call(step)) << Integer.SIZE
+                        | Integer.toUnsignedLong(step))
+                .sorted()
+                .toArray();
+        Map<Integer, IntList> byOwner = new LinkedHashMap<>();
+        for (long packed : byMoment) {
+            int step = (int) packed;
+            byOwner.computeIfAbsent(owner(session(step < 0 ? ~step : step)), _ -> new IntList())
+                    .add(step);
+        }
+        int[][] steps = new int[sessions()][];
+        Arrays.fill(steps, new int[0]);
+        byOwner.forEach((owner, ofOwner) -> steps[owner] = ofOwner.toArray());
+        return steps;
     }
 
     /** Whether one client made both, and was told of the first one's commit before it began the other. */
     boolean precedesInSession(int earlier, int later) {
         return earlier < later
                 && answered(earlier)
-                && (session[earlier] == session[later]
-                        || (owners[session[earlier]] == owners[session[later]]
-                                && returned[earlier] < call[later]));
+                && (calls.session[earlier] == calls.session[later]
+                        || (calls.owners[calls.session[earlier]]
+                                        == calls.owners[calls.session[later]]
+                                && calls.returned[earlier] < calls.call[later]));
     }
 
     /** The process of a transaction, {@code p3} for one with a number. */
     public String client(int transaction) {
-        return new NodeId(clients.get(session[transaction])).owner().name();
+        return new NodeId(calls.clients.get(calls.session[transaction])).owner().name();
     }
 
-    /** The place of its call among all calls and returns. */
+    /** The place of a transaction's call among all calls and returns. */
     public int call(int transaction) {
-        return call[transaction];
+        return calls.call[transaction];
     }
 
-    /** The line of the history with its call; 0 if there is none. */
+    /** The line of the history with a transaction's call; 0 if there is none. */
     public int line(int transaction) {
-        return line[transaction];
+        return calls.line[transaction];
     }
 
-    /** The place of its return; {@link #NEVER} if its outcome is not known. */
+    /** The place of a transaction's return; {@link #NEVER} if its outcome is not known. */
     public int returned(int transaction) {
-        return returned[transaction];
+        return calls.returned[transaction];
     }
 
     /** Whether a transaction is known to have begun only after another one had ended. */
     boolean beganAfter(int later, int earlier) {
-        return timed && returned[earlier] < call[later];
+        return source.timed && calls.returned[earlier] < calls.call[later];
     }
 
     /** A hint after a space, for a value that a read cannot have from any write; empty in a run, whose start is known. */
@@ -263,13 +282,13 @@ public final class Transactions {
         return Arrays.stream(outcome).filter(outcome -> outcome == how).count();
     }
 
-    /** Whether it is known to have committed, and what it read. */
+    /** Whether a transaction is known to have committed, and what it read. */
     boolean ok(int transaction) {
         return answered(transaction)
-                || (outcome[transaction] == Outcome.INFO && withReads.get(transaction));
+                || (outcome[transaction] == Outcome.INFO && calls.withReads.get(transaction));
     }
 
-    /** Whether its client was told that it committed. Only then do later ones of its session follow it. */
+    /** Whether a transaction's client was told that it committed. Only then do later ones of its session follow it. */
     boolean answered(int transaction) {
         return outcome[transaction] == Outcome.OK;
     }
@@ -280,128 +299,131 @@ public final class Transactions {
 
     /** The index of a transaction's first operation. */
     public int first(int transaction) {
-        return first[transaction];
+        return table.first[transaction];
     }
 
     /** The index after a transaction's last operation. */
     public int end(int transaction) {
-        return end[transaction];
+        return table.end[transaction];
     }
 
     public Kind kind(int operation) {
-        return Kind.of(kind[operation]);
+        return Kind.of(table.kind[operation]);
     }
 
     boolean writes(int operation) {
         return kind(operation).writes();
     }
 
-    /** Whether it is a read by a condition, of a register or of a list. */
+    /** Whether an operation is a read by a condition, of a register or of a list. */
     boolean byCondition(int operation) {
-        return kind(operation) == Kind.READ_BY_CONDITION || listsByCondition.get(operation);
+        return kind(operation) == Kind.READ_BY_CONDITION || table.listsByCondition.get(operation);
     }
 
-    /** Whether it is a read by a condition that did not find its key. */
+    /** Whether an operation is a read by a condition that did not find its key. */
     boolean notFound(int operation) {
-        return kind(operation) == Kind.READ_BY_CONDITION && value[operation] == NOTHING;
+        return kind(operation) == Kind.READ_BY_CONDITION && table.value[operation] == NOTHING;
     }
 
     public int key(int operation) {
-        return key[operation];
+        return table.key[operation];
     }
 
-    /** What it wrote, appended or read; of a list that was read, the place of its first element. */
+    /** What an operation wrote, appended or read; of a list that was read, the place of its first element. */
     public int value(int operation) {
-        return value[operation];
+        return table.value[operation];
     }
 
     /** The length of a list that was read. */
     public int length(int operation) {
-        return length[operation];
+        return table.length[operation];
     }
 
     /** An element of a list that was read. */
     public int element(int place) {
-        return elements[place];
+        return table.elements[place];
     }
 
     /** Whether the values of registers only grow, so that they show the order of writes. */
     boolean growing() {
-        return growing;
+        return source.growing;
     }
 
-    /** Whether it is the history of a run, which has all writes from the start. */
+    /** Whether this is the history of a run, which has all writes from the start. */
     boolean ofRun() {
-        return ofRun;
+        return source.ofRun;
     }
 
     /** Whether the numbers of values suggest an order of writes, which need not be the only one. */
     boolean hinted() {
-        return hinted;
+        return source.hinted;
     }
 
     /** Whether the history shows which transactions returned before others were called. */
     public boolean timed() {
-        return timed;
+        return source.timed;
     }
 
     public Names keys() {
-        return keys;
+        return source.keys;
     }
 
     /** A key in a sentence, where a bare number would look like a value. */
     String keyName(int key) {
-        String name = keys.text(key);
-        return !ofRun && name.matches("-?\\d+") ? "key " + name : name;
+        String name = source.keys.text(key);
+        return !source.ofRun && name.matches("-?\\d+") ? "key " + name : name;
     }
 
     public Names values() {
-        return values;
+        return source.values;
     }
 
     /** {@code read x → [1 2]}, or {@code write y=3}. */
     public String text(int operation) {
-        if (told != null) {
-            return told.text(operation);
+        if (shown != null) {
+            return shown.text(operation);
         }
-        String name = keyName(key[operation]);
+        String name = keyName(table.key[operation]);
 
         return switch (kind(operation)) {
             case READ, READ_LIST, READ_BY_CONDITION ->
                 (byCondition(operation) ? "look for " : "read ") + found(operation);
-            case WRITE -> "write " + name + "=" + values.text(value[operation]);
-            case APPEND -> "append " + values.text(value[operation]) + " to " + name;
+            case WRITE -> "write " + name + "=" + source.values.text(table.value[operation]);
+            case APPEND -> "append " + source.values.text(table.value[operation]) + " to " + name;
         };
     }
 
     /** The object of a read with its answer: {@code x → 1}. */
     String found(int read) {
-        if (told != null) {
-            return told.found(read);
+        if (shown != null) {
+            return shown.found(read);
         }
-        String name = keyName(key[read]);
+        String name = keyName(table.key[read]);
         if (kind(read) == Kind.READ_BY_CONDITION && notFound(read)) {
             return name + " → nil";
         }
-        if (value[read] == UNKNOWN) {
+        if (table.value[read] == UNKNOWN) {
             return name;
         }
         return name + " → "
-                + (kind(read) == Kind.READ_LIST ? list(read) : values.text(value[read]));
+                + (kind(read) == Kind.READ_LIST
+                        ? list(read)
+                        : source.values.text(table.value[read]));
     }
 
     /** A list that was read; of a long one, its end. */
     String list(int operation) {
-        int from = Math.max(0, length[operation] - SHOWN);
+        int from = Math.max(0, table.length[operation] - SHOWN);
         StringBuilder text = new StringBuilder(from == 0 ? "[" : "[… ");
-        for (int i = from; i < length[operation]; i++) {
-            text.append(i == from ? "" : " ").append(values.text(elements[value[operation] + i]));
+        for (int i = from; i < table.length[operation]; i++) {
+            text.append(i == from ? "" : " ")
+                    .append(source.values.text(table.elements[table.value[operation] + i]));
         }
         return text.append(']').toString();
     }
 
     /** The keys of which a read was given one of several writers that fit equally well. */
     BitSet guessed() {
-        return guessed;
+        return source.guessed;
     }
 }

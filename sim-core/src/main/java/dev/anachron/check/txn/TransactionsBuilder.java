@@ -14,20 +14,20 @@ import java.util.Map;
 
 /** Builds a history from the calls and returns of transactions, in their order. */
 public final class TransactionsBuilder {
-    final IntList session = new IntList();
-    final IntList call = new IntList();
-    final IntList lines = new IntList();
-    final IntList returned = new IntList();
-    final List<Outcome> outcome = new ArrayList<>();
-    final IntList first = new IntList();
-    final IntList end = new IntList();
-    final IntList kind = new IntList();
-    final IntList key = new IntList();
-    final IntList value = new IntList();
-    final IntList length = new IntList();
-    final IntList elements = new IntList();
-    final Names keys = new Names();
-    final Names values = new Names();
+    private final IntList session = new IntList();
+    private final IntList call = new IntList();
+    private final IntList lines = new IntList();
+    private final IntList returned = new IntList();
+    private final List<Outcome> outcome = new ArrayList<>();
+    private final IntList first = new IntList();
+    private final IntList end = new IntList();
+    private final IntList kind = new IntList();
+    private final IntList key = new IntList();
+    private final IntList value = new IntList();
+    private final IntList length = new IntList();
+    private final IntList elements = new IntList();
+    private final Names keys = new Names();
+    private final Names values = new Names();
     /**
      * By key, the operation that read its longest list. Shorter lists are usually the beginning of
      * it.
@@ -37,22 +37,25 @@ public final class TransactionsBuilder {
     private final LongTable sessions = new LongTable();
     private final Map<String, Integer> byName = new LinkedHashMap<>();
     /** By session, the name of its process. */
-    final List<String> clients = new ArrayList<>();
+    private final List<String> clients = new ArrayList<>();
 
     /** By session, the first session of its client, which differs for a further connection. */
-    final IntList owners = new IntList();
+    private final IntList owners = new IntList();
 
     private final Map<NodeId, Integer> byOwner = new LinkedHashMap<>();
 
-    final BitSet listsByCondition = new BitSet();
-    final BitSet withReads = new BitSet();
+    private final BitSet listsByCondition = new BitSet();
+    private final BitSet withReads = new BitSet();
 
-    boolean growing;
-    boolean ofRun;
-    boolean hinted;
+    private boolean growing;
+    private boolean ofRun;
+    private boolean hinted;
     final BitSet guessed = new BitSet();
-    boolean timed = true;
+    private boolean timed = true;
     private int moments;
+
+    /** The transaction to which the next operations belong. */
+    private int latest;
 
     /**
      * Adds a call of a process, which is a session of its own.
@@ -107,8 +110,6 @@ public final class TransactionsBuilder {
         end.set(transaction, key.size());
         latest = transaction;
     }
-
-    private int latest;
 
     /** Declares that the current transaction took effect and that its reads count, although it had no answer. */
     public void knownToHaveRead() {
@@ -189,6 +190,29 @@ public final class TransactionsBuilder {
     }
 
     public Transactions build() {
-        return new Transactions(this);
+        byte[] kinds = new byte[kind.size()];
+        for (int i = 0; i < kinds.length; i++) {
+            kinds[i] = (byte) kind.get(i);
+        }
+        return new Transactions(
+                new Transactions.Calls(
+                        session.toArray(),
+                        call.toArray(),
+                        lines.toArray(),
+                        returned.toArray(),
+                        withReads,
+                        owners.toArray(),
+                        List.copyOf(clients)),
+                outcome.toArray(new Outcome[0]),
+                new Transactions.Table(
+                        first.toArray(),
+                        end.toArray(),
+                        kinds,
+                        key.toArray(),
+                        value.toArray(),
+                        length.toArray(),
+                        listsByCondition,
+                        elements.toArray()),
+                new Transactions.Source(keys, values, growing, ofRun, hinted, timed, guessed));
     }
 }

@@ -5,6 +5,7 @@ import dev.anachron.base.NodeId;
 import dev.anachron.check.lock.FencedWrites;
 import dev.anachron.check.lock.Holds;
 import dev.anachron.check.lock.Holds.Hold;
+import dev.anachron.check.lock.LostUpdate;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.CoordinationClaim;
@@ -64,7 +65,7 @@ public final class LockStory {
                 .max(Comparator.comparingLong(
                         noted -> FencedWrites.command(noted).token()))
                 .orElse(null);
-        FencedWrites.LostUpdate update = FencedWrites.lost(story.part).stream()
+        LostUpdate update = LostUpdate.underLock(story.part).stream()
                 .filter(lost -> lost.by().equals(write) || lost.lost().equals(write))
                 .findFirst()
                 .orElse(null);

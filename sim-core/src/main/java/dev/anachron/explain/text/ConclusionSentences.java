@@ -7,7 +7,7 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.check.invariant.Roles;
-import dev.anachron.check.lock.FencedWrites;
+import dev.anachron.check.lock.LostUpdate;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
@@ -180,7 +180,7 @@ record ConclusionSentences(Notation say) {
 
     private String sharedLock(Conclusion.SharedLock shared, String client) {
         NodeId successor = shared.successor();
-        FencedWrites.LostUpdate update = shared.update();
+        LostUpdate update = shared.update();
         String two = successor == null
                 ? "an older write came after a newer one"
                 : shared.both()

@@ -57,7 +57,7 @@ class SmallHistoriesTest {
         boolean fits = EveryOrder.fits(operations);
         legal.add(fits ? 1 : 0);
         History history = new History(operations);
-        Zones.Register register = Zones.of(history).registers().iterator().next();
+        Register register = Zones.of(history).registers().iterator().next();
         boolean decided = register.undecided()
                 ? written == Written.ONE_OF_TWO
                 : (register.clash() == null) == fits;

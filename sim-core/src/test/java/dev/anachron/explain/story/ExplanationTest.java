@@ -12,6 +12,7 @@ import dev.anachron.check.TraceText;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.invariant.Durability;
+import dev.anachron.check.invariant.InvariantChecker;
 import dev.anachron.check.invariant.LeaderCompleteness;
 import dev.anachron.check.linearizability.Linearizable;
 import dev.anachron.check.lock.MutualExclusion;
@@ -234,7 +235,7 @@ class ExplanationTest {
                         n1 removed entry 2@1 from its log.
                         So write x=5 was lost: it had been acknowledged to c1, but the cluster goes on without it, although n2 still has it.
                         """);
-        assertThat(explain(new LeaderCompleteness(), history, trace))
+        assertThat(explain(new InvariantChecker(new LeaderCompleteness()), history, trace))
                 .contains("Its log lacked entry 2@1.")
                 .endsWith("So a leader lacked entry 2@1, which had been committed.\n");
     }

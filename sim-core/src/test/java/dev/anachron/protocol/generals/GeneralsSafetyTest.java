@@ -7,6 +7,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.invariant.Agreement;
+import dev.anachron.check.invariant.InvariantChecker;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.Simulation;
 import dev.anachron.testing.Setups;
@@ -39,7 +40,7 @@ class GeneralsSafetyTest {
                             .seconds(2)
                             .build(),
                     seed);
-            Status status = new Agreement()
+            Status status = new InvariantChecker(new Agreement())
                     .check(new Dossier(run.history(), run.trace()))
                     .status();
             broken += status == Status.INVALID ? 1 : 0;

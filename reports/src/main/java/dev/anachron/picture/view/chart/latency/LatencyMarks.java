@@ -3,7 +3,7 @@ package dev.anachron.picture.view.chart.latency;
 import dev.anachron.base.Counts;
 import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
-import dev.anachron.check.lock.FencedWrites.LostUpdate;
+import dev.anachron.check.lock.LostUpdate;
 import dev.anachron.check.lost.Losses;
 import dev.anachron.check.measure.LostUpdates;
 import dev.anachron.check.requests.OperationKind;

@@ -1,5 +1,6 @@
 package dev.anachron.check.invariant;
 
+import dev.anachron.check.AbstractChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Dossier.Question;
 import dev.anachron.check.Verdict;
@@ -13,35 +14,38 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The safety properties of a replicated log. They all need the same states of nodes, so one pass
- * over a run checks all of them. If a long trace is in a file, each is checked by itself: the state
- * of each grows with the log, and only one should be in memory at a time.
+ * Judges a finished run by one {@link Invariant}. The safety properties of a replicated log all need
+ * the same states of nodes, so one pass over a run checks all of them. If a long trace is in a file,
+ * each is checked by itself: the state of each grows with the log, and only one should be in memory
+ * at a time.
  */
-final class Invariants {
-    /** The properties that are checked together; all others are checked alone. */
-    static final List<Invariant> TOGETHER = List.of(
-            new Agreement(),
-            new ElectionSafety(),
-            new Integrity(),
-            new LeaderAppendOnly(),
-            new LeaderCompleteness(),
-            new LogMatching(),
-            new StateMachineSafety());
+public final class InvariantChecker extends AbstractChecker {
 
-    private static final Question<Map<String, Verdict>> VERDICTS = part -> judge(TOGETHER, part);
+    private static final Question<Map<String, Verdict>> VERDICTS =
+            part -> verdicts(Guard.INVARIANTS, part);
 
-    private Invariants() {}
+    private final Invariant invariant;
 
-    static Verdict verdict(Invariant invariant, Dossier part) {
-        Verdict verdict = part.trace().events().inMemory()
-                ? part.answer(VERDICTS).get(invariant.name())
-                : null;
+    public InvariantChecker(Invariant invariant) {
+        super(invariant.name, invariant.promise);
+        this.invariant = invariant;
+    }
+
+    @Override
+    public boolean needsTrace() {
+        return true;
+    }
+
+    @Override
+    public Verdict check(Dossier part) {
+        Verdict verdict =
+                part.trace().events().inMemory() ? part.answer(VERDICTS).get(name()) : null;
         return verdict == null
-                ? Objects.requireNonNull(judge(List.of(invariant), part).get(invariant.name()))
+                ? Objects.requireNonNull(verdicts(List.of(invariant), part).get(name()))
                 : verdict;
     }
 
-    private static Map<String, Verdict> judge(List<Invariant> invariants, Dossier part) {
+    private static Map<String, Verdict> verdicts(List<Invariant> invariants, Dossier part) {
         if (part.trace().shards().divided()) {
             throw new IllegalArgumentException("several shards have no log in common");
         }
@@ -64,7 +68,7 @@ final class Invariants {
     /** A store without a log notes many facts that no invariant watches. */
     private static boolean hasWatchedFacts(List<Invariant> invariants, Dossier part) {
         return invariants.stream()
-                .flatMap(invariant -> invariant.watched().stream())
+                .flatMap(invariant -> invariant.watched.stream())
                 .anyMatch(part.trace().events()::hasNoted);
     }
 }
