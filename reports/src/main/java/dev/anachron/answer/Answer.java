@@ -50,13 +50,13 @@ public record Answer(String word, List<Part> parts, String more) {
 
     /** The answer without what the table above it says; empty if the table is the answer. */
     public String belowTable() {
-        return new Answer(
-                        word,
-                        parts.stream()
-                                .filter(part -> !part.role.equals(Part.TABLE))
-                                .toList(),
-                        "")
-                .text();
+        return textWithout(Part.TABLE);
+    }
+
+    /** The {@link #text} without the parts that have this role. */
+    public String textWithout(String role) {
+        List<Part> kept = parts.stream().filter(part -> !part.role.equals(role)).toList();
+        return new Answer(word, kept, "").text();
     }
 
     /**

@@ -79,7 +79,7 @@ record AnswerCauses(Judged judged, VariantSummary shown) {
     private String scope(Finding finding, RerunSentences reruns) {
         if (!shown.subject().isOfStaleness()
                 || Findings.number(judged, Known.STALE_READS) < 2
-                || judged.run().faults().isEmpty()
+                || judged.faults().isEmpty()
                 || reruns.oneFaultExplainsAll()) {
             return "";
         }

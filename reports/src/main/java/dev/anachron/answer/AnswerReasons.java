@@ -17,6 +17,7 @@ import dev.anachron.explain.text.Narrator;
 import dev.anachron.history.Operation;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
+import dev.anachron.report.Known;
 import dev.anachron.trace.ClusterTimeline;
 import dev.anachron.trace.CriticalPaths;
 import dev.anachron.trace.CriticalPaths.Kind;
@@ -58,10 +59,11 @@ record AnswerReasons(Judged judged, Claims story, Narrator narrator) {
 
     /** No request of the wait may have been answered, so none has a critical path. */
     private Optional<String> overload(Interval time) {
+        if (!(isQueueGrowing() && judged.faults().isEmpty())) {
+            return Optional.empty();
+        }
         return story.all(Path.Queue.class)
-                .filter(queue -> 3 * queue.longestNanos() > time.nanos()
-                        && Findings.number(judged, "queue-growth") > 0
-                        && judged.run().faults().isEmpty())
+                .filter(queue -> 3 * queue.longestNanos() > time.nanos())
                 .findFirst()
                 .map(queue -> queue.node() + " could not keep up: a message waited "
                         + SimTime.length(queue.longestNanos()) + " in its queue.")
@@ -70,12 +72,14 @@ record AnswerReasons(Judged judged, Claims story, Narrator narrator) {
 
     private Optional<String> longestQueue() {
         return judged.dossier().load().nodes().stream()
-                .filter(node -> Findings.number(judged, "queue-growth") > 0
-                        && judged.run().faults().isEmpty())
                 .max(Comparator.comparingInt(node -> Collections.max(node.longestQueues())))
                 .map(node -> node.node() + " could not keep up: up to "
                         + Digits.grouped(Collections.max(node.longestQueues()))
                         + " messages waited in its queue.");
+    }
+
+    private boolean isQueueGrowing() {
+        return Findings.number(judged, Known.QUEUE_GROWTH) > 0;
     }
 
     private boolean waitedForTimer(Interval time) {
@@ -112,8 +116,7 @@ record AnswerReasons(Judged judged, Claims story, Narrator narrator) {
         Part longest = parts(spent, kind).findFirst().orElseThrow();
 
         NodeId node = longest.parties().getFirst();
-        String load =
-                Findings.number(judged, "queue-growth") > 0 ? " could not keep up" : " was busy";
+        String load = isQueueGrowing() ? " could not keep up" : " was busy";
         String cause = switch (longest.kind()) {
             case DISK_QUEUE ->
                 node + "'s disk" + (hasDiskFault(node, spent) ? " had a fault" : load);

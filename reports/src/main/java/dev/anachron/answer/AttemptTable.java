@@ -21,9 +21,7 @@ record AttemptTable(Report report) {
         for (Judged judged : report.variants()) {
             Cell name = RunTable.name(judged, report);
             List<ElectionAttempt> attempts = ElectionAttempt.of(judged);
-            String same = attempts.isEmpty()
-                    ? null
-                    : listed.putIfAbsent(attempts, judged.variant().name());
+            String same = attempts.isEmpty() ? null : listed.putIfAbsent(attempts, judged.name());
             if (same != null) {
                 rows.add(List.of(name, Cell.EMPTY, Cell.of("The same as in ‘" + same + "’.")));
                 continue;

@@ -75,8 +75,7 @@ public record AuthorTemplates(Report report) {
             Optional<Part> filled = switch (part) {
                 case Words words -> Optional.of(new Part(words.text(), ""));
                 case Named named ->
-                    ran(named.variant())
-                            .map(judged -> new Part("‘" + judged.variant().name() + "’", ""));
+                    ran(named.variant()).map(judged -> new Part("‘" + judged.name() + "’", ""));
                 case Blank blank -> value(blank);
             };
             if (filled.isEmpty()) {
@@ -101,7 +100,7 @@ public record AuthorTemplates(Report report) {
         return report.variants().stream()
                 .filter(judged -> name.isEmpty()
                         ? isAsWritten(judged.variant())
-                        : judged.variant().name().equals(name))
+                        : judged.name().equals(name))
                 .findFirst();
     }
 
@@ -149,13 +148,11 @@ public record AuthorTemplates(Report report) {
         return "1 " + blank.singular();
     }
 
-    private Optional<String> party(Judged judged, String role) {
-        Optional<Operation> wrong =
-                Focus.of(judged).flatMap(focus -> Optional.ofNullable(focus.wrong()));
+    private static Optional<String> party(Judged judged, String role) {
+        Optional<Operation> wrong = Focus.of(judged).map(Focus::wrong);
         return role.equals(Sentence.CLIENT)
                 ? wrong.map(operation -> operation.client().owner().name())
-                : wrong.flatMap(operation -> Optional.ofNullable(operation.servedBy()))
-                        .map(node -> node.name());
+                : wrong.map(Operation::servedBy).map(node -> node.name());
     }
 
     private static String bareValue(Measured measured) {

@@ -1,6 +1,7 @@
 package dev.anachron.answer;
 
 import dev.anachron.check.Measure;
+import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.words.MeasureWords;
 import dev.anachron.report.Failure;
@@ -10,7 +11,6 @@ import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Judged.Measured;
 import dev.anachron.report.Known;
-import dev.anachron.report.Limits;
 import dev.anachron.report.LongestOutage;
 import dev.anachron.report.Report;
 import dev.anachron.report.RunSummary;
@@ -154,7 +154,7 @@ public record CountedFailure(String name, String noun, String clause, State stat
         if (expectation.demand() instanceof Expectation.Compares limit
                 && limit.relation() != Relation.EQUAL) {
             boolean lessIsWorse =
-                    Limits.measure(name).filter(Measure::moreIsBetter).isPresent();
+                    Measures.named(name).filter(Measure::moreIsBetter).isPresent();
             boolean boundIsLow =
                     limit.relation() == Relation.MORE || limit.relation() == Relation.AT_MOST;
             Relation worse = lessIsWorse

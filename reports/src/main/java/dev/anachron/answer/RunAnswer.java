@@ -136,7 +136,7 @@ final class RunAnswer {
                         .allMatch(variant -> harm == Known.LOST_WRITES
                                 ? Harm.lostNothing(variant)
                                 : Findings.number(variant, harm) == 0
-                                        && variant.run().history().reads().anyMatch(Operation::ok)))
+                                        && variant.history().reads().anyMatch(Operation::ok)))
                 .map(harm -> ResultSentences.clause(report.main(), harm))
                 .reduce((joined, next) -> joined + ", and " + next);
     }

@@ -70,6 +70,6 @@ public record RunTable(List<Table> parts, List<String> notes, Common common) {
 
     /** The first cell of a variant's rows; empty if the report has no other variant. */
     static Cell name(Judged judged, Report report) {
-        return Cell.of(report.variants().size() > 1 ? judged.variant().name() : "");
+        return Cell.of(report.variants().size() > 1 ? judged.name() : "");
     }
 }

@@ -72,8 +72,7 @@ record StepTable(Report report) {
                             ? new Cell("The same.", leftCell.harm())
                             : rightCell));
         }
-        return Table.ofWords(
-                rows, "at", "step", left.variant().name(), right.variant().name());
+        return Table.ofWords(rows, "at", "step", left.name(), right.name());
     }
 
     private static Cell result(StepResult step, Judged judged) {

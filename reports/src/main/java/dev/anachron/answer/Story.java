@@ -1,9 +1,7 @@
 package dev.anachron.answer;
 
 import dev.anachron.check.Verdict.Evidence;
-import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.measure.Waits;
-import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 import dev.anachron.report.RunSummary;
@@ -40,8 +38,7 @@ public record Story(String title, String heading, List<Evidence> steps) {
 
     /** The story of the stalest read is that of a number, but it proves a violation. An expected number of aborts does not. */
     private static boolean tellsBrokenPromise(Judged judged, RunSummary summary) {
-        return summary.variant(judged).violated()
-                && !Findings.names(judged.findings(), Status.INVALID).isEmpty();
+        return summary.variant(judged).violated() && !judged.brokenPromises().isEmpty();
     }
 
     /** The story of the variant's finding, or else why a promise held. */
@@ -55,7 +52,7 @@ public record Story(String title, String heading, List<Evidence> steps) {
 
     /** The explanation of an error that breaks no promise. */
     private static Story unpromised(Judged judged, VariantSummary shown) {
-        String more = Findings.names(judged.findings(), Status.INVALID).isEmpty()
+        String more = judged.brokenPromises().isEmpty()
                 ? " Yet the store violated no promise: its clients rely on more than it promises."
                 : "";
         return new Story(

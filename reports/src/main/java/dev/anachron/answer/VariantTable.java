@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The table of variants as texts. A column that is equal in all rows leaves the table, and joins a line below it. */
@@ -195,19 +194,18 @@ final class VariantTable {
     }
 
     Table table(int most) {
-        Table all = Table.of(
-                Stream.concat(
-                                SettingNames.columns(tables.requests()).stream(),
-                                differing.keySet().stream())
-                        .toList(),
-                IntStream.range(0, differing.isEmpty() ? 0 : Math.min(most, outcomes.size()))
-                        .mapToObj(row -> Stream.concat(
-                                        SettingNames.cells(
-                                                tables, outcomes.get(row).setting())
-                                                .stream(),
-                                        differing.values().stream().map(cells -> cells.get(row)))
-                                .toList())
-                        .toList());
+        List<Column> columns = new ArrayList<>(SettingNames.columns(tables.requests()));
+        columns.addAll(differing.keySet());
+        List<List<Cell>> rows = new ArrayList<>();
+        for (int i = 0; !differing.isEmpty() && i < Math.min(most, outcomes.size()); i++) {
+            List<Cell> row =
+                    new ArrayList<>(SettingNames.cells(tables, outcomes.get(i).setting()));
+            for (List<Cell> cells : differing.values()) {
+                row.add(cells.get(i));
+            }
+            rows.add(row);
+        }
+        Table all = Table.of(columns, rows);
         // The words of a verdict are no part of its row's name.
         int names = tables.requests().varied().size() + (tables.requests().namesVariants() ? 1 : 0);
         return new Table(all.headings(), all.rows(), Math.min(all.texts(), names), all.marks());

@@ -30,7 +30,6 @@ import dev.anachron.report.ShownRequests;
 import dev.anachron.report.Steps;
 import dev.anachron.report.Subject;
 import dev.anachron.report.Texts;
-import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.spi.Fact;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -94,16 +93,15 @@ public final class WhyItHeld {
             return new Story(title, heading(kept, mark), narrator.sentences(conflict));
         }
         if (reference != null) {
-            Safeguards.firstDifference(judged.run().trace(), report.main().run().trace())
-                    .ifPresent(path ->
-                            tell("Unlike in ‘" + report.main().variant().name() + "’, ", path));
+            Safeguards.firstDifference(judged.trace(), report.main().trace())
+                    .ifPresent(path -> tell("Unlike in ‘" + report.main().name() + "’, ", path));
         }
         ShownRequests.counterparts(judged, reference).forEach(this::tell);
         if (reference == null) {
             QuorumSets.overlap(judged.dossier()).forEach(claim -> tell("", claim));
         }
         if (steps.isEmpty()) {
-            Safeguards.commonestRefusal(judged.run().trace()).ifPresent(path -> tell("", path));
+            Safeguards.commonestRefusal(judged.trace()).ifPresent(path -> tell("", path));
         }
         steps.sort(Comparator.comparingLong(Evidence::atNanos));
         Set<String> said = new TreeSet<>();
@@ -137,10 +135,8 @@ public final class WhyItHeld {
             return "";
         }
 
-        Variant there = report.main().variant();
-        String broke = " ‘" + there.name() + "’ "
-                + (MeasureWords.countsErrors(kept) ? "had such errors" : "violated this promise");
-        return broke + ".";
+        return " ‘" + report.main().name() + "’ "
+                + (MeasureWords.countsErrors(kept) ? "had such errors." : "violated this promise.");
     }
 
     private void tell(String beginning, Claim path) {
@@ -197,7 +193,7 @@ public final class WhyItHeld {
 
     /** The node's own account of its answer, unless that is a list of the replicas' versions. */
     private String how(Operation read) {
-        Fact.Served served = Exchange.of(read, judged.run().trace()).account();
+        Fact.Served served = Exchange.of(read, judged.trace()).account();
         return served == null || !served.heard().isEmpty()
                 ? ""
                 : " from " + served.how().prose();

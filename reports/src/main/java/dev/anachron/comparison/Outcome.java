@@ -3,6 +3,7 @@ package dev.anachron.comparison;
 import dev.anachron.base.Digits;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Measure;
+import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.measure.Outages;
 import dev.anachron.check.measure.ShownLatency;
@@ -13,7 +14,6 @@ import dev.anachron.report.Findings;
 import dev.anachron.report.Harm;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Known;
-import dev.anachron.report.Limits;
 import dev.anachron.report.LongestOutage;
 import dev.anachron.report.OfferedLoad;
 import dev.anachron.report.Subject;
@@ -104,7 +104,7 @@ public record Outcome(
     }
 
     private static Amount amount(Judged.Measured measured, Judged judged) {
-        boolean share = Limits.measure(measured.measure())
+        boolean share = Measures.named(measured.measure())
                 .filter(measure -> measure.most() == 1)
                 .isPresent();
         return ShownLatency.of(measured.measure(), judged.dossier())
@@ -198,7 +198,7 @@ public record Outcome(
             return Double.MAX_VALUE;
         }
         boolean moreIsBetter =
-                Limits.measure(subject.key()).filter(Measure::moreIsBetter).isPresent();
+                Measures.named(subject.key()).filter(Measure::moreIsBetter).isPresent();
         return moreIsBetter ? -number.value() : Math.abs(number.value());
     }
 }

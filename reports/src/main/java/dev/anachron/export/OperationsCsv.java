@@ -38,21 +38,23 @@ final class OperationsCsv {
         });
     }
 
-    private static String line(Operation o, @Nullable ReadStaleness read) {
-        boolean never = o.returnedNanos() == SimTime.NEVER;
-        NodeId servedBy = o.servedBy();
+    private static String line(Operation operation, @Nullable ReadStaleness read) {
+        boolean never = operation.returnedNanos() == SimTime.NEVER;
+        NodeId servedBy = operation.servedBy();
         return Csv.row(List.of(
-                Integer.toString(o.id()),
-                o.client().name(),
-                Integer.toString(o.process()),
-                o.command().function(),
-                o.command().key(),
-                o.command().argument(),
-                Long.toString(o.invokedNanos()),
-                never ? "" : Long.toString(o.returnedNanos()),
-                o.outcome().text(),
-                o.ok() ? StoredText.of(o.value()) : "",
-                o.version().equals(Version.NONE) ? "" : o.version().toString(),
+                Integer.toString(operation.id()),
+                operation.client().name(),
+                Integer.toString(operation.process()),
+                operation.command().function(),
+                operation.command().key(),
+                operation.command().argument(),
+                Long.toString(operation.invokedNanos()),
+                never ? "" : Long.toString(operation.returnedNanos()),
+                operation.outcome().text(),
+                operation.ok() ? StoredText.of(operation.value()) : "",
+                operation.version().equals(Version.NONE)
+                        ? ""
+                        : operation.version().toString(),
                 servedBy == null ? "" : servedBy.name(),
                 read == null ? "" : Long.toString(read.staleNanos()),
                 read == null ? "" : Integer.toString(read.missedWrites())));

@@ -2,8 +2,8 @@ package dev.anachron.export;
 
 import dev.anachron.base.Digits;
 import dev.anachron.check.Measure;
+import dev.anachron.check.Measures;
 import dev.anachron.check.lattice.Lattice;
-import dev.anachron.report.Limits;
 import dev.anachron.result.Content;
 import dev.anachron.sweep.Cell;
 import dev.anachron.sweep.Factor;
@@ -62,7 +62,7 @@ public final class SweepCsv {
         columns.add(ofFinished("unmet expectations", ran -> ran.unmet().size()));
         for (String name : names(summary, tally -> tally.measures().keySet().stream())) {
             columns.add(ofFinished(
-                    heading(name, Limits.measure(name).map(Measure::unit).orElse("")),
+                    heading(name, Measures.named(name).map(Measure::unit).orElse("")),
                     ran -> ran.measures().getOrDefault(name, Double.NaN)));
         }
         for (String name : names(summary, SweepCsv::promises)) {

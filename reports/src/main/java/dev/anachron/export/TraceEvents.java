@@ -12,6 +12,7 @@ import dev.anachron.trace.TraceEvent.Dropped;
 import dev.anachron.trace.TraceEvent.FaultChanged;
 import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.Sent;
+
 import java.io.IOException;
 import java.io.Writer;
 import java.math.BigDecimal;
@@ -19,7 +20,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Writes Chrome's trace events, which Perfetto draws, with a process for each node and client. The
@@ -139,19 +139,19 @@ final class TraceEvents {
 
     /** Draws an arrow for the first copy of a message that arrives. */
     private void arrow(Delivered delivered) throws IOException {
-        @Nullable Sent sent = onTheirWay.remove(delivered.id());
+        Sent sent = onTheirWay.remove(delivered.id());
         if (sent == null) {
             return;
         }
-        JsonObject start = node("s", place(sent.place()), STEPS, sent.atNanos());
-        put(start.put("cat", "message")
-                .put("id", sent.id())
-                .put("name", sent.message().type()));
-        JsonObject end = node("f", place(delivered.place()), STEPS, delivered.atNanos());
-        end.put("cat", "message")
+        put(endOfArrow("s", sent, sent));
+        put(endOfArrow("f", delivered, sent).put("bp", "e"));
+    }
+
+    private JsonObject endOfArrow(String phase, TraceEvent event, Sent sent) throws IOException {
+        JsonObject node = node(phase, place(event.place()), STEPS, event.atNanos());
+        return node.put("cat", "message")
                 .put("id", sent.id())
                 .put("name", sent.message().type());
-        put(end.put("bp", "e"));
     }
 
     private void operation(Operation operation) throws IOException {

@@ -48,7 +48,6 @@ final class TransactionsPlume {
 
     /** The number of a value; 0 for the initial one. */
     private static long value(MicroOperation micro) {
-        int size = micro.writes().size();
-        return size == 0 ? 0 : micro.writes().get(size - 1).id();
+        return micro.writes().isEmpty() ? 0 : micro.writes().getLast().id();
     }
 }

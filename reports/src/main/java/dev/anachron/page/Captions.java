@@ -43,7 +43,7 @@ final class Captions {
             long endNanos = told.operation() < 0 || told.result().isEmpty() || story.contains(told)
                     ? told.atNanos()
                     : Math.min(
-                            judged.run().history().operation(told.operation()).returnedNanos(),
+                            judged.history().operation(told.operation()).returnedNanos(),
                             judged.dossier().endNanos());
             boolean fits = steps.isEmpty() || endNanos <= steps.getFirst().atNanos();
             steps.addFirst(step(told, fits ? endNanos : told.atNanos()));

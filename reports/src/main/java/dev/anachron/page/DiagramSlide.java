@@ -70,12 +70,11 @@ public final class DiagramSlide {
     public static List<String> footnotes(List<MessageDiagram> diagrams) {
         List<DiagramPicture> pictures =
                 diagrams.stream().map(DiagramPicture::new).toList();
-        DiagramRow row = new DiagramRow(pictures, ValueColours.NONE, any -> true, false);
+        DiagramRow row = new DiagramRow(pictures, ValueColours.NONE, _ -> true, false);
         List<String> lines = new ArrayList<>();
         for (int i = 0; i < diagrams.size(); i++) {
-            String where = diagrams.size() > 1
-                    ? " in ‘" + diagrams.get(i).judged().variant().name() + "’"
-                    : "";
+            String where =
+                    diagrams.size() > 1 ? " in ‘" + diagrams.get(i).judged().name() + "’" : "";
             row.foot()
                     .footnotes()
                     .get(i)
@@ -87,7 +86,7 @@ public final class DiagramSlide {
 
     /** The name of its first variant. */
     String variant() {
-        return variants.getFirst().variant().name();
+        return variants.getFirst().name();
     }
 
     /** Whether the slide's halves differ in more than their verdicts. */
@@ -149,10 +148,9 @@ public final class DiagramSlide {
 
     private String description() {
         return pictures.stream()
-                .map(picture -> (pictures.size() > 1
-                                ? "In ‘" + picture.judged().variant().name() + "’, "
-                                : "")
-                        + picture.description())
+                .map(picture ->
+                        (pictures.size() > 1 ? "In ‘" + picture.judged().name() + "’, " : "")
+                                + picture.description())
                 .collect(Collectors.joining(" "));
     }
 

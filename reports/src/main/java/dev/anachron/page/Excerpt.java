@@ -7,13 +7,14 @@ import dev.anachron.report.Focus;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent;
+
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /**
  * Selects the part of a transcript that explains the result of an operation: the actions of the
@@ -33,7 +34,15 @@ final class Excerpt {
         if (wrong == null) {
             return List.of();
         }
-        SortedSet<NodeId> parties = parties(wrong, focus.missed());
+        List<Operation> decisive = Stream.concat(
+                        Stream.of(wrong), Stream.ofNullable(focus.missed()))
+                .toList();
+        List<Integer> ids = decisive.stream().map(Operation::id).toList();
+        SortedSet<NodeId> parties = new TreeSet<>();
+        for (Operation operation : decisive) {
+            parties.add(operation.client());
+            Stream.ofNullable(operation.servedBy()).forEach(parties::add);
+        }
         Deque<Picked> keys = new ArrayDeque<>();
         Deque<Picked> others = new ArrayDeque<>();
         long index = 0;
@@ -41,9 +50,9 @@ final class Excerpt {
             if (event.atNanos() > wrong.returnedNanos()) {
                 break;
             }
-            if (key(event, wrong, focus.missed())) {
+            if (isKey(event, wrong, ids)) {
                 addLast(keys, new Picked(index, event, true));
-            } else if (told(event, parties)) {
+            } else if (isWorthShowing(event, parties)) {
                 addLast(others, new Picked(index, event, false));
             }
             index++;
@@ -71,7 +80,7 @@ final class Excerpt {
                             && keys.getLast().index() > others.getLast().index());
             Picked next = key ? keys.removeLast() : others.removeLast();
             if (key || room > ROOM_FOR_KEYS) {
-                picked.add(0, next);
+                picked.addFirst(next);
                 room--;
             }
         }
@@ -95,48 +104,27 @@ final class Excerpt {
         return List.copyOf(lines);
     }
 
-    private static SortedSet<NodeId> parties(Operation wrong, @Nullable Operation missed) {
-        SortedSet<NodeId> parties = new TreeSet<>();
-        add(parties, wrong);
-        if (missed != null) {
-            add(parties, missed);
-        }
-        return parties;
-    }
-
-    private static void add(SortedSet<NodeId> parties, Operation operation) {
-        parties.add(operation.client());
-        if (operation.servedBy() != null) {
-            parties.add(operation.servedBy());
-        }
-    }
-
     /**
      * Whether an event is a key event: a fault, a change of leader, or one of the two operations.
      */
-    private static boolean key(TraceEvent event, Operation wrong, @Nullable Operation missed) {
+    private static boolean isKey(TraceEvent event, Operation wrong, List<Integer> decisive) {
         return switch (event) {
             case TraceEvent.FaultChanged _, TraceEvent.ProcessChanged _ -> true;
             case TraceEvent.Noted noted when noted.fact() instanceof Fact.Role role -> role.leads();
-            case TraceEvent.Invoked invoked -> about(invoked.operation(), wrong, missed);
-            case TraceEvent.Completed completed -> about(completed.operation(), wrong, missed);
-            default ->
-                event instanceof TraceEvent.Noted served
-                        && served.fact() instanceof Fact.Served how
-                        && how.client().equals(wrong.client())
-                        && event.atNanos() >= wrong.invokedNanos();
+            case TraceEvent.Invoked invoked -> decisive.contains(invoked.operation());
+            case TraceEvent.Completed completed -> decisive.contains(completed.operation());
+            case TraceEvent.Noted noted
+            when noted.fact() instanceof Fact.Served served ->
+                served.client().equals(wrong.client()) && event.atNanos() >= wrong.invokedNanos();
+            default -> false;
         };
-    }
-
-    private static boolean about(int operation, Operation wrong, @Nullable Operation missed) {
-        return operation == wrong.id() || (missed != null && operation == missed.id());
     }
 
     /**
      * Whether an event is worth showing. Disks and timers are left out, and of a message only its
      * end is shown.
      */
-    private static boolean told(TraceEvent event, SortedSet<NodeId> parties) {
+    private static boolean isWorthShowing(TraceEvent event, SortedSet<NodeId> parties) {
         return switch (event) {
             case TraceEvent.Delivered delivered ->
                 parties.contains(delivered.from()) && parties.contains(delivered.to());
@@ -144,9 +132,8 @@ final class Excerpt {
             case TraceEvent.Noted noted ->
                 parties.contains(noted.node()) && !(noted.fact() instanceof Fact.Append);
             case TraceEvent.Invoked invoked -> parties.contains(invoked.client());
-            default ->
-                event instanceof TraceEvent.Completed completed
-                        && parties.contains(completed.client());
+            case TraceEvent.Completed completed -> parties.contains(completed.client());
+            default -> false;
         };
     }
 }

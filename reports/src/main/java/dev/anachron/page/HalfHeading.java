@@ -35,7 +35,7 @@ record HalfHeading(Part lead, String outcome, String settings, boolean wrong) {
         SetUpLine own = SetUpLine.difference(judged, other);
         boolean plain = own.isPlain() && SetUpLine.difference(other, judged).isPlain();
         return new HalfHeading(
-                new Part(plain ? own.text() : judged.variant().name(), BOLD),
+                new Part(plain ? own.text() : judged.name(), BOLD),
                 Texts.sentence(outcome.text()),
                 own.text(),
                 outcome.failed());

@@ -50,7 +50,7 @@ public final class HighlightSelector {
                         Decisive.of(judged).stream().map(Decisive::atNanos),
                         slides.stream().flatMap(slide -> slide.stateNanos().stream()))
                 .filter(at -> !film.contain(at)
-                        || !film.contain(Math.min(at + 1, judged.run().simulatedNanos())))
+                        || !film.contain(Math.min(at + 1, judged.simulatedNanos())))
                 .forEach(at -> windows.add(window(judged, at, at + 1)));
         for (AimedSlide slide : slides) {
             SlideContent.timeOfDiagram(judged, slide)
@@ -62,8 +62,7 @@ public final class HighlightSelector {
     }
 
     private static Window window(Judged judged, long fromNanos, long toNanos) {
-        long last = judged.run()
-                .trace()
+        long last = judged.trace()
                 .of(TraceEvent.Delivered.class)
                 .map(TraceEvent::atNanos)
                 .filter(event -> event <= fromNanos)

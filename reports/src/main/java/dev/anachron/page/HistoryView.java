@@ -91,7 +91,7 @@ public final class HistoryView {
                 timeline.drawn(report.source().timed()),
                 ChartPictures.of(Charts.of(report), judged, List.of(judged), true),
                 List.of(),
-                judged.run().faults().stream().map(this::fault).toList(),
+                judged.faults().stream().map(this::fault).toList(),
                 judged.variant().drawn(),
                 VariantView.VerdictView.of(judged),
                 judged.measures().stream()
@@ -106,7 +106,7 @@ public final class HistoryView {
     }
 
     private SummaryPicture diagram() {
-        History history = judged.run().history();
+        History history = judged.history();
         return SerialOrder.isSmall(history)
                 ? SummaryPicture.of(HistoryDiagram.of(
                         history,
@@ -120,9 +120,9 @@ public final class HistoryView {
         List<Operation> all = judged.operations();
         List<String> sentences = new ArrayList<>();
         sentences.add((report.source().timed()
-                        ? "In " + SimTime.length(judged.run().simulatedNanos()) + ", "
+                        ? "In " + SimTime.length(judged.simulatedNanos()) + ", "
                         : "")
-                + Texts.outcomes(judged.run().history(), noun()) + ".");
+                + Texts.outcomes(judged.history(), noun()) + ".");
         sentences.add(answer.staleReads());
         SortedMap<NodeId, Long> stale = Findings.number(judged, "stale-reads") > 0
                 ? byNode(SimilarViolations.staleReads(judged.dossier()))
@@ -150,7 +150,7 @@ public final class HistoryView {
     }
 
     private String noun() {
-        return IsolationChecker.judges(judged.run().history()) ? "transaction" : "operation";
+        return IsolationChecker.judges(judged.history()) ? "transaction" : "operation";
     }
 
     private VariantView.Why proof() {
@@ -170,13 +170,13 @@ public final class HistoryView {
                 "The proof",
                 PromiseNouns.of(order.model()) + ": " + order.meaning(),
                 IntStream.range(0, all.size())
-                        .mapToObj(i -> new VariantView.Step(
-                                (i + 1) + ".",
-                                all.get(i).invokedNanos(),
-                                all.get(i).id(),
-                                all.get(i).client().owner() + " "
-                                        + report.source().words().apply(all.get(i))))
+                        .mapToObj(i -> step(i + 1, all.get(i)))
                         .toList());
+    }
+
+    private VariantView.Step step(int number, Operation operation) {
+        String text = operation.client().owner() + " " + report.source().words().apply(operation);
+        return new VariantView.Step(number + ".", operation.invokedNanos(), operation.id(), text);
     }
 
     private VariantView.Step step(Evidence piece) {
@@ -185,7 +185,7 @@ public final class HistoryView {
         }
         Operation operation = judged.dossier().history().operation(piece.operation());
         int line = report.source().lines().applyAsInt(operation.id());
-        List<String> faults = judged.run().faults().stream()
+        List<String> faults = judged.faults().stream()
                 .filter(fault -> fault.overlaps(operation))
                 .map(FaultReport::what)
                 .distinct()

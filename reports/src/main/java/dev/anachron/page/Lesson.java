@@ -61,6 +61,17 @@ public record Lesson(List<Question> questions) {
         public Question {
             choices = List.copyOf(choices);
         }
+
+        /** A question that the author did not write, and whose answer is yes or no. */
+        private static Question derived(
+                long stopNanos,
+                long atNanos,
+                int operation,
+                String ask,
+                String right,
+                String reveal) {
+            return new Question(stopNanos, atNanos, operation, ask, CHOICES, right, reveal, false);
+        }
     }
 
     /**
@@ -70,14 +81,15 @@ public record Lesson(List<Question> questions) {
     static Lesson of(
             Judged judged, @Nullable Focus focus, Why why, @Nullable Finding kept, Told told) {
         boolean written = judged.variant().changes().isEmpty();
-        String name = written ? "" : judged.variant().name();
+        String name = written ? "" : judged.name();
+        Optional<Question> decisive = decisive(judged, focus, why, kept);
         List<Question> own = told.questions().stream()
                 .filter(question ->
                         question.variant().equals(name) && AuthorTemplates.bearsOut(judged))
-                .map(question -> own(question, judged, focus, why, kept))
+                .map(question -> ofAuthor(question, judged, decisive))
                 .toList();
         return own.isEmpty()
-                ? new Lesson(decisive(judged, focus, why, kept).stream().toList())
+                ? new Lesson(decisive.stream().toList())
                 : new Lesson(own.stream().map(question -> before(question, own)).toList());
     }
 
@@ -101,13 +113,8 @@ public record Lesson(List<Question> questions) {
                         true);
     }
 
-    private static Question own(
-            Told.Question question,
-            Judged judged,
-            @Nullable Focus focus,
-            Why why,
-            @Nullable Finding kept) {
-        Optional<Question> decisive = decisive(judged, focus, why, kept);
+    private static Question ofAuthor(
+            Told.Question question, Judged judged, Optional<Question> decisive) {
         long stop = question.atNanos() >= 0
                 ? question.atNanos()
                 : decisive.map(Question::stopNanos).orElse(0L);
@@ -118,7 +125,7 @@ public record Lesson(List<Question> questions) {
                         .map(operation -> answered(judged, operation, "")));
         boolean given = question.decidedNanos() >= 0;
         long at = given
-                ? Math.min(question.decidedNanos(), judged.run().simulatedNanos())
+                ? Math.min(question.decidedNanos(), judged.simulatedNanos())
                 : deciding.map(Question::atNanos).orElse(end(judged, stop));
         Optional<Operation> ended = judged.operations().stream()
                 .filter(operation -> given
@@ -139,7 +146,7 @@ public record Lesson(List<Question> questions) {
 
     private static long end(Judged judged, long stopNanos) {
         return Math.max(
-                stopNanos + 1, Math.min(judged.run().simulatedNanos(), stopNanos + LONGEST_NANOS));
+                stopNanos + 1, Math.min(judged.simulatedNanos(), stopNanos + LONGEST_NANOS));
     }
 
     private static Optional<Question> decisive(
@@ -167,10 +174,8 @@ public record Lesson(List<Question> questions) {
     /** For a run without a story, asks about an operation in its midst, or else about a promise. */
     private static Optional<Question> quiet(Judged judged) {
         List<Operation> operations = judged.operations();
-        long from = judged.run().faults().stream()
-                .mapToLong(FaultReport::atNanos)
-                .min()
-                .orElse(0);
+        long from =
+                judged.faults().stream().mapToLong(FaultReport::atNanos).min().orElse(0);
         return operations.stream()
                 .filter(operation -> operation.invokedNanos() >= from)
                 .findFirst()
@@ -181,15 +186,13 @@ public record Lesson(List<Question> questions) {
                                 met -> Findings.named(judged, met.expectation().subject()).stream())
                         .filter(finding -> finding.verdict().status() == Status.VALID)
                         .findFirst()
-                        .map(finding -> new Question(
+                        .map(finding -> Question.derived(
                                 0,
-                                Math.max(1, judged.run().simulatedNanos()),
+                                Math.max(1, judged.simulatedNanos()),
                                 -1,
                                 promise(finding),
-                                CHOICES,
                                 YES,
-                                Texts.sentence(finding.verdict().reason()),
-                                false)));
+                                Texts.sentence(finding.verdict().reason()))));
     }
 
     /** The end of the story of a broken promise, or this moment if it is later. */
@@ -200,7 +203,7 @@ public record Lesson(List<Question> questions) {
                 .max()
                 .orElse(0);
         long last = Math.max(atNanos, Math.max(told, judged.proof(finding).brokenNanos()));
-        return Math.min(last, Math.max(atNanos, judged.run().simulatedNanos()));
+        return Math.min(last, Math.max(atNanos, judged.simulatedNanos()));
     }
 
     private static Question broken(Judged judged, Focus focus, Why why) {
@@ -209,36 +212,31 @@ public record Lesson(List<Question> questions) {
         Operation wrong = focus.wrong();
         if (wrong == null) {
             long at = Math.max(focus.atNanos(), 1);
-            return new Question(
+            return Question.derived(
                     Math.max(0, at - BEFORE_NANOS),
                     violated(judged, finding, at),
                     -1,
                     promise(finding),
-                    CHOICES,
                     NO,
-                    reason,
-                    false);
+                    reason);
         }
         boolean lost = finding.subject().is(Known.DURABILITY) && wrong.ok();
         if (lost) {
             String last = why.steps().isEmpty() ? reason : why.steps().getLast().text();
             long stop = wrong.returnedNanos();
-            return new Question(
+            return Question.derived(
                     stop,
                     violated(judged, finding, end(judged, stop)),
                     wrong.id(),
                     wrong.client().owner() + " receives the acknowledgement of its "
                             + CommandWords.owned(wrong.command()) + ". Will it last?",
-                    CHOICES,
                     NO,
-                    last,
-                    false);
+                    last);
         }
         boolean late = !wrong.isRead() && wrong.ok();
         long at = Math.max(
-                wrong.invokedNanos() + 1,
-                Math.min(wrong.returnedNanos(), judged.run().simulatedNanos()));
-        return new Question(
+                wrong.invokedNanos() + 1, Math.min(wrong.returnedNanos(), judged.simulatedNanos()));
+        return Question.derived(
                 wrong.invokedNanos(),
                 violated(judged, finding, at),
                 wrong.id(),
@@ -248,44 +246,38 @@ public record Lesson(List<Question> questions) {
                                 : wrong.isRead()
                                         ? "Does it get a right answer?"
                                         : "Is it acknowledged?"),
-                CHOICES,
                 late ? YES : NO,
-                reason,
-                false);
+                reason);
     }
 
     /** A question about a run without an error. */
     private static Question held(Judged judged, Step step, Why why, @Nullable Finding kept) {
         if (step.operation() < 0) {
-            return new Question(
+            return Question.derived(
                     step.atNanos(),
                     end(judged, step.atNanos()),
                     -1,
                     kept == null ? "" : promise(kept),
-                    CHOICES,
                     YES,
-                    why.heading(),
-                    false);
+                    why.heading());
         }
         // Of the many steps of a transaction, the last one says how it ended.
         Step end = why.steps().stream()
                 .filter(candidate ->
                         judged.hasTransactions() && candidate.operation() == step.operation())
                 .reduce(step, (_, later) -> later);
-        return answered(judged, judged.run().history().operation(step.operation()), end.text());
+        return answered(judged, judged.history().operation(step.operation()), end.text());
     }
 
     private static Question answered(Judged judged, Operation operation, String reveal) {
         long at = Math.min(operation.returnedNanos(), end(judged, operation.invokedNanos()));
-        return new Question(
+        return Question.derived(
                 operation.invokedNanos(),
                 Math.max(at, operation.invokedNanos() + 1),
                 operation.id(),
                 asks(operation) + "Does it get what it asked for?",
-                CHOICES,
                 Effects.areWhole(operation) ? YES : NO,
-                reveal,
-                false);
+                reveal);
     }
 
     private static String asks(Operation operation) {

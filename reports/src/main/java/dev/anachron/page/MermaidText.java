@@ -4,6 +4,7 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.history.Operation;
 import dev.anachron.picture.view.messages.DiagramWords;
+import dev.anachron.report.Judged;
 import dev.anachron.report.messages.Arrow;
 import dev.anachron.report.messages.MessageDiagram;
 import dev.anachron.report.messages.SlideContent;
@@ -34,9 +35,11 @@ final class MermaidText {
         String across = "    Note over p0,p" + (parties.size() - 1) + ": ";
         for (int i = 0; i < diagrams.size(); i++) {
             if (diagrams.size() > 1) {
+                Judged variant = slide.variants().get(i);
+                String difference =
+                        AimedSlides.difference(variant, slide.variants().get(1 - i));
                 text.append(across
-                        + escaped(AimedSlides.difference(
-                                slide.variants().get(i), slide.variants().get(1 - i)))
+                        + escaped(difference.isEmpty() ? "‘" + variant.name() + "’" : difference)
                         + "\n");
             }
             List<Arrow> arrows = diagrams.get(i).arrows();
@@ -70,13 +73,13 @@ final class MermaidText {
     /** Mermaid's arrows cannot cross, so one that is overtaken says when it was received. */
     private static String late(Arrow arrow, List<Arrow> all) {
         boolean overtaken = all.stream()
-                .anyMatch(other -> other.sent().id() > arrow.sent().id()
+                .anyMatch(other -> other.id() > arrow.id()
                         && ((other.from().equals(arrow.to())
                                         && other.sentNanos() < arrow.handledNanos())
                                 || (other.to().equals(arrow.to())
-                                        && other.fate() == Arrow.Fate.DELIVERED
+                                        && other.came()
                                         && other.handledNanos() < arrow.handledNanos())));
-        return overtaken && arrow.fate() == Arrow.Fate.DELIVERED
+        return overtaken && arrow.came()
                 ? " (received later, at " + SimTime.moment(arrow.handledNanos()) + ")"
                 : "";
     }

@@ -100,7 +100,7 @@ public record PublishedView(String family, List<String> measures, List<Row> rows
     private static Row row(Report report, Judged judged, List<String> measures) {
         return new Row(
                 "variant-" + (report.variants().indexOf(judged) + 1),
-                judged.variant().name(),
+                judged.name(),
                 judged.variant().story(),
                 measures.stream().map(measure -> cell(judged, measure)).toList(),
                 judged.variant().published().stream()

@@ -20,13 +20,7 @@ public record Reply(String word, List<Answer.Part> parts, String more) {
 
     /** The answer without its lines and additional sentences. */
     String withoutCaveats() {
-        return new Answer(
-                        word,
-                        parts.stream()
-                                .filter(part -> !part.role().equals(Answer.Part.LINE))
-                                .toList(),
-                        "")
-                .text();
+        return new Answer(word, parts, "").textWithout(Answer.Part.LINE);
     }
 
     /** The whole answer. */

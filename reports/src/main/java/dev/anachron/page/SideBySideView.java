@@ -1,14 +1,13 @@
 package dev.anachron.page;
 
-import dev.anachron.page.VariantView.MeasureView;
 import dev.anachron.page.VariantView.Picture;
-import dev.anachron.page.VariantView.VerdictView;
 import dev.anachron.picture.figure.Aligned;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.report.Grouping;
 import dev.anachron.report.Texts;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -132,55 +131,37 @@ public record SideBySideView(
     private static List<Row<Badge>> verdicts(List<Column> columns) {
         return rows(
                 columns,
-                VariantView::verdicts,
-                new Reader<>(
-                        VerdictView::name,
-                        VerdictView::promise,
-                        VerdictView::badge,
-                        Badge.open("not checked")));
+                Badge.open("not checked"),
+                variant -> variant.verdicts().stream()
+                        .map(verdict ->
+                                new Entry<>(verdict.name(), verdict.promise(), verdict.badge())));
     }
 
     private static List<Row<String>> numbers(List<Column> columns) {
         return rows(
                 columns,
-                VariantView::measures,
-                new Reader<>(
-                        MeasureView::name,
-                        MeasureView::summary,
-                        MeasureView::value,
-                        Texts.NOTHING));
+                Texts.NOTHING,
+                variant -> variant.measures().stream()
+                        .map(measure ->
+                                new Entry<>(measure.name(), measure.summary(), measure.value())));
     }
 
-    /**
-     * The functions that read the name, the explanation and the value of an entry, and the text for
-     * a missing one.
-     */
-    private record Reader<E, T>(
-            Function<E, String> name,
-            Function<E, String> meaning,
-            Function<E, T> cell,
-            T missing) {}
+    /** A verdict or a number of one variant. */
+    private record Entry<T>(String name, String meaning, T cell) {}
 
-    private static <E, T> List<Row<T>> rows(
-            List<Column> columns, Function<VariantView, List<E>> entries, Reader<E, T> reader) {
-        Map<String, String> meanings = new LinkedHashMap<>();
-        for (Column column : columns) {
-            entries.apply(column.variant())
-                    .forEach(entry -> meanings.putIfAbsent(
-                            reader.name().apply(entry), reader.meaning().apply(entry)));
+    /** @param missing the cell of a variant that lacks an entry */
+    private static <T> List<Row<T>> rows(
+            List<Column> columns, T missing, Function<VariantView, Stream<Entry<T>>> entries) {
+        Map<String, Row<T>> rows = new LinkedHashMap<>();
+        for (int i = 0; i < columns.size(); i++) {
+            for (Entry<T> entry : entries.apply(columns.get(i).variant()).toList()) {
+                List<T> cells = new ArrayList<>(Collections.nCopies(columns.size(), missing));
+                rows.computeIfAbsent(entry.name, name -> new Row<>(name, entry.meaning, cells))
+                        .cells
+                        .set(i, entry.cell);
+            }
         }
-        List<Row<T>> rows = new ArrayList<>();
-        meanings.forEach((name, meaning) -> rows.add(new Row<>(
-                name,
-                meaning,
-                columns.stream()
-                        .map(column -> entries.apply(column.variant()).stream()
-                                .filter(entry -> reader.name().apply(entry).equals(name))
-                                .map(reader.cell())
-                                .findFirst()
-                                .orElse(reader.missing()))
-                        .toList())));
-        return rows;
+        return List.copyOf(rows.values());
     }
 
     private static List<Charts> charts(List<Column> columns, List<Parting> partings) {
@@ -208,14 +189,13 @@ public record SideBySideView(
         if (!figure.x().isTime()) {
             return figure;
         }
-        List<Figure.Guide> guides = partings.stream()
+        List<Figure.Guide> all = new ArrayList<>(figure.guides());
+        partings.stream()
                 .filter(parting -> parting.second().equals(column))
                 .filter(parting -> !Double.isNaN(parting.atSeconds()))
                 .map(parting -> new Figure.Guide(
                         parting.atSeconds(), "first differs from " + parting.first()))
-                .toList();
-        List<Figure.Guide> all = new ArrayList<>(figure.guides());
-        all.addAll(guides);
+                .forEach(all::add);
         return new Figure(
                 figure.heading(), figure.x(), figure.y(), figure.series(), figure.bands(), all);
     }

@@ -31,18 +31,17 @@ record StackedSlide(StoryPair pair, List<HalfHeading> headings) {
     private static final double LOWEST_ROW = 19;
     private static final double HIGHEST_ROW = 40;
 
-    static Optional<Slide> of(Report report, String title, Rivals two) {
+    static Optional<Slide> of(Report report, Rivals two) {
         return StoryPair.of(two, report.summary()).map(pair -> {
             List<Judged> both = List.of(two.failure(), two.cure());
             SetUpLine setUp = MessageSlides.setUp(report, both);
             String source = MessageSlides.source(report, both);
-            Drawing drawing = new StackedSlide(
-                            pair,
-                            List.of(
-                                    heading(report, two.failure(), two.cure(), two.subject()),
-                                    heading(report, two.cure(), two.failure(), two.subject())))
-                    .fitting(new Slide(title, setUp, "", Drawing.NONE, source));
-            return new Slide(title, setUp, "", drawing, source);
+            List<HalfHeading> headings = List.of(
+                    heading(report, two.failure(), two.cure(), two.subject()),
+                    heading(report, two.cure(), two.failure(), two.subject()));
+            Slide frame = new Slide(report.title(), setUp, "", Drawing.NONE, source);
+            Drawing drawing = new StackedSlide(pair, headings).fitting(frame);
+            return new Slide(report.title(), setUp, "", drawing, source);
         });
     }
 

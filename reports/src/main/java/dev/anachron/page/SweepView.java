@@ -214,7 +214,7 @@ public record SweepView(
     }
 
     /** A percentage with one decimal, or with more if it would look like 0 % or 100 % otherwise. */
-    public static String percent(double share) {
+    private static String percent(double share) {
         return Digits.percent(share * 100, 1) + " %";
     }
 

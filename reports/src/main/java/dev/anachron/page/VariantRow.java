@@ -58,7 +58,7 @@ public record VariantRow(
     static VariantRow of(Judged judged, String anchor, String story, VariantHeadline mark) {
         return new VariantRow(
                 anchor,
-                judged.variant().name(),
+                judged.name(),
                 story,
                 judged.variant().changes(),
                 judged.vacuity().reasons(),

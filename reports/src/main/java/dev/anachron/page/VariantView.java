@@ -103,11 +103,11 @@ public record VariantView(
                     story.title(),
                     story.heading(),
                     story.steps().stream()
-                            .map(s -> Step.of(
-                                    s.atNanos(),
-                                    s.operation(),
-                                    Texts.closed(s.text()),
-                                    s.parties()))
+                            .map(step -> Step.of(
+                                    step.atNanos(),
+                                    step.operation(),
+                                    Texts.closed(step.text()),
+                                    step.parties()))
                             .toList());
         }
     }
@@ -144,9 +144,7 @@ public record VariantView(
 
         /** The note and the text. */
         public String whole() {
-            return caption.text().isEmpty() || text.isEmpty()
-                    ? caption.text() + text
-                    : caption.text() + " " + text;
+            return Texts.joined(" ", caption.text(), text);
         }
     }
 
@@ -281,7 +279,7 @@ public record VariantView(
         RunSummary summary = report.summary();
 
         TimeSpan reference = summary.focus(report.main())
-                .map(main -> CloseUp.span(main, report.main().run().simulatedNanos()))
+                .map(main -> CloseUp.span(main, report.main().simulatedNanos()))
                 .orElse(null);
 
         Focus focus = summary.focus(judged).orElse(null);
@@ -312,12 +310,12 @@ public record VariantView(
                 judged.odds().turns().stream().map(VariantView::turn).toList(),
                 filmAndTimeline.second(),
                 recordingAndCharts.second(),
-                focus == null ? List.of() : Excerpt.of(judged.run().trace(), focus),
+                focus == null ? List.of() : Excerpt.of(judged.trace(), focus),
                 FaultView.of(judged.run()),
                 judged.variant().drawn(),
                 VerdictView.of(judged),
                 judged.measures().stream().map(MeasureView::of).toList(),
-                judged.run().trace().hash(),
+                judged.trace().hash(),
                 filmAndTimeline.first(),
                 FirstPicture.of(judged, recording, summary, steps, colours),
                 new ScriptPicture(steps),

@@ -62,7 +62,7 @@ public final class BrokenPromises {
 
     /** The promises that a run broke, beginning with the violation that matters most for this subject. */
     public static List<String> ofRunAbout(Subject subject, Judged judged) {
-        List<String> violated = Findings.names(judged.findings(), Status.INVALID);
+        List<String> violated = judged.brokenPromises();
         return violated.isEmpty()
                 ? List.of()
                 : Stream.concat(

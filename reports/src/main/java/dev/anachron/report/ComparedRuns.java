@@ -13,7 +13,7 @@ public final class ComparedRuns {
 
     public static boolean areComparable(List<Judged> variants) {
         return variants.size() > 1
-                && variants.stream().anyMatch(variant -> !variant.run().faults().isEmpty())
+                && variants.stream().anyMatch(variant -> !variant.faults().isEmpty())
                 && haveLoad(variants);
     }
 

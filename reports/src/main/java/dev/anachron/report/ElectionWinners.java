@@ -84,7 +84,7 @@ public final class ElectionWinners {
         List<String> longer = new ArrayList<>();
         for (Judged forced :
                 variants.stream().filter(ElectionAttempt::areForced).toList()) {
-            String variant = forced.variant().name();
+            String variant = forced.name();
             String quoted = "‘" + variant + "’";
             ElectionWinners own = new ElectionWinners(forced);
             List<NodeId> won = winners(own.attempts);

@@ -74,13 +74,12 @@ public record Failure(Judged judged, Subject broken, RunSummary summary) {
                 && other.values().stream()
                         .filter(otherValue -> otherValue.rank() != SetupValue.Rank.FAULT)
                         .allMatch(otherValue -> own.values().stream()
-                                .anyMatch(value -> value.isLike(otherValue)
-                                        && value.value().equals(otherValue.value())));
+                                .anyMatch(value -> SetUpLine.isSame(value, otherValue)));
     }
 
     private boolean dropsSiblings(Judged other) {
-        return judged.run().history().reads().anyMatch(Failure::hasSiblings)
-                && other.run().history().reads().noneMatch(Failure::hasSiblings)
+        return judged.history().reads().anyMatch(Failure::hasSiblings)
+                && other.history().reads().noneMatch(Failure::hasSiblings)
                 && other.variant().values().stream()
                         .anyMatch(value -> ONE_WINNER.contains(value.value()));
     }

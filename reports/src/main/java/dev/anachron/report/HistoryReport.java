@@ -38,6 +38,6 @@ public record HistoryReport(
     }
 
     public String name() {
-        return judged.variant().name();
+        return judged.name();
     }
 }

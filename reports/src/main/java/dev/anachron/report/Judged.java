@@ -9,12 +9,15 @@ import dev.anachron.check.register.ReadsOfRegisters;
 import dev.anachron.check.words.MeasureSentences;
 import dev.anachron.engine.Run;
 import dev.anachron.explain.Causes;
+import dev.anachron.history.History;
 import dev.anachron.history.Operation;
+import dev.anachron.observation.FaultReport;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Setup;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.ClusterTimeline;
+import dev.anachron.trace.Trace;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -209,6 +212,31 @@ public record Judged(
     /** This result after a comparison with other variants. */
     public Judged compared(WithstoodFaults.Result result) {
         return with(new OtherRuns(blame(), odds(), others.needs, result));
+    }
+
+    public String name() {
+        return variant.name();
+    }
+
+    public History history() {
+        return run.history();
+    }
+
+    public Trace trace() {
+        return run.trace();
+    }
+
+    public List<FaultReport> faults() {
+        return run.faults();
+    }
+
+    public long simulatedNanos() {
+        return run.simulatedNanos();
+    }
+
+    /** The names of the violated promises, in the order of the catalogue. */
+    public List<String> brokenPromises() {
+        return Findings.names(findings, Verdict.Status.INVALID);
     }
 
     public Setup setup() {

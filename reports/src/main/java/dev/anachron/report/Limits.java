@@ -23,11 +23,9 @@ public final class Limits {
      */
     public static Optional<Limit> of(Expectation expectation) {
         String subject = expectation.subject();
-        if (!expectation.demand().aboutNumber()) {
-            return Optional.empty();
-        }
-        Measure measure = measure(subject).orElse(null);
-        if (measure == null) {
+
+        Measure measure = Measures.named(subject).orElse(null);
+        if (measure == null || !expectation.demand().aboutNumber()) {
             return Optional.empty();
         }
         String bound = expectation.written().bound();
@@ -39,21 +37,11 @@ public final class Limits {
         if (relation == Relation.AT_LEAST && demand.bound() == 0 && !measure.moreIsBetter()) {
             return Optional.empty(); // the expectation only asks to show the number
         }
-        return Optional.of(
-                asksForTheWorse(relation, measure)
-                        ? new Limit(
-                                measure,
-                                subject + " " + opposite(relation).sign() + " " + bound,
-                                number -> !relation.holds(number, demand.bound()))
-                        : new Limit(
-                                measure,
-                                subject + " " + relation.sign() + " " + bound,
-                                number -> relation.holds(number, demand.bound())));
-    }
-
-    /** The measure of this name. */
-    public static Optional<Measure> measure(String name) {
-        return Measures.named(name);
+        boolean negated = asksForTheWorse(relation, measure);
+        String promise =
+                subject + " " + (negated ? opposite(relation) : relation).sign() + " " + bound;
+        return Optional.of(new Limit(
+                measure, promise, number -> relation.holds(number, demand.bound()) != negated));
     }
 
     private static boolean asksForTheWorse(Relation relation, Measure measure) {
@@ -71,7 +59,7 @@ public final class Limits {
         }
         boolean none = demand.relation() == Relation.EQUAL && demand.bound() == 0;
         Relation relation = none ? Relation.AT_MOST : demand.relation();
-        return measure(expectation.subject())
+        return Measures.named(expectation.subject())
                 .filter(measure ->
                         relation != Relation.EQUAL && !asksForTheWorse(relation, measure))
                 .map(measure ->
@@ -98,12 +86,10 @@ public final class Limits {
     /** The finding of a limit that the run exceeds. */
     static Optional<Finding> broken(Judged judged, Limit limit) {
         String name = limit.measure().name();
-        return judged.measures().stream()
-                .filter(measured -> measured.measure().equals(name))
+        return Findings.measured(judged, name)
                 .filter(measured -> !Double.isNaN(measured.value()))
                 .filter(measured -> !measured.result().meets(limit.kept()))
                 .map(measured -> new Finding(
-                        name, limit.text(), limit.judge(measured.value(), judged.dossier())))
-                .findFirst();
+                        name, limit.text(), limit.judge(measured.value(), judged.dossier())));
     }
 }

@@ -39,20 +39,19 @@ record MainVariant(List<TopicTable> variants, List<Optional<TopicTable.Row>> row
         List<Integer> all = IntStream.range(0, variants.size())
                 .filter(i -> i == 0
                         || !told.unanswered().contains("")
-                        || told.changed().contains(run(i).variant().name()))
+                        || told.changed().contains(run(i).name()))
                 .boxed()
                 .toList();
         List<Integer> named = told.answer().stream()
                 .map(Sentence::variants)
                 .flatMap(Collection::stream)
-                .flatMap(
-                        name -> all.stream().filter(i -> run(i).variant().name().equals(name)))
+                .flatMap(name -> all.stream().filter(i -> run(i).name().equals(name)))
                 .toList();
         Stream<Integer> compared =
                 told.answer().isEmpty() ? all.stream() : named.stream().limit(1);
         return Stream.of(all.stream().limit(1), named.stream(), all.stream())
                 .flatMap(some -> some)
-                .filter(i -> wrong(i))
+                .filter(this::wrong)
                 .findFirst()
                 .map(first -> stalest(first, all))
                 .or(() -> compared.max(Comparator.comparingDouble(this::cost))
@@ -74,7 +73,7 @@ record MainVariant(List<TopicTable> variants, List<Optional<TopicTable.Row>> row
     }
 
     private List<String> broken(int index) {
-        return Findings.names(run(index).findings(), Status.INVALID);
+        return run(index).brokenPromises();
     }
 
     private double oldest(int index) {
@@ -91,10 +90,7 @@ record MainVariant(List<TopicTable> variants, List<Optional<TopicTable.Row>> row
         Subject measure =
                 Findings.measured(judged, subject).isPresent() ? subject : Known.AVAILABILITY;
         double value = Findings.compared(judged, measure);
-        // Without any election there is no leader, which is worse than many elections.
-        if (measure.is(Known.ELECTIONS) && value == 0) {
-            return Double.POSITIVE_INFINITY;
-        }
-        return Double.isNaN(value) ? 0 : Findings.cost(measure.key(), value);
+
+        return Double.isNaN(value) ? 0 : Findings.costOfVariant(measure, value);
     }
 }

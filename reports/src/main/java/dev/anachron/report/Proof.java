@@ -62,8 +62,8 @@ public record Proof(Judged judged, Finding finding) {
                 .mapToLong(evidence -> operation(evidence)
                         .map(Operation::returnedNanos)
                         .orElse(evidence.atNanos()))
-                .filter(nanos -> nanos <= judged.run().simulatedNanos())
+                .filter(nanos -> nanos <= judged.simulatedNanos())
                 .max()
-                .orElse(judged.run().simulatedNanos());
+                .orElse(judged.simulatedNanos());
     }
 }

@@ -38,14 +38,11 @@ public record RunSummary(
         List<Optional<Row>> independentRows =
                 topics.parallelStream().map(TopicTable::independentRow).toList();
         int main = new MainVariant(topics, independentRows, scenario.told()).index();
-        Focus mainViolation = independentRows.stream()
-                .skip(main)
-                .limit(1)
-                .flatMap(Optional::stream)
+        Focus mainViolation = independentRows
+                .get(main)
                 .filter(Row::violated)
-                .flatMap(row -> Stream.ofNullable(row.story()))
+                .map(Row::story)
                 .map(finding -> Focus.of(finding, runs.get(main)))
-                .findFirst()
                 .orElse(null);
 
         // TeaVM, which compiles this for browsers, lacks IntStream.parallel().
@@ -67,8 +64,7 @@ public record RunSummary(
 
     /** The warnings of one variant. */
     public Stream<Warning> warnings(Judged judged) {
-        return warnings.stream()
-                .filter(warning -> warning.variant().equals(judged.variant().name()));
+        return warnings.stream().filter(warning -> warning.variant().equals(judged.name()));
     }
 
     /** The warnings of these kinds, each once. */
@@ -92,7 +88,7 @@ public record RunSummary(
 
     public VariantSummary variant(Judged judged) {
         return variants.stream()
-                .filter(variant -> variant.name().equals(judged.variant().name()))
+                .filter(variant -> variant.name().equals(judged.name()))
                 .findFirst()
                 .orElseThrow();
     }

@@ -108,9 +108,9 @@ public record SetUpLine(String variant, List<SetupValue> values, List<SetupValue
 
     /** What one variant has in place of the other's values, or else that it has no faults. */
     public static SetUpLine difference(Judged judged, Judged other) {
-        SetUpLine changed = changed(judged, other);
-        boolean spared = judged.variant().setup().faults().isEmpty()
-                && !other.variant().setup().faults().isEmpty();
+        SetUpLine changed = changed(judged.variant(), other.variant());
+        boolean spared =
+                judged.setup().faults().isEmpty() && !other.setup().faults().isEmpty();
         return changed.values.isEmpty() && spared ? saying("no faults") : changed;
     }
 
@@ -131,11 +131,6 @@ public record SetUpLine(String variant, List<SetupValue> values, List<SetupValue
                 && text().length() <= PLAIN_LETTERS;
     }
 
-    /** What one variant has in place of the other's values; empty if only faults, script or the like differ. */
-    public static SetUpLine changed(Judged judged, Judged other) {
-        return changed(judged.variant(), other.variant());
-    }
-
     /** In a legend, the first variant has all that the heading lacks. The others have what they change in that. */
     public static SetUpLine inLegend(Variant variant, List<Variant> all) {
         Variant first = all.getFirst();
@@ -144,6 +139,7 @@ public record SetUpLine(String variant, List<SetupValue> values, List<SetupValue
                 : changed(variant, first);
     }
 
+    /** What one variant has in place of the other's values; empty if only faults, script or the like differ. */
     private static SetUpLine changed(Variant own, Variant other) {
         List<SetupValue> found = differing(own, other).toList();
         // With another script, a value may be missing only because no step needs it.
@@ -225,24 +221,24 @@ public record SetUpLine(String variant, List<SetupValue> values, List<SetupValue
         return value.rank().compareTo(Rank.BACKGROUND) <= 0;
     }
 
-    private static boolean isSame(SetupValue value, SetupValue other) {
+    static boolean isSame(SetupValue value, SetupValue other) {
         return value.isLike(other) && value.value().equals(other.value());
     }
 
     private static Stream<SetupValue> differing(Variant variant, Variant other) {
-        return variant.values().stream()
-                .filter(value -> other.values().stream()
-                        .filter(value::isLike)
-                        .findFirst()
-                        .map(counterpart -> !isSame(value, counterpart)
-                                && (isWritten(value) || isWritten(counterpart)))
-                        // The load of a client that only one variant has would bury the rest.
-                        .orElseGet(() -> isUsual(value)
-                                || (value.rank() == Rank.BACKGROUND
-                                        && other.values().stream()
-                                                .anyMatch(counterpart -> counterpart
-                                                        .party()
-                                                        .equals(value.party())))));
+        return variant.values().stream().filter(value -> differs(value, other.values()));
+    }
+
+    private static boolean differs(SetupValue value, List<SetupValue> others) {
+        for (SetupValue other : others) {
+            if (value.isLike(other)) {
+                return !isSame(value, other) && (isWritten(value) || isWritten(other));
+            }
+        }
+        // The load of a client that only one variant has would bury the rest.
+        return isUsual(value)
+                || (value.rank() == Rank.BACKGROUND
+                        && others.stream().anyMatch(other -> other.party().equals(value.party())));
     }
 
     /** N, R and W share a piece, as do the values of a party, and parties with the same values. */

@@ -41,9 +41,9 @@ public final class ShownRequests {
 
     /** The counterparts of the operation that went wrong in another variant; or else the first change since the first fault. */
     public static List<Operation> counterparts(Judged judged, @Nullable Focus broken) {
-        List<Operation> all = judged.run().history().operations();
+        List<Operation> all = judged.operations();
         Operation wrong = broken == null ? null : broken.wrong();
-        long faultNanos = judged.dossier().timeline().faults().stream()
+        long faultNanos = judged.timeline().faults().stream()
                 .mapToLong(Span::fromNanos)
                 .findFirst()
                 .orElse(0);
@@ -83,15 +83,14 @@ public final class ShownRequests {
                                         && operation.returnedNanos() >= wrong.invokedNanos()
                                 : operation.command().equals(wrong.command()))
                         .toList();
-        List<Operation> latest = own.stream()
+        Operation latest = own.stream()
                 .filter(operation -> operation.invokedNanos() <= wrong.invokedNanos())
                 .reduce((earlier, later) -> later)
-                .stream()
-                .toList();
+                .orElse(null);
         return Overlaps.apart(own.stream()
-                .filter(operation -> latest.stream()
-                        .noneMatch(last ->
-                                operation.id() < last.id() && Overlaps.between(operation, last)))
+                .filter(operation -> latest == null
+                        || operation.id() >= latest.id()
+                        || !Overlaps.between(operation, latest))
                 .toList());
     }
 
@@ -162,15 +161,14 @@ public final class ShownRequests {
         if (!(judged.proof(finding).violation() instanceof Violation.Outage wait)) {
             return Optional.empty();
         }
-        return judged.run().history().operations().stream()
+        ToLongFunction<Operation> waited = operation ->
+                wait.time().overlapNanos(operation.invokedNanos(), operation.returnedNanos());
+        return judged.operations().stream()
                 .filter(operation ->
                         operation.client().owner().equals(wait.client().owner())
-                                && wait.kind().has(operation))
-                .filter(operation -> wait.time()
-                                .overlapNanos(operation.invokedNanos(), operation.returnedNanos())
-                        > 0)
-                .max(Comparator.comparingLong((Operation operation) -> wait.time()
-                                .overlapNanos(operation.invokedNanos(), operation.returnedNanos()))
+                                && wait.kind().has(operation)
+                                && waited.applyAsLong(operation) > 0)
+                .max(Comparator.comparingLong(waited)
                         .thenComparingLong(operation -> -operation.latencyNanos()));
     }
 

@@ -3,6 +3,8 @@ package dev.anachron.report;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier.Question;
 import dev.anachron.check.Limit;
+import dev.anachron.check.Measure;
+import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.clock.ClockSteps;
 import dev.anachron.check.measure.Waits;
@@ -56,7 +58,7 @@ public record Stories(Judged judged) {
                 && (EXPLAINED.contains(finding.subject())
                         || judged.expectsBroken(finding.subject())
                         || judged.isUnmet(finding)
-                        || IsolationChecker.judges(judged.run().history()));
+                        || IsolationChecker.judges(judged.history()));
     }
 
     /** Lists the {@link Judged#limits} with a story. An expected number has none if a broken promise explains the run. */
@@ -92,23 +94,23 @@ public record Stories(Judged judged) {
 
     /** Whether the trace shows how the finding came about. */
     public boolean hasStory(Finding finding) {
-        return !judged.run().trace().events().isEmpty() && !claims(finding).isEmpty();
+        return !judged.trace().events().isEmpty() && !claims(finding).isEmpty();
     }
 
     /** A number as a finding, whether or not it exceeds a limit; empty if it has no story. */
     public Optional<Finding> explainedNumber(Subject subject) {
-        String name = subject.key();
+
         return judged.limits().stream()
                 .filter(limit -> limit.subject().equals(subject))
                 .findFirst()
-                .or(() -> Limits.measure(name)
-                        .flatMap(measure -> Limits.broken(
-                                judged,
-                                new Limit(
-                                        measure,
-                                        name,
-                                        number -> number == 0 && !measure.moreIsBetter()))))
+                .or(() -> Measures.named(subject.key())
+                        .flatMap(measure -> Limits.broken(judged, zeroLimit(measure, subject))))
                 .filter(this::hasStory);
+    }
+
+    /** A limit that every cost above 0 exceeds, as does every number of which more is better. */
+    private static Limit zeroLimit(Measure measure, Subject subject) {
+        return new Limit(measure, subject.key(), number -> number == 0 && !measure.moreIsBetter());
     }
 
     /** The greatest violation of the promise, if the story is about the first one. */
@@ -126,18 +128,14 @@ public record Stories(Judged judged) {
     public List<Verdict.Evidence> steps(Finding finding) {
         List<Verdict.Evidence> steps = new Narrator(judged.dossier()).sentences(claims(finding));
         String reruns = steps.isEmpty() ? "" : new RerunSentences(judged, finding).all();
-        return reruns.isEmpty()
-                ? steps
-                : Stream.concat(
-                                steps.stream(),
-                                Stream.of(new Verdict.Evidence(
-                                        Verdict.Evidence.OTHER_RUNS,
-                                        steps.stream()
-                                                .mapToLong(Verdict.Evidence::atNanos)
-                                                .max()
-                                                .orElse(0),
-                                        reruns)))
-                        .toList();
+        if (reruns.isEmpty()) {
+            return steps;
+        }
+        long lastNanos =
+                steps.stream().mapToLong(Verdict.Evidence::atNanos).max().orElse(0);
+        Verdict.Evidence last =
+                new Verdict.Evidence(Verdict.Evidence.OTHER_RUNS, lastNanos, reruns);
+        return Stream.concat(steps.stream(), Stream.of(last)).toList();
     }
 
     /**

@@ -113,7 +113,7 @@ public final class Subjects {
             List<Judged> variants, Class<? extends Expectation.Demand> demand) {
         return variants.stream()
                 .flatMap(judged -> judged.variant().expectations().stream())
-                .filter(e -> demand.isInstance(e.demand()))
+                .filter(expectation -> demand.isInstance(expectation.demand()))
                 .map(Subject::of)
                 .filter(subject -> !subject.isOfRaftSafety())
                 .findFirst();

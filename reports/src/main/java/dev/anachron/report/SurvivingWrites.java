@@ -4,7 +4,6 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.lost.Losses;
 import dev.anachron.history.Operation;
-import dev.anachron.observation.FaultReport;
 import dev.anachron.scenario.Setup;
 import dev.anachron.storage.Buffer;
 import dev.anachron.trace.FaultType;
@@ -36,7 +35,7 @@ record SurvivingWrites(Judged judged) {
         boolean open = runs.stream().allMatch(run -> run.expectations().isEmpty());
         // The author of a power cut in any variant knows that fault already.
         boolean cutsPower = runs.stream()
-                .flatMap(run -> run.run().faults().stream())
+                .flatMap(run -> run.faults().stream())
                 .anyMatch(fault -> fault.type() == FaultType.POWER_CUT);
         return runs.stream()
                 .filter(run ->
@@ -44,7 +43,7 @@ record SurvivingWrites(Judged judged) {
                 .filter(run -> open ? mayAskForLosses(run) : missesLosses(run))
                 .flatMap(run -> new SurvivingWrites(run)
                         .clues(cutsPower)
-                        .map(text -> new Warning(text, false).in(run)));
+                        .map(text -> Warning.besideAnswer(text).in(run)));
     }
 
     private static boolean mayAskForLosses(Judged judged) {
@@ -59,20 +58,20 @@ record SurvivingWrites(Judged judged) {
 
     private Stream<String> clues(boolean cutsPower) {
         return Stream.of(
-                        crashes(List.of(FaultType.CRASH, FaultType.POWER_CUT))
+                        crashes(FaultType.CRASH, FaultType.POWER_CUT)
                                 .filter(crash -> restartAfter(crash) == SimTime.NEVER)
                                 .flatMap(this::lastWrites)
                                 .distinct()
                                 .flatMap(write ->
                                         StrandedWrite.sentence(write, judged.dossier()).stream())
                                 .limit(1),
-                        crashes(List.of(FaultType.CRASH))
+                        crashes(FaultType.CRASH)
                                 .filter(crash -> !cutsPower && keptUnsyncedWrites(crash))
                                 .limit(1)
                                 .map(crash -> "The crash at " + SimTime.moment(crash.atNanos)
                                         + " kept the writes that were not synced, because it stops only the process."
                                         + " The fault 'power-cut' loses them."),
-                        crashes(List.of(FaultType.CRASH, FaultType.POWER_CUT))
+                        crashes(FaultType.CRASH, FaultType.POWER_CUT)
                                 .filter(this::deliveredAfterwards)
                                 .limit(1)
                                 .map(
@@ -86,18 +85,20 @@ record SurvivingWrites(Judged judged) {
 
     /** The writes that had the least time to spread: the last one of the crashed node, and the last one of all. */
     private Stream<Operation> lastWrites(Crash crash) {
-        return Stream.of(
-                        acknowledgedBefore(crash)
-                                .filter(operation -> crash.node.equals(operation.servedBy())),
-                        acknowledgedBefore(crash))
-                .flatMap(some ->
-                        some.max(Comparator.comparingLong(Operation::invokedNanos)).stream());
+        Optional<Operation> ofAll =
+                acknowledgedBefore(crash).max(Comparator.comparingLong(Operation::invokedNanos));
+        return Stream.concat(lastWriteOfNode(crash).stream(), ofAll.stream());
     }
 
-    private Stream<Crash> crashes(List<FaultType> types) {
-        List<FaultReport> faults = judged.run().faults();
-        return faults.stream()
-                .filter(fault -> types.contains(fault.type()))
+    private Optional<Operation> lastWriteOfNode(Crash crash) {
+        return acknowledgedBefore(crash)
+                .filter(write -> crash.node.equals(write.servedBy()))
+                .max(Comparator.comparingLong(Operation::invokedNanos));
+    }
+
+    private Stream<Crash> crashes(FaultType... types) {
+        return judged.faults().stream()
+                .filter(fault -> List.of(types).contains(fault.type()))
                 .flatMap(fault ->
                         fault.parties().stream().map(node -> new Crash(node, fault.atNanos())))
                 .limit(CRASHES_AT_MOST);
@@ -128,15 +129,14 @@ record SurvivingWrites(Judged judged) {
         if (writtenNanos <= flushNanos) {
             return false;
         }
-        List<NodeId> down = crashes(List.of(FaultType.CRASH))
+        List<NodeId> down = crashes(FaultType.CRASH)
                 .filter(earlier ->
                         earlier.atNanos <= crash.atNanos && restartAfter(earlier) > crash.atNanos)
                 .map(Crash::node)
                 .toList();
         // Whatever a node saved since the write may be a copy, also from a message that arrived
         // after the crash.
-        List<NodeId> holders = judged.run()
-                .trace()
+        List<NodeId> holders = judged.trace()
                 .of(TraceEvent.Saved.class)
                 .filter(saved -> saved.atNanos() >= writtenNanos && saved.atNanos() < backNanos)
                 .map(TraceEvent.Saved::node)
@@ -146,12 +146,11 @@ record SurvivingWrites(Judged judged) {
     }
 
     private long restartAfter(Crash crash) {
-        return judged.run()
-                .trace()
+        return judged.trace()
                 .of(TraceEvent.ProcessChanged.class)
-                .filter(processChanged -> processChanged.node().equals(crash.node)
-                        && processChanged.change() == TraceEvent.ProcessChanged.Change.RESTARTED
-                        && processChanged.atNanos() >= crash.atNanos)
+                .filter(process -> process.node().equals(crash.node)
+                        && process.change() == TraceEvent.ProcessChanged.Change.RESTARTED
+                        && process.atNanos() >= crash.atNanos)
                 .map(TraceEvent.ProcessChanged::atNanos)
                 .findFirst()
                 .orElse(SimTime.NEVER);
@@ -159,9 +158,7 @@ record SurvivingWrites(Judged judged) {
 
     /** Whether the node's last acknowledged write could reach the others only after the crash, and slow messages then did. */
     private boolean deliveredAfterwards(Crash crash) {
-        Optional<Operation> last = acknowledgedBefore(crash)
-                .filter(write -> crash.node.equals(write.servedBy()))
-                .max(Comparator.comparingLong(Operation::invokedNanos));
+        Optional<Operation> last = lastWriteOfNode(crash);
         if (last.isEmpty()) {
             return false;
         }
@@ -169,7 +166,7 @@ record SurvivingWrites(Judged judged) {
         List<NodeId> nodes = judged.setup().cluster().nodes();
         Map<Long, Long> sentNanos = new TreeMap<>();
         boolean slow = false;
-        for (TraceEvent event : judged.run().trace().events()) {
+        for (TraceEvent event : judged.trace().events()) {
             if (event instanceof TraceEvent.Sent sent
                     && sent.from().equals(crash.node)
                     && !sent.to().equals(crash.node)

@@ -6,6 +6,7 @@ import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.TraceEvent.Noted;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,10 +25,9 @@ public record TwoHolders(Operation earlier, Operation later, long heardNanos) {
         List<Operation> granted = all.stream()
                 .filter(operation ->
                         operation.ok() && operation.command() instanceof Command.Acquire)
-                .sorted((grant, other) ->
-                        Long.compare(grant.returnedNanos(), other.returnedNanos()))
+                .sorted(Comparator.comparingLong(Operation::returnedNanos))
                 .toList();
-        for (Noted noted : judged.run().trace().events().noted(Fact.Lease.class)) {
+        for (Noted noted : judged.trace().events().noted(Fact.Lease.class)) {
             if (noted.fact() instanceof Fact.Lease lease
                     && lease.change() == Fact.Lease.Change.SESSION_ENDED) {
                 Optional<TwoHolders> found = after(lease, noted.atNanos(), granted, all);

@@ -34,17 +34,17 @@ final class UnintendedEffects {
         return judged.dossier().clientsOnly()
                 ? Stream.empty()
                 : Stream.of(
-                                restartOfRunningNode(judged).map(text -> new Warning(text, false)),
-                                failedChanges(judged).map(text -> new Warning(text, false)),
+                                restartOfRunningNode(judged).map(Warning::besideAnswer),
+                                failedChanges(judged).map(Warning::besideAnswer),
                                 // Beside a variant whose replica answers, passing the read on is
                                 // the remedy.
                                 passedOnRead(judged).map(text -> new Warning(text, true)),
-                                noReplica(judged.setup()).map(text -> new Warning(text, false)))
+                                noReplica(judged.setup()).map(Warning::besideAnswer))
                         .flatMap(Optional::stream);
     }
 
     private static Optional<String> failedChanges(Judged judged) {
-        return judged.run().faults().stream()
+        return judged.faults().stream()
                 .flatMap(fault -> Stream.of(Failure.values())
                         .filter(failure -> fault.effects().containsKey(failure.effect()))
                         .map(failure -> failed(fault, failure)))
@@ -63,7 +63,7 @@ final class UnintendedEffects {
 
     private static Optional<String> restartOfRunningNode(Judged judged) {
         List<FaultReport> faults =
-                judged.variant().drawn().isNothing() ? judged.run().faults() : List.of();
+                judged.variant().drawn().isNothing() ? judged.faults() : List.of();
         List<FaultReport> crashes = faults.stream()
                 .filter(fault ->
                         fault.type() == FaultType.CRASH || fault.type() == FaultType.POWER_CUT)
@@ -71,8 +71,7 @@ final class UnintendedEffects {
         for (FaultReport restart : faults.stream()
                 .filter(fault -> fault.type() == FaultType.RESTART)
                 .toList()) {
-            List<NodeId> stayDown =
-                    down(crashes, restart.atNanos(), judged.run().simulatedNanos());
+            List<NodeId> stayDown = down(crashes, restart.atNanos(), judged.simulatedNanos());
             List<NodeId> wereDown = down(crashes, restart.atNanos(), restart.atNanos());
             if (!stayDown.isEmpty()
                     && !restart.parties().isEmpty()

@@ -47,11 +47,10 @@ public final class UnmeasuredTime {
     /** The user chose no start, so nothing else would show that most of a fault is left out. */
     static Optional<Warning> warning(Judged judged) {
         return earlyFault(judged)
-                .map(strike -> new Warning(
+                .map(strike -> Warning.besideAnswer(
                         "The " + strike.began().description().type().noun() + " at "
                                 + SimTime.moment(strike.fromNanos()) + CAME_EARLY,
-                        EARLY_FAULT,
-                        false));
+                        EARLY_FAULT));
     }
 
     /** Whether an outage lies partly within the window. */

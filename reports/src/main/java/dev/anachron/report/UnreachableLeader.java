@@ -47,13 +47,14 @@ record UnreachableLeader(Judged judged, Service service) {
                 .flatMap(operation -> leaderAtEnd(operation).stream())
                 .filter(leader -> !allowed.contains(leader))
                 .reduce((earlier, later) -> later)
-                .map(leader -> new Warning(barred + " " + leader + reason, barred + reason, false));
+                .map(leader ->
+                        Warning.besideAnswer(barred + " " + leader + reason, barred + reason));
     }
 
     /** A request that was not even refused may have failed by the partition of its client alone. */
     private boolean isCutOff(Operation request) {
         return request.outcome() != Outcome.FAIL
-                && judged.run().faults().stream()
+                && judged.faults().stream()
                         .anyMatch(fault -> fault.type() == FaultType.PARTITION
                                 && fault.overlaps(request)
                                 && fault.parties().contains(request.client().owner()));

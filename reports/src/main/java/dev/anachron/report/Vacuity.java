@@ -56,7 +56,7 @@ public record Vacuity(Judged judged) {
     /** Whether no fault had an effect although there should have been some. */
     public boolean undisturbed() {
         Drawn drawn = judged.variant().drawn();
-        boolean idleNemesis = !drawn.isNothing() && judged.run().faults().isEmpty();
+        boolean idleNemesis = !drawn.isNothing() && judged.faults().isEmpty();
         return (allIdle() && !judged.withstood()) || idleNemesis;
     }
 

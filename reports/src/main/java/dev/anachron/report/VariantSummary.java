@@ -28,7 +28,7 @@ public record VariantSummary(
         Judged judged = table.judged();
         Finding finding = row.story();
         return new VariantSummary(
-                judged.variant().name(),
+                judged.name(),
                 table.subject(),
                 table.status(),
                 (finding == null ? judged : judged.showing(finding)).violations(),

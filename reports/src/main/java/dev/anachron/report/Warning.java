@@ -57,18 +57,26 @@ public record Warning(Kind kind, String variant, String text, String ofAnySeed, 
         this(kind, "", text, text, false);
     }
 
-    /** A warning beside the answer. */
+    /** A warning beside the answer, whose words do not depend on the seed. */
+    static Warning besideAnswer(String text) {
+        return besideAnswer(text, text);
+    }
+
+    static Warning besideAnswer(String text, String ofAnySeed) {
+        return new Warning(Kind.ANSWER, "", text, ofAnySeed, false);
+    }
+
+    /** A warning beside the answer that may matter only if all compared runs have one. */
     Warning(String text, String ofAnySeed, boolean onlyIfAll) {
         this(Kind.ANSWER, "", text, ofAnySeed, onlyIfAll);
     }
 
-    /** A warning beside the answer, whose words do not depend on the seed. */
     public Warning(String text, boolean onlyIfAll) {
         this(text, text, onlyIfAll);
     }
 
     Warning in(Judged judged) {
-        return new Warning(kind, judged.variant().name(), text, ofAnySeed, onlyIfAll);
+        return new Warning(kind, judged.name(), text, ofAnySeed, onlyIfAll);
     }
 
     /** Lists each warning once, after the names of the variants or settings that have it, unless all do. */

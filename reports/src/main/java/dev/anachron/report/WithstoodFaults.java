@@ -7,9 +7,8 @@ import java.util.List;
 /** Finds the variants in which faults had no effect because of the design: the same faults harmed another variant. */
 public final class WithstoodFaults {
     /** What a sweep keeps of a run whose result is {@link Result#OPEN}. */
-    public static final Warning WARNING = new Warning(
-            "The faults changed nothing. Run all variants to see whether they harm another.",
-            false);
+    public static final Warning WARNING = Warning.besideAnswer(
+            "The faults changed nothing. Run all variants to see whether they harm another.");
 
     private WithstoodFaults() {}
 
@@ -34,10 +33,9 @@ public final class WithstoodFaults {
         public static Seen of(Judged judged) {
             return new Seen(
                     judged.setup(),
-                    judged.run().faults().size(),
+                    judged.faults().size(),
                     !judged.run().vacuous(),
-                    judged.run().faults().stream()
-                            .allMatch(fault -> fault.nobody().isEmpty()),
+                    judged.faults().stream().allMatch(fault -> fault.nobody().isEmpty()),
                     Harm.of(judged),
                     LongestOutage.isNotable(judged));
         }

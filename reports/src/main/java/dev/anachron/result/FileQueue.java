@@ -1,5 +1,7 @@
 package dev.anachron.result;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Queue;
@@ -38,8 +40,10 @@ final class FileQueue {
     void drain() {
         try {
             for (var file = open.poll(); file != null; file = open.poll()) {
-                folder.put(file.getKey(), file.getValue());
+                folder.add(file.getKey(), file.getValue());
             }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         } finally {
             open.clear(); // after a failure the others stop, too
         }

@@ -4,7 +4,6 @@ import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -132,15 +131,6 @@ final class FreshFolder implements AutoCloseable {
         // Drawn outside the lock, so that Ctrl+C need not wait for a picture.
         Content ready = content.ready();
         unlessEnded(() -> write(path, ready));
-    }
-
-    /** As {@link #add}, with an unchecked exception, for use in streams. */
-    void put(String path, Content content) {
-        try {
-            add(path, content);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     private void write(String path, Content content) throws IOException {

@@ -19,13 +19,15 @@ public final class HistoryFolder {
 
     /** Checks before the work whether its report can be written here. */
     public static void check(Path folder, String name) throws CannotWriteException {
-        ResultFolder.check(folder, kind(name), any -> listed(folder, name));
+        ResultFolder.check(folder, kind(name), _ -> listed(folder, name));
     }
 
     /** Writes all files or none. They may only replace an earlier report of the same name. */
     public static void write(Path folder, String name, SortedMap<String, Content> files)
             throws CannotWriteException {
-        ResultFolder.write(folder, kind(name), any -> listed(folder, name), files);
+        try (ResultDraft draft = new ResultDraft(folder, kind(name), _ -> listed(folder, name))) {
+            draft.finish(() -> files);
+        }
     }
 
     private static String kind(String name) {

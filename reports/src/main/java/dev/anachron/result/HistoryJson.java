@@ -1,6 +1,5 @@
 package dev.anachron.result;
 
-import dev.anachron.codec.json.JsonArray;
 import dev.anachron.codec.json.JsonObject;
 import dev.anachron.history.Outcome;
 import dev.anachron.report.Judged.Finding;
@@ -35,8 +34,7 @@ public record HistoryJson(
         node.put("model", model);
         node.set(counted, ResultJson.outcomes(count));
         if (!notes.isEmpty()) {
-            JsonArray said = node.putArray("notes");
-            notes.forEach(said::add);
+            notes.forEach(node.putArray("notes")::add);
         }
         node.set("verdicts", ResultJson.verdicts(findings));
         return node.pretty();

@@ -134,7 +134,7 @@ public record KeptTest(StoredResult expected) {
     private static void write(
             Path named, String scenario, SortedMap<String, Content> files, boolean force)
             throws CannotWriteException {
-        FolderRule rule = FolderRule.check(named, "a test", any -> paths(named, scenario));
+        FolderRule rule = FolderRule.check(named, "a test", _ -> paths(named, scenario));
         try (FreshFolder fresh = new FreshFolder(rule.target())) {
             fresh.begin();
             fresh.addAll(files);

@@ -76,14 +76,11 @@ final class Leftovers {
 
     /** An old folder that was moved away and not replaced is moved back. */
     private static void remove(Path leftover, String ending, Path target) throws IOException {
-        if (ending.equals(NEW)) {
+        boolean retired = ending.equals(OLD) && Files.isDirectory(leftover);
+        if (retired && !Files.exists(target)) {
+            Files.move(leftover, target);
+        } else if (retired || ending.equals(NEW)) {
             FreshFolder.delete(leftover);
-        } else if (Files.isDirectory(leftover)) {
-            if (Files.exists(target)) {
-                FreshFolder.delete(leftover);
-            } else {
-                Files.move(leftover, target);
-            }
         }
     }
 }

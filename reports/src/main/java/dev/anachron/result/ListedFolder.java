@@ -19,7 +19,7 @@ public final class ListedFolder {
     public ListedFolder(Path folder, String kind, List<String> withoutChecksums) {
         this.folder = folder;
         this.kind = kind;
-        this.names = any -> withoutChecksums;
+        this.names = _ -> withoutChecksums;
     }
 
     /** Checks before the work whether these files may be written. */

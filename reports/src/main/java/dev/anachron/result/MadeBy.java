@@ -31,11 +31,8 @@ public final class MadeBy {
     static void put(JsonObject node, List<JarChecksum> jars) {
         if (!jars.isEmpty()) {
             JsonArray all = node.putArray(JARS);
-            for (JarChecksum jar : jars) {
-                JsonObject entry = all.addObject();
-                entry.put("name", jar.name());
-                entry.put("sha256", jar.sha256());
-            }
+            jars.forEach(
+                    jar -> all.addObject().put("name", jar.name()).put("sha256", jar.sha256()));
         }
     }
 

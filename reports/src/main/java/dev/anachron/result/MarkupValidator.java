@@ -3,7 +3,6 @@ package dev.anachron.result;
 import dev.anachron.page.PageView;
 import dev.anachron.page.VariantView;
 
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -36,13 +35,9 @@ final class MarkupValidator {
                 && drawing(variant.steps().narrow());
     }
 
-    static boolean drawing(String svg) {
-        Matcher tags = TAG.matcher(svg);
-        while (tags.find()) {
-            if (!DRAWN.matcher(tags.group()).matches()) {
-                return false;
-            }
-        }
-        return true;
+    private static boolean drawing(String svg) {
+        return TAG.matcher(svg)
+                .results()
+                .allMatch(tag -> DRAWN.matcher(tag.group()).matches());
     }
 }

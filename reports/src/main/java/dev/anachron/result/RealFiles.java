@@ -31,7 +31,7 @@ public final class RealFiles {
                 String folder = variant.folder(i);
                 files.put(
                         folder + ResultFiles.HISTORY,
-                        JsonLines.history(run.report().judged().run().history()));
+                        JsonLines.history(run.report().judged().history()));
                 files.put(folder + ResultFiles.HISTORY_EDN, Content.of(run.historyEdn()));
                 run.logs()
                         .forEach((node, log) -> files.put(folder + node + ".log", Content.of(log)));

@@ -61,7 +61,7 @@ public final class RenderedFiles {
     }
 
     /** Renders the pictures without the page. */
-    public static SortedMap<String, Content> pictures(PageView page, Rendering rendering) {
+    private static SortedMap<String, Content> pictures(PageView page, Rendering rendering) {
         RenderedFiles rendered = new RenderedFiles(rendering);
         // Pictures of all variants come first.
         String scenario = page.imprint().source();

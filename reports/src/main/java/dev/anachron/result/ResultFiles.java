@@ -30,8 +30,6 @@ public final class ResultFiles {
     /** The data of the page. */
     static final String PAGE_DATA = "report.json";
 
-    private final SortedMap<String, Content> files = new TreeMap<>();
-
     private ResultFiles() {}
 
     /**
@@ -41,28 +39,31 @@ public final class ResultFiles {
         SortedMap<String, Content> files = ofVerdicts(report, texts);
         boolean several = report.variants().size() > 1;
         for (Judged judged : report.variants()) {
-            files.putAll(ofRun(judged.run(), judged.variant().name(), several));
+            files.putAll(ofRun(judged.run(), judged.name(), several));
         }
         return files;
     }
 
     /** The verdicts, and the scenarios that repeat them. */
     public static SortedMap<String, Content> ofVerdicts(Report report, ScenarioTexts texts) {
-        ResultFiles result = new ResultFiles();
-        boolean several = report.variants().size() > 1;
-        String version = report.version();
-        result.add(
-                SCENARIO,
-                ScenarioHeader.added(version, several ? texts.whole() : only(report, texts)));
-        result.files.put(RESULT, Content.of(ResultJson.bytes(report)));
-        if (several) {
-            for (Judged judged : report.variants()) {
-                String name = judged.variant().name();
-                result.add(
-                        name + "/" + SCENARIO, ScenarioHeader.added(version, texts.variant(name)));
-            }
+        SortedMap<String, Content> files = new TreeMap<>();
+        files.put(RESULT, Content.of(ResultJson.bytes(report)));
+        List<Judged> variants = report.variants();
+        if (variants.size() == 1) {
+            files.put(
+                    SCENARIO, scenario(report, texts.variant(variants.getFirst().name())));
+            return files;
         }
-        return result.files;
+        files.put(SCENARIO, scenario(report, texts.whole()));
+        for (Judged judged : variants) {
+            files.put(
+                    judged.name() + "/" + SCENARIO, scenario(report, texts.variant(judged.name())));
+        }
+        return files;
+    }
+
+    private static Content scenario(Report report, String yaml) {
+        return Content.of(ScenarioHeader.added(report.version(), yaml));
     }
 
     /**
@@ -94,10 +95,6 @@ public final class ResultFiles {
         return paths;
     }
 
-    private static String only(Report report, ScenarioTexts texts) {
-        return texts.variant(report.variants().getFirst().variant().name());
-    }
-
     /**
      * The long files of one variant, which need no verdict.
      *
@@ -112,9 +109,5 @@ public final class ResultFiles {
                 Content.later(() -> JsonLines.history(run)),
                 folder + TRACE,
                 JsonLines.trace(run.trace())));
-    }
-
-    private void add(String path, String text) {
-        files.put(path, Content.of(text));
     }
 }

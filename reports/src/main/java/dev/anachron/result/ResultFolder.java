@@ -11,7 +11,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the files of a result to the disk: all of them or none. They are written into a folder
@@ -23,17 +25,9 @@ public final class ResultFolder {
 
     private ResultFolder() {}
 
-    static void write(
-            Path folder, String kind, WrittenFiles.Names ours, SortedMap<String, Content> files)
-            throws CannotWriteException {
-        try (ResultDraft draft = new ResultDraft(folder, kind, ours)) {
-            draft.finish(() -> files);
-        }
-    }
-
     /** Begins to replace the folder, if it is empty or a result of this scenario. */
     public static ResultDraft draft(Path folder, String scenario) throws CannotWriteException {
-        return new ResultDraft(folder, KIND, any -> ofResult(folder, scenario));
+        return new ResultDraft(folder, KIND, _ -> ofResult(folder, scenario));
     }
 
     /** Writes the page and pictures of a result again: all of them or none. All other files stay. */
@@ -59,13 +53,13 @@ public final class ResultFolder {
      * @throws CannotWriteException if it cannot
      */
     public static void check(Path folder, String scenario) throws CannotWriteException {
-        check(folder, KIND, any -> ofResult(folder, scenario));
+        check(folder, KIND, _ -> ofResult(folder, scenario));
     }
 
     /** Deletes a result of this scenario. The user's files in its subfolders stay. */
     public static void delete(Path folder, String scenario) throws CannotWriteException {
         try {
-            FolderRule.check(folder, KIND, any -> ofResult(folder, scenario)).delete();
+            FolderRule.check(folder, KIND, _ -> ofResult(folder, scenario)).delete();
         } catch (IOException e) {
             throw new CannotWriteException("cannot delete " + folder + ": " + reason(e));
         }
@@ -82,14 +76,20 @@ public final class ResultFolder {
      * write-protected, as the root of a container is, an existing folder itself.
      */
     public static Path nearest(Path folder) throws CannotWriteException {
-        Path above = resolved(folder).getParent();
-        while (above != null && !Files.exists(above)) {
-            above = above.getParent();
-        }
+        Path above = nearestAbove(resolved(folder), Files::exists);
         if (above != null && !Files.isWritable(above) && Files.isDirectory(folder)) {
             return folder;
         }
         return above == null ? Path.of("") : above;
+    }
+
+    /** The nearest path above this one that passes the test; null if none does. */
+    static @Nullable Path nearestAbove(Path path, Predicate<Path> test) {
+        Path above = path.getParent();
+        while (above != null && !test.test(above)) {
+            above = above.getParent();
+        }
+        return above;
     }
 
     static Path resolved(Path folder) throws CannotWriteException {
@@ -111,12 +111,12 @@ public final class ResultFolder {
         if (WrittenFiles.hasChecksums(named) && !Files.exists(named.resolve(ResultFiles.RESULT))) {
             return List.of();
         }
-        StoredResult there = storedIn(named);
-        if (!there.scenario().equals(scenario)) {
-            throw new CannotWriteException(named + " holds a result of '" + there.scenario()
+        StoredResult stored = storedIn(named);
+        if (!stored.scenario().equals(scenario)) {
+            throw new CannotWriteException(named + " holds a result of '" + stored.scenario()
                     + "', not of '" + scenario + "'; choose another --out");
         }
-        return ResultFiles.paths(there);
+        return ResultFiles.paths(stored);
     }
 
     /** Checks that the nearest existing folder above allows new folders. */

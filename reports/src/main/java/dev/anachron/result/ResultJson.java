@@ -30,7 +30,6 @@ import dev.anachron.report.Missed;
 import dev.anachron.report.Odds;
 import dev.anachron.report.Report;
 import dev.anachron.report.RunSummary;
-import dev.anachron.report.Subject;
 import dev.anachron.report.WithstoodFaults;
 import dev.anachron.scenario.Drawn;
 import dev.anachron.spi.Spelling;
@@ -53,8 +52,7 @@ public final class ResultJson {
     /** The version of the format. Only a change that breaks readers increases it. */
     public static final int FORMAT = 2;
 
-    private static final int MILLIS_DECIMALS = 6;
-    private static final int SHARE_DECIMALS = 6;
+    private static final int DECIMALS = 6;
 
     private ResultJson() {}
 
@@ -69,28 +67,26 @@ public final class ResultJson {
      * @param summary made for the whole scenario, even if only one variant ran
      */
     public static String text(Report report, RunSummary summary) {
-        Subject subject = summary.subject();
-        return node(report, judged -> {
-                    VariantHeadline mark = VariantHeadline.of(judged, summary);
-                    JsonObject node = variant(judged, summary);
-                    JsonObject shown = new JsonObject();
-                    shown.put("about", subject.words());
-                    shown.put("text", mark.text());
-                    shown.put("brief", mark.brief());
-                    shown.put("style", mark.style());
-                    shown.put(
-                            "otherHarm",
-                            !mark.wrong()
-                                    && judged.expectations().isEmpty()
-                                    && !Harm.of(judged).isEmpty());
-                    shown.put(
-                            "size",
-                            Digits.rounded(Findings.number(judged, subject), SHARE_DECIMALS));
-                    shown.set("failures", failures(judged, report, summary));
-                    node.set("mark", shown);
-                    return node;
-                })
+        return node(
+                        report,
+                        judged ->
+                                variant(judged, summary).set("mark", mark(judged, report, summary)))
                 .pretty();
+    }
+
+    private static JsonObject mark(Judged judged, Report report, RunSummary summary) {
+        VariantHeadline mark = VariantHeadline.of(judged, summary);
+        boolean otherHarm = !mark.wrong()
+                && judged.expectations().isEmpty()
+                && !Harm.of(judged).isEmpty();
+        return new JsonObject()
+                .put("about", summary.subject().words())
+                .put("text", mark.text())
+                .put("brief", mark.brief())
+                .put("style", mark.style())
+                .put("otherHarm", otherHarm)
+                .put("size", rounded(judged, summary.subject().key()))
+                .set("failures", failures(judged, report, summary));
     }
 
     /** What a page needs to count failures over seeds. */
@@ -133,7 +129,7 @@ public final class ResultJson {
                 compared.withstood() ? compared : compared.compared(WithstoodFaults.Result.NONE);
         Run run = judged.run();
         JsonObject node = new JsonObject();
-        node.put("name", judged.variant().name());
+        node.put("name", judged.name());
         node.put("traceHash", run.trace().hash());
         node.put("events", run.events());
         node.put("simulatedMillis", Digits.millis(run.simulatedNanos()));
@@ -145,14 +141,11 @@ public final class ResultJson {
         node.set("verdicts", verdicts(judged.findings()));
         node.set("latencyMillis", latency(judged));
         node.set("stalenessMillis", staleness(judged));
-        node.put(
-                "availability",
-                Digits.rounded(Findings.number(judged, "availability"), SHARE_DECIMALS));
+        node.put("availability", rounded(judged, "availability"));
         node.set("messages", messages(judged));
         node.set("faults", faults(run));
         node.set("expectations", expectations(judged));
-        JsonArray vacuity = node.putArray("vacuousBecause");
-        judged.vacuity().reasons().forEach(vacuity::add);
+        judged.vacuity().reasons().forEach(node.putArray("vacuousBecause")::add);
         if (!judged.variant().drawn().isNothing()) {
             node.set("drawn", drawn(judged.variant().drawn()));
         }
@@ -160,10 +153,11 @@ public final class ResultJson {
             node.set("blame", blame(judged.blame()));
         }
         JsonObject largest = new JsonObject();
-        judged.findings()
-                .forEach(finding -> judged.stories()
-                        .largest(finding)
-                        .ifPresent(piece -> largest.set(finding.checker(), evidence(piece))));
+        for (Judged.Finding finding : judged.findings()) {
+            judged.stories()
+                    .largest(finding)
+                    .ifPresent(piece -> largest.set(finding.checker(), evidence(piece)));
+        }
         if (!largest.isEmpty()) {
             node.set("largest", largest);
         }
@@ -183,14 +177,15 @@ public final class ResultJson {
                 .max(Comparator.comparingLong(outage -> outage.time().nanos()))
                 .ifPresent(outage -> node.set("readOnly", outage(outage)));
         JsonObject measures = node.putObject("measures");
-        judged.measures().stream()
-                .filter(measure -> !Double.isNaN(measure.value()))
-                .forEach(measure -> measures.put(
-                        measure.measure(), Digits.rounded(measure.value(), SHARE_DECIMALS)));
         JsonArray atLeast = node.putArray("atLeast");
-        judged.measures().stream()
-                .filter(measure -> measure.result().atLeast())
-                .forEach(measure -> atLeast.add(measure.measure()));
+        for (Judged.Measured measured : judged.measures()) {
+            if (!Double.isNaN(measured.value())) {
+                measures.put(measured.measure(), Digits.rounded(measured.value(), DECIMALS));
+            }
+            if (measured.result().atLeast()) {
+                atLeast.add(measured.measure());
+            }
+        }
         JsonObject byClients = node.putObject("clients");
         LoadSummary.names(judged).forEach(name -> byClients.set(name, clients(judged, name)));
         JsonArray notices = node.putArray("notices");
@@ -223,7 +218,7 @@ public final class ResultJson {
                 List.of(new StalePercentage(), new StalenessTime(Percentile.MAX))) {
             node.put(
                     measure.name(),
-                    Digits.rounded(measure.measure(judged.dossier(), name), SHARE_DECIMALS));
+                    Digits.rounded(measure.measure(judged.dossier(), name), DECIMALS));
         }
         return node;
     }
@@ -249,18 +244,16 @@ public final class ResultJson {
 
     private static JsonValue percentiles(Quantiles quantiles) {
 
-        JsonObject node = new JsonObject();
-        node.set("p50", percentile(quantiles.median()));
-        node.set("p99", percentile(quantiles.p99()));
-        node.set("max", percentile(quantiles.max()));
-        return node;
+        return new JsonObject()
+                .set("p50", percentile(quantiles.median()))
+                .set("p99", percentile(quantiles.p99()))
+                .set("max", percentile(quantiles.max()));
     }
 
     private static JsonObject percentile(Quantiles.Sample sample) {
-        JsonObject node = new JsonObject();
-        node.put("millis", Digits.millis(sample.nanos()));
-        node.put("over", sample.over());
-        return node;
+        return new JsonObject()
+                .put("millis", Digits.millis(sample.nanos()))
+                .put("over", sample.over());
     }
 
     /** The stories of outages, by the number that an expectation is about; empty without one. */
@@ -353,8 +346,7 @@ public final class ResultJson {
         JsonObject node = new JsonObject();
         JsonObject values = node.putObject("values");
         drawn.values().forEach(value -> values.put(value.name(), value.text()));
-        JsonArray faults = node.putArray("faults");
-        drawn.faults().forEach(faults::add);
+        drawn.faults().forEach(node.putArray("faults")::add);
         return node;
     }
 
@@ -397,7 +389,7 @@ public final class ResultJson {
         for (String kind : List.of("read", "write")) {
             JsonObject entry = node.putObject(kind);
             for (String point : List.of("p50", "p95", "p99", "p999", "max")) {
-                entry.put(point, millis(judged, "latency." + kind + ".answered." + point));
+                entry.put(point, rounded(judged, "latency." + kind + ".answered." + point));
             }
         }
         return node;
@@ -409,21 +401,20 @@ public final class ResultJson {
         node.put("staleReads", Digits.rounded(stale, 0));
         for (String point : List.of("p50", "p99", "max")) {
             // the keys describe stale reads, so they have no value without one
-            node.put(point, stale == 0 ? null : millis(judged, "staleness." + point));
+            node.put(point, stale == 0 ? null : rounded(judged, "staleness." + point));
         }
         return node;
     }
 
     private static JsonObject messages(Judged judged) {
         MessageCounts messages = judged.run().messages();
-        JsonObject node = new JsonObject();
-        node.put("sent", messages.sent());
-        node.put("delivered", messages.delivered());
-        node.put("dropped", messages.dropped());
-        node.put(
-                "perOperation",
-                Digits.rounded(Findings.number(judged, "messages-per-operation"), 3));
-        return node;
+        return new JsonObject()
+                .put("sent", messages.sent())
+                .put("delivered", messages.delivered())
+                .put("dropped", messages.dropped())
+                .put(
+                        "perOperation",
+                        Digits.rounded(Findings.number(judged, "messages-per-operation"), 3));
     }
 
     private static JsonArray faults(Run run) {
@@ -435,8 +426,7 @@ public final class ResultJson {
             entry.put("at", Digits.millis(fault.atNanos()));
             entry.put("until", Digits.millis(fault.untilNanos()));
             entry.put("what", fault.what());
-            JsonObject effects = entry.putObject("effects");
-            all.get(i).forEach(effects::put);
+            all.get(i).forEach(entry.putObject("effects")::put);
         }
         return node;
     }
@@ -453,7 +443,7 @@ public final class ResultJson {
         return node;
     }
 
-    private static @Nullable BigDecimal millis(Judged judged, String measure) {
-        return Digits.rounded(Findings.number(judged, measure), MILLIS_DECIMALS);
+    private static @Nullable BigDecimal rounded(Judged judged, String measure) {
+        return Digits.rounded(Findings.number(judged, measure), DECIMALS);
     }
 }

@@ -1,17 +1,13 @@
 package dev.anachron.result;
 
-import dev.anachron.codec.json.JsonArray;
 import dev.anachron.codec.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
 
 /**
  * The folder of a site. Its pages are written one by one and appear all at once. It replaces an
@@ -61,17 +57,13 @@ public final class SiteFolder implements AutoCloseable {
     /** The files of the existing site; empty if there is none. */
     private static List<String> marked(Path target) throws IOException {
         Path mark = target.resolve(MARK);
-        List<String> files = new ArrayList<>();
-        if (Files.isRegularFile(mark)) {
-            try {
-                for (JsonNode file : JsonTree.of(Files.readString(mark)).path(FILES)) {
-                    files.add(file.asString());
-                }
-            } catch (JacksonException e) {
-                return List.of();
-            }
+        try {
+            return Files.isRegularFile(mark)
+                    ? SweepJson.texts(JsonTree.of(Files.readString(mark)).path(FILES))
+                    : List.of();
+        } catch (JacksonException e) {
+            return List.of();
         }
-        return Collections.unmodifiableList(files);
     }
 
     /** Writes a file; its name may begin with folders, separated by slashes. */
@@ -88,8 +80,7 @@ public final class SiteFolder implements AutoCloseable {
     public void finish() throws CannotWriteException {
         files.add(MARK);
         JsonObject mark = new JsonObject();
-        JsonArray names = mark.putArray(FILES);
-        files.forEach(names::add);
+        files.forEach(mark.putArray(FILES)::add);
         add(MARK, Content.of(mark.pretty()));
         try {
             fresh.swap(FolderRule.of(named, KIND, SiteFolder::marked));

@@ -82,8 +82,10 @@ public final class SweepFolder implements AutoCloseable {
             throws CannotWriteException {
         SweepFolder folder = new SweepFolder(named, ResultFolder.resolved(named), design);
         try {
-            folder.mayBeAlone();
-            folder.mayBegin(resume);
+            if (Files.isDirectory(folder.unfinished())) {
+                folder.lock();
+            }
+            folder.checkCanBegin(resume);
             folder.open();
             return folder;
         } catch (CannotWriteException e) {
@@ -99,12 +101,6 @@ public final class SweepFolder implements AutoCloseable {
      * Checks that no other process runs this sweep. The system releases the lock of a process that
      * has ended in any way.
      */
-    private void mayBeAlone() throws IOException, CannotWriteException {
-        if (Files.isDirectory(unfinished())) {
-            lock();
-        }
-    }
-
     private void lock() throws IOException, CannotWriteException {
         if (running != null) {
             return;
@@ -124,7 +120,7 @@ public final class SweepFolder implements AutoCloseable {
                 "another sweep is running in " + named + "; wait for it, or choose another --out");
     }
 
-    private void mayBegin(boolean resume) throws IOException, CannotWriteException {
+    private void checkCanBegin(boolean resume) throws IOException, CannotWriteException {
         FolderRule.check(named, KIND, this::ownFiles);
         if (Files.exists(unfinished()) && !resume) {
             throw new CannotWriteException(named

@@ -71,12 +71,9 @@ public final class SweepJson {
         node.put("variant", run.variant());
         run.sets().forEach(node.putArray("sets")::add);
         node.put("seed", run.seed());
-        if (run.ending() instanceof Ran ran) {
-            node.put("ended", "ran");
-            put(node, ran);
-        } else if (run.ending() instanceof Failed failed) {
-            node.put("ended", failed.how().text());
-            node.put("why", failed.why());
+        switch (run.ending()) {
+            case Ran ran -> put(node.put("ended", "ran"), ran);
+            case Failed failed -> node.put("ended", failed.how().text()).put("why", failed.why());
         }
         node.put("replay", run.replay());
         return node.line();
@@ -109,10 +106,9 @@ public final class SweepJson {
                         .put("of", count.all()));
         if (!ran.caveats().isEmpty()) {
             JsonArray caveats = node.putArray("caveats");
-            ran.caveats()
-                    .forEach(warning -> caveats.addObject()
-                            .put("text", warning.text())
-                            .put("onlyIfAll", warning.onlyIfAll()));
+            for (Warning caveat : ran.caveats()) {
+                caveats.addObject().put("text", caveat.text()).put("onlyIfAll", caveat.onlyIfAll());
+            }
         }
         put(node.putObject("table"), ran.table());
         if (ran.requests() != null) {
@@ -177,17 +173,7 @@ public final class SweepJson {
         SortedMap<String, Double> measures = numbers(node.required("measures"));
         JsonNode table = node.required("table");
         SortedMap<String, Latencies> latencies = new TreeMap<>();
-        node.path("latencies")
-                .properties()
-                .forEach(kind -> latencies.put(
-                        kind.getKey(),
-                        new Latencies(
-                                kind.getValue().required("count").asLong(),
-                                kind.getValue()
-                                        .required("millis")
-                                        .valueStream()
-                                        .map(SweepJson::number)
-                                        .toList())));
+        node.path("latencies").forEachEntry((kind, times) -> latencies.put(kind, latencies(times)));
         List<Unmet> unmet = new ArrayList<>();
         for (JsonNode entry : node.required("unmet")) {
             unmet.add(new Unmet(
@@ -196,18 +182,13 @@ public final class SweepJson {
                     entry.required("undecided").asBoolean()));
         }
         List<Warning> caveats = new ArrayList<>();
-        node.path("caveats")
-                .forEach(jsonNode -> caveats.add(new Warning(
-                        text(jsonNode, "text"), jsonNode.path("onlyIfAll").asBoolean())));
+        for (JsonNode caveat : node.path("caveats")) {
+            caveats.add(
+                    new Warning(text(caveat, "text"), caveat.path("onlyIfAll").asBoolean()));
+        }
         SortedMap<String, FailureCount> failures = new TreeMap<>();
         node.path("failures")
-                .properties()
-                .forEach(entry -> failures.put(
-                        entry.getKey(),
-                        new FailureCount(
-                                SelectedMeasure.wholeOf(entry.getKey()),
-                                entry.getValue().required("failed").asLong(),
-                                entry.getValue().required("of").asLong())));
+                .forEachEntry((kind, count) -> failures.put(kind, failures(kind, count)));
         return new Ran(
                 text(node, "traceHash"),
                 node.required("events").asLong(),
@@ -223,6 +204,19 @@ public final class SweepJson {
                 new RunMarks(texts(node.path("atLeast")), failures),
                 table(table),
                 node.has("requests") ? RunCountsJson.read(node.required("requests")) : null);
+    }
+
+    private static Latencies latencies(JsonNode node) {
+        return new Latencies(
+                node.required("count").asLong(),
+                node.required("millis").valueStream().map(SweepJson::number).toList());
+    }
+
+    private static FailureCount failures(String kind, JsonNode node) {
+        return new FailureCount(
+                SelectedMeasure.wholeOf(kind),
+                node.required("failed").asLong(),
+                node.required("of").asLong());
     }
 
     private static TableNumbers table(JsonNode table) {
@@ -243,7 +237,7 @@ public final class SweepJson {
 
     private static SortedMap<String, Double> numbers(JsonNode object) {
         SortedMap<String, Double> numbers = new TreeMap<>();
-        object.properties().forEach(entry -> numbers.put(entry.getKey(), number(entry.getValue())));
+        object.forEachEntry((name, number) -> numbers.put(name, number(number)));
         return numbers;
     }
 
@@ -256,9 +250,7 @@ public final class SweepJson {
     }
 
     static List<String> texts(JsonNode array) {
-        List<String> texts = new ArrayList<>();
-        array.forEach(text -> texts.add(text.asString()));
-        return texts;
+        return array.valueStream().map(JsonNode::asString).toList();
     }
 
     // The summary
@@ -312,11 +304,12 @@ public final class SweepJson {
             entry.put("variant", cell.variant());
             cell.sets().forEach(entry.putArray("sets")::add);
             JsonArray expectations = entry.putArray("expectations");
-            cell.expectations()
-                    .forEach(expected -> expectations
-                            .addObject()
-                            .put("expect", expected.text())
-                            .put("sometimes", expected.sometimes()));
+            for (Cell.Expected expected : cell.expectations()) {
+                expectations
+                        .addObject()
+                        .put("expect", expected.text())
+                        .put("sometimes", expected.sometimes());
+            }
         }
         return node;
     }
@@ -421,15 +414,14 @@ public final class SweepJson {
     }
 
     private static JsonObject result(ExpectationResult result) {
-        JsonObject node = new JsonObject();
-        node.put("expect", result.expected().text());
-        node.put("sense", result.expected().sometimes() ? "sometimes" : "always");
-        node.put("met", result.outcome() == SearchOutcome.MET);
-        node.put("metBy", result.met());
-        node.set("unmet", seeds(result.unmet()));
-        node.set("undecided", seeds(result.undecided()));
-        node.set("untested", seeds(result.untested()));
-        return node;
+        return new JsonObject()
+                .put("expect", result.expected().text())
+                .put("sense", result.expected().sometimes() ? "sometimes" : "always")
+                .put("met", result.outcome() == SearchOutcome.MET)
+                .put("metBy", result.met())
+                .set("unmet", seeds(result.unmet()))
+                .set("undecided", seeds(result.undecided()))
+                .set("untested", seeds(result.untested()));
     }
 
     private static JsonObject pair(Paired pair) {

@@ -9,7 +9,7 @@ import static dev.anachron.result.SweepFolder.TABLE;
 import static dev.anachron.result.SweepFolder.UNFINISHED;
 
 import dev.anachron.check.Checkers;
-import dev.anachron.report.Limits;
+import dev.anachron.check.Measures;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,7 +75,7 @@ final class SweepPaths {
     }
 
     private static boolean isSubject(String name) {
-        return Limits.measure(name).isPresent()
+        return Measures.named(name).isPresent()
                 || Checkers.all().stream().anyMatch(checker -> checker.name().equals(name));
     }
 }

@@ -104,10 +104,7 @@ public final class WholeFile {
 
     /** Checks that the folder exists or can be created. */
     private void mayHaveItsFolder() throws CannotWriteException {
-        Path above = target.getParent();
-        while (above != null && !Files.exists(above)) {
-            above = above.getParent();
-        }
+        Path above = ResultFolder.nearestAbove(target, Files::exists);
         if (above != null && !Files.isDirectory(above)) {
             throw new CannotWriteException(named, above + " is a file, and no folder");
         }
@@ -118,10 +115,7 @@ public final class WholeFile {
 
     /** Checks that the file is not in a result, which only a run may replace. */
     private void mayNotBeInAResult() throws IOException, CannotWriteException {
-        Path above = target.getParent();
-        while (above != null && !Files.isDirectory(above)) {
-            above = above.getParent();
-        }
+        Path above = ResultFolder.nearestAbove(target, Files::isDirectory);
         above = above == null ? null : above.toRealPath();
         while (above != null) {
             if (isResult(above)) {

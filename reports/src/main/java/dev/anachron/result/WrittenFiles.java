@@ -171,7 +171,7 @@ final class WrittenFiles {
     }
 
     private void add(String path, String checksum) {
-        checksums.computeIfAbsent(path, any -> new TreeSet<>()).add(checksum);
+        checksums.computeIfAbsent(path, _ -> new TreeSet<>()).add(checksum);
     }
 
     void remove(String path) {

@@ -1,9 +1,9 @@
 package dev.anachron.sweep;
 
 import dev.anachron.check.Measure;
+import dev.anachron.check.Measures;
 import dev.anachron.check.SelectedMeasure;
 import dev.anachron.check.measure.OperationLatency;
-import dev.anachron.report.Limits;
 import dev.anachron.report.Subject;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +21,7 @@ public record Quantity(String name, @Nullable Measure measure, String label) {
     }
 
     public static Quantity of(String name) {
-        return new Quantity(name, Limits.measure(name).orElse(null), "");
+        return new Quantity(name, Measures.named(name).orElse(null), "");
     }
 
     Quantity labelled(String words) {

@@ -1,12 +1,12 @@
 package dev.anachron.latency;
 
 import dev.anachron.check.Dossier;
+import dev.anachron.check.Measures;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.SecondLook;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
-import dev.anachron.report.Limits;
 import dev.anachron.scenario.Setup;
 import dev.anachron.trace.TraceStore;
 
@@ -38,7 +38,7 @@ record Experiment(Setup setup) {
     /** The numbers of one run, by the names of measures. */
     record Numbers(Dossier dossier) {
         double of(String measure) {
-            return Limits.measure(measure).orElseThrow().measure(dossier);
+            return Measures.named(measure).orElseThrow().measure(dossier);
         }
     }
 

@@ -2,11 +2,12 @@ package dev.anachron.report.messages;
 
 import dev.anachron.base.NodeId;
 import dev.anachron.spi.Message;
+import dev.anachron.spi.Request;
 import dev.anachron.trace.Disturbance;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Sent;
-
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,25 @@ public record Arrow(Sent sent, @Nullable TraceEvent end, String label) {
 
     public NodeId to() {
         return sent.to().owner();
+    }
+
+    /** The sender and the receiver. */
+    List<NodeId> link() {
+        return List.of(from(), to());
+    }
+
+    public long id() {
+        return sent.id();
+    }
+
+    /** The number of the input that made the sender send the message. */
+    public int cause() {
+        return sent.cause();
+    }
+
+    /** Whether the message is a client's request. */
+    boolean isRequest() {
+        return message() instanceof Request;
     }
 
     public Message message() {

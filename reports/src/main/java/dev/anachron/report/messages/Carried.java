@@ -56,7 +56,7 @@ public record Carried(MessageDiagram diagram) {
 
     /** A context in terms of values, since nobody reads a vector at a glance. */
     private String known(Operation write) {
-        History history = diagram.judged().run().history();
+        History history = diagram.judged().history();
         return sent(write, Request.class)
                 .findFirst()
                 .map(asked -> history.sourcesOf(asked.context(), write))

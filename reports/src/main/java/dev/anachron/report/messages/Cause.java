@@ -60,7 +60,7 @@ public sealed interface Cause {
 
     /** The election that is under way at this time, or else the next one. */
     static Optional<OfElection> election(Judged judged, long atNanos) {
-        List<RoleSpan> attempts = judged.dossier().timeline().roles().stream()
+        List<RoleSpan> attempts = judged.timeline().roles().stream()
                 .filter(role -> role.role().stands())
                 .toList();
         return attempts.stream()

@@ -31,7 +31,7 @@ public final class CauseNames {
     }
 
     static List<Operation> requests(Judged judged, String client) {
-        return judged.run().history().operations().stream()
+        return judged.operations().stream()
                 .filter(operation -> operation.client().owner().name().equals(client))
                 .toList();
     }

@@ -86,10 +86,7 @@ record Exchanges(
                 .filter(mayBelong.and(arrow -> arrow.sent().from().equals(client)
                         || (names(arrow).contains(name)
                                 && carriers.add(List.of(
-                                        arrow.from(),
-                                        arrow.to(),
-                                        arrow.message().type(),
-                                        arrow.fate())))))
+                                        arrow.link(), arrow.message().type(), arrow.fate())))))
                 .forEach(seeds::add);
         if (!request.ok()) {
             seeds.addAll(lostBySilentNodes(client, seeds, meanwhile));
@@ -104,8 +101,7 @@ record Exchanges(
                 chain,
                 decidedNanos,
                 belongs,
-                arrow -> used.add(List.of(
-                                arrow.from(), arrow.to(), arrow.message().type()))
+                arrow -> used.add(List.of(arrow.link(), arrow.message().type()))
                         || arrow.sentNanos() < decidedNanos
                         || !isBetweenNodes(arrow));
     }
@@ -114,21 +110,16 @@ record Exchanges(
     private List<Arrow> laterRounds(List<Arrow> seeds, List<Arrow> chain, Stream<Arrow> meanwhile) {
         Set<List<Object>> said = new LinkedHashSet<>();
         return meanwhile
-                .filter(arrow ->
-                        isBetweenNodes(arrow) && log.handledAs(arrow.sent().cause()) == null)
+                .filter(arrow -> isBetweenNodes(arrow) && log.handledAs(arrow.cause()) == null)
                 .filter(arrow -> seeds.stream()
-                        .anyMatch(asked -> asked.message() instanceof Request
-                                && asked.fate() == Arrow.Fate.DELIVERED
+                        .anyMatch(asked -> asked.isRequest()
+                                && asked.came()
                                 && asked.to().equals(arrow.from())
                                 && asked.endNanos() <= arrow.sentNanos()))
                 .filter(arrow -> (wanted.test(arrow)
                                 && said.add(List.of(
-                                        arrow.from(),
-                                        arrow.to(),
-                                        labels.label(arrow.message(), false))))
-                        || chain.stream()
-                                .anyMatch(link ->
-                                        link.sent().cause() == arrow.sent().cause()))
+                                        arrow.link(), labels.label(arrow.message(), false))))
+                        || chain.stream().anyMatch(link -> link.cause() == arrow.cause()))
                 .toList();
     }
 
@@ -163,8 +154,7 @@ record Exchanges(
                 chain,
                 decidedNanos,
                 this::isBetweenNodes,
-                arrow -> used.add(
-                        List.of(arrow.from(), arrow.to(), arrow.message().text())));
+                arrow -> used.add(List.of(arrow.link(), arrow.message().text())));
     }
 
     /** The seeds and all that they caused, in the order of sending. */
@@ -176,8 +166,7 @@ record Exchanges(
             Predicate<Arrow> belongs,
             Predicate<Arrow> isNew) {
         PriorityQueue<Arrow> open = new PriorityQueue<>(
-                Comparator.comparingLong((Arrow arrow) -> arrow.sent().id())
-                        .thenComparingLong(Arrow::endNanos));
+                Comparator.comparingLong(Arrow::id).thenComparingLong(Arrow::endNanos));
         open.addAll(seeds);
         Set<Arrow> seen = new LinkedHashSet<>();
         List<Arrow> found = new ArrayList<>();
@@ -189,10 +178,7 @@ record Exchanges(
             }
         }
         return new Exchange(
-                cause,
-                found,
-                new TreeSet<>(chain.stream().map(arrow -> arrow.sent().id()).toList()),
-                decidedNanos);
+                cause, found, new TreeSet<>(chain.stream().map(Arrow::id).toList()), decidedNanos);
     }
 
     /** The messages that led to an input, the last one first. */
@@ -201,7 +187,7 @@ record Exchanges(
         Arrow arrow = log.handledAs(input);
         while (arrow != null && arrow.sentNanos() >= cause.fromNanos() && belongs.test(arrow)) {
             chain.add(arrow);
-            arrow = log.handledAs(arrow.sent().cause());
+            arrow = log.handledAs(arrow.cause());
         }
         return chain;
     }
@@ -211,15 +197,14 @@ record Exchanges(
         Map<List<NodeId>, Arrow> byLink = new LinkedHashMap<>();
         for (Arrow asked : seeds) {
             if (asked.sent().from().equals(client)
-                    && asked.fate() == Arrow.Fate.DELIVERED
+                    && asked.came()
                     && log.causedBy(asked.input()).isEmpty()) {
                 meanwhile.stream()
                         .filter(arrow -> arrow.from().equals(asked.to())
                                 && arrow.sentNanos() >= asked.endNanos()
-                                && arrow.fate() == Arrow.Fate.LOST
+                                && arrow.lost()
                                 && isBetweenNodes(arrow))
-                        .forEach(arrow ->
-                                byLink.putIfAbsent(List.of(arrow.from(), arrow.to()), arrow));
+                        .forEach(arrow -> byLink.putIfAbsent(arrow.link(), arrow));
             }
         }
         return List.copyOf(byLink.values());
@@ -234,20 +219,18 @@ record Exchanges(
         }
         DescriptionParts.Request name = name(write, exchange.arrows());
         Set<NodeId> reached = new TreeSet<>();
-        exchange.arrows().stream()
-                .filter(arrow -> arrow.fate() == Arrow.Fate.DELIVERED)
-                .forEach(arrow -> reached.add(arrow.to()));
+        exchange.arrows().stream().filter(Arrow::came).forEach(arrow -> reached.add(arrow.to()));
         return log.sentBetween(write.invokedNanos(), SimTime.NEVER)
                 .filter(arrow -> (arrow.sentNanos() <= untilNanos || wanted.test(arrow))
                         && isBetweenNodes(arrow)
-                        && arrow.fate() == Arrow.Fate.DELIVERED
+                        && arrow.came()
                         && !reached.contains(arrow.to())
                         && (names(arrow).contains(name) || stores(arrow, write.version()))
                         && reached.add(arrow.to()));
     }
 
     private boolean stores(Arrow arrow, Version version) {
-        return log.effects.getOrDefault(arrow.input(), List.of()).stream()
+        return log.effects(arrow)
                 .anyMatch(event -> event instanceof Noted noted
                         && noted.fact() instanceof Fact.Stored stored
                         && stored.version().equals(version));
@@ -255,8 +238,8 @@ record Exchanges(
 
     /** A message that a request caused may carry the entries of earlier ones, too. */
     private boolean followsRequest(Arrow arrow) {
-        Arrow cause = log.handledAs(arrow.sent().cause());
-        return cause != null && cause.message() instanceof Request;
+        Arrow cause = log.handledAs(arrow.cause());
+        return cause != null && cause.isRequest();
     }
 
     private boolean isBetweenNodes(Arrow arrow) {
@@ -274,12 +257,11 @@ record Exchanges(
     }
 
     private static Optional<Long> serial(Message message) {
-        if (message instanceof Request request) {
-            return Optional.of(request.serial());
-        }
-        return message instanceof Response response
-                ? Optional.of(response.serial())
-                : Optional.empty();
+        return switch (message) {
+            case Request request -> Optional.of(request.serial());
+            case Response response -> Optional.of(response.serial());
+            default -> Optional.empty();
+        };
     }
 
     static List<DescriptionParts.Request> names(Arrow arrow) {

@@ -6,7 +6,6 @@ import dev.anachron.history.Operation;
 import dev.anachron.report.DescriptionParts;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.NodeState.Meaning.Kind;
-import dev.anachron.spi.Request;
 import dev.anachron.trace.Cards;
 import dev.anachron.trace.RoleSpan;
 import dev.anachron.trace.TraceEvent.Noted;
@@ -52,10 +51,8 @@ record HiddenQuorums(MessageDiagram diagram, MessageLog log) {
                 diagram.judged().run().states(),
                 answer.sentNanos(),
                 change -> change.meaning().kind() == Kind.NO_VOTE);
-        List<Arrow> got = received(
-                        answer.from(), request.invokedNanos(), answer.sent().cause())
-                .filter(arrow ->
-                        causes(arrow).noneMatch(cause -> cause.message() instanceof Request))
+        List<Arrow> got = received(answer.from(), request.invokedNanos(), answer.cause())
+                .filter(arrow -> causes(arrow).noneMatch(Arrow::isRequest))
                 .filter(arrow -> learners.find(Kind.NO_VOTE, arrow.from(), arrow.sentNanos())
                         .isEmpty())
                 .toList();
@@ -74,14 +71,14 @@ record HiddenQuorums(MessageDiagram diagram, MessageLog log) {
     }
 
     private Stream<Arrow> causes(Arrow arrow) {
-        return Stream.ofNullable(log.handledAs(arrow.sent().cause()));
+        return Stream.ofNullable(log.handledAs(arrow.cause()));
     }
 
     private List<NodeId> heard(Arrow answer) {
-        for (Noted noted : diagram.judged().run().trace().events().noted(Fact.Served.class)) {
+        for (Noted noted : diagram.judged().trace().events().noted(Fact.Served.class)) {
             if (noted.atNanos() > answer.sentNanos()) {
                 break;
-            } else if (noted.cause() == answer.sent().cause()
+            } else if (noted.cause() == answer.cause()
                     && noted.fact() instanceof Fact.Served served
                     && served.client().equals(answer.sent().to())) {
                 return served.heard().stream()
@@ -98,7 +95,7 @@ record HiddenQuorums(MessageDiagram diagram, MessageLog log) {
         Function<Arrow, List<?>> said = arrow -> List.of(
                 arrow.message().gist(),
                 DescriptionParts.of(arrow.message()).stream().limit(2).toList());
-        return diagram.judged().dossier().timeline().leaderships().stream()
+        return diagram.judged().timeline().leaderships().stream()
                         .noneMatch(won -> won.began().cause() == vote.input())
                 ? List.of()
                 : received(vote.to(), 0, vote.input())
@@ -111,7 +108,7 @@ record HiddenQuorums(MessageDiagram diagram, MessageLog log) {
     private Stream<Arrow> received(NodeId node, long fromNanos, int input) {
         return log.sentBetween(fromNanos, SimTime.NEVER)
                 .filter(arrow -> arrow.to().equals(node) && diagram.isNode(arrow.from()))
-                .filter(arrow -> arrow.fate() == Arrow.Fate.DELIVERED && arrow.input() <= input)
+                .filter(arrow -> arrow.came() && arrow.input() <= input)
                 .sorted(Comparator.comparingInt(Arrow::input));
     }
 
@@ -120,8 +117,8 @@ record HiddenQuorums(MessageDiagram diagram, MessageLog log) {
         List<NodeId> senders =
                 round(among, like).map(Arrow::from).distinct().sorted().toList();
         Stream<Arrow> drawn = round(among, like)
-                .filter(arrow -> diagram.arrows().stream()
-                        .anyMatch(same -> same.sent().id() == arrow.sent().id()));
+                .filter(arrow ->
+                        diagram.arrows().stream().anyMatch(same -> same.id() == arrow.id()));
         return drawn.map(Arrow::from).toList().containsAll(senders) ? List.of() : senders;
     }
 
@@ -135,7 +132,7 @@ record HiddenQuorums(MessageDiagram diagram, MessageLog log) {
     /** Whether the last one told its receiver that a value is chosen, and was no part of a quorum. */
     private boolean announce(List<Arrow> replies) {
         Arrow last = replies.getLast();
-        for (Noted chosen : diagram.judged().run().trace().events().noted(Fact.Chosen.class)) {
+        for (Noted chosen : diagram.judged().trace().events().noted(Fact.Chosen.class)) {
             if (chosen.cause() == last.input()) {
                 return causes(last).noneMatch(log::changes)
                         && round(replies, last).allMatch(arrow -> arrow.from().equals(last.from()));
@@ -150,7 +147,7 @@ record HiddenQuorums(MessageDiagram diagram, MessageLog log) {
     }
 
     private boolean isFromLeader(Arrow arrow) {
-        RoleSpan role = diagram.judged().dossier().timeline().role(arrow.from(), arrow.sentNanos());
+        RoleSpan role = diagram.judged().timeline().role(arrow.from(), arrow.sentNanos());
         return role != null && role.leads();
     }
 }

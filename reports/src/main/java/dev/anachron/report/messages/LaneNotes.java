@@ -39,13 +39,11 @@ public final class LaneNotes {
     /** The protocol's own reasons in the order of time, grouped by their words. Refusals come before other rules if there are too many. */
     public List<List<Reason>> reasons() {
         Set<Integer> inputs = new TreeSet<>();
-        diagram.arrows()
-                .forEach(arrow ->
-                        inputs.addAll(List.of(arrow.input(), arrow.sent().cause())));
+        diagram.arrows().forEach(arrow -> inputs.addAll(List.of(arrow.input(), arrow.cause())));
         inputs.remove(TraceEvent.NO_INPUT);
         Interval time = diagram.time();
         Map<String, List<Reason>> byWords = new LinkedHashMap<>();
-        diagram.judged().run().trace().reasons().stream()
+        diagram.judged().trace().reasons().stream()
                 .filter(reason -> reason.atNanos() >= time.fromNanos()
                         && diagram.nodes().contains(reason.node()))
                 .filter(reason -> reason.kind() == Reason.Kind.WAITS
@@ -107,7 +105,7 @@ public final class LaneNotes {
                             .map(operation -> operation.latencyNanos() / FIFTH)
                             .orElse(SimTime.NEVER));
             for (Arrow arrow : exchange.arrows()) {
-                log.effects.getOrDefault(arrow.input(), List.of()).stream()
+                log.effects(arrow)
                         .filter(Saved.class::isInstance)
                         .map(Saved.class::cast)
                         .filter(saved -> saved.flushNanos() >= leastNanos)
@@ -119,7 +117,7 @@ public final class LaneNotes {
             }
         }
         Interval time = diagram.time();
-        for (Noted noted : diagram.judged().run().trace().events().noted(Fact.Event.class)) {
+        for (Noted noted : diagram.judged().trace().events().noted(Fact.Event.class)) {
             if (noted.atNanos() > time.toNanos() + SimTime.MILLI) {
                 break;
             } else if (noted.fact() instanceof Fact.Event event

@@ -50,7 +50,7 @@ function enter(title, { yaml, sets, seed }, variant, atNanos, party) {
  * A link has only the last plan. The tab knows the order of the changes if they were made here.
  *
  * @param {{start: string, plan: !Plan, atNanos: number}} link
- * @param {boolean} wasOwn whether an earlier release stored it as a solution, or noted it as the reader's own
+ * @param {boolean} wasOwn whether an earlier release stored it as a solution
  * @return {!TakenStart}
  */
 function linked({ start, plan, atNanos }, wasOwn) {
@@ -87,9 +87,8 @@ function begun(start, atNanos) {
 export function followTakeOver(fragment) {
   const { challenge, yaml: start } = session.experiment.original;
   if (fragment.startsWith('#take=')) {
-    const notes = address.notes();
-    const wasOwn = Boolean(notes['own']) || isOwnSolution(fragment);
-    address.note({ 'report': notes['report'] ?? place.shown(), 'own': false });
+    const wasOwn = isOwnSolution(fragment);
+    address.note({ 'report': address.notes()['report'] ?? place.shown() });
     open('A run that was taken over', () => TakeOver.read(fragment).then(link => linked({ start: challenge ? start : link.start, plan: link.plan, atNanos: link.atNanos }, wasOwn)));
   } else if (challenge) {
     open('', () => Promise.resolve(begun(start, challenge.fromNanos)));

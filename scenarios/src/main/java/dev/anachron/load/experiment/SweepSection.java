@@ -17,7 +17,6 @@ import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.load.yaml.TreeWriter;
-import dev.anachron.report.Limits;
 import dev.anachron.text.Nearest;
 import dev.anachron.text.SourcePosition;
 import java.util.ArrayList;
@@ -93,7 +92,7 @@ public record SweepSection(
         }
         List<Fields.Word> also = Fields.words(fields.find("also"), problems);
         also.stream()
-                .filter(word -> Limits.measure(word.text()).isEmpty())
+                .filter(word -> Measures.named(word.text()).isEmpty())
                 .forEach(word -> problems.checkName(
                         word.place(),
                         "measure or promise",
@@ -122,7 +121,7 @@ public record SweepSection(
                 problems)) {
             String key = entry.key();
             if (!paths.contains(key)
-                    && Limits.measure(key).isEmpty()
+                    && Measures.named(key).isEmpty()
                     && Checkers.all().stream()
                             .noneMatch(checker -> checker.name().equals(key))) {
                 problems.notice(

@@ -3,6 +3,7 @@ package dev.anachron.load.section;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Measure;
+import dev.anachron.check.Measures;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Key;
 import dev.anachron.load.yaml.Malformed;
@@ -14,7 +15,6 @@ import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Items;
 import dev.anachron.load.yaml.Tree.Mapping;
-import dev.anachron.report.Limits;
 import dev.anachron.scenario.AimedSlide;
 import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.scenario.Sentence;
@@ -211,7 +211,7 @@ public final class ToldReader {
         if (tree != null
                 && !about.isEmpty()
                 && !names.contains(about)
-                && Limits.measure(about).isEmpty()) {
+                && Measures.named(about).isEmpty()) {
             MeasureReader.unknown(tree.place(), "measure or promise", about, names, problems);
         }
         return about;

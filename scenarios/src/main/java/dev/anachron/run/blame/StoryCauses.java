@@ -4,6 +4,7 @@ import dev.anachron.base.NodeId;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Limit;
 import dev.anachron.check.Measurement;
+import dev.anachron.check.Measures;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.words.MeasureWords;
@@ -12,7 +13,6 @@ import dev.anachron.explain.Causes;
 import dev.anachron.explain.Causes.Rerun;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
-import dev.anachron.report.Limits;
 import dev.anachron.report.RerunSentences;
 import dev.anachron.run.bounded.Recording;
 import dev.anachron.scenario.Scenario;
@@ -124,7 +124,7 @@ public final class StoryCauses {
                             new Dossier(ended.run().history(), ended.run().trace());
                     return told.stream()
                             .map(finding -> {
-                                double number = Limits.measure(measure(finding, judged))
+                                double number = Measures.named(measure(finding, judged))
                                         .map(measure -> measure.measure(other))
                                         .orElse(Double.NaN);
                                 return new Rerun(
@@ -145,7 +145,7 @@ public final class StoryCauses {
 
     private static Measurement shown(String measure, double number, Dossier run) {
         double compared = RerunSentences.compared(measure, number, run);
-        return Limits.measure(measure)
+        return Measures.named(measure)
                 .map(limited -> limited.marking(compared, run))
                 .orElse(Measurement.exactly(compared));
     }

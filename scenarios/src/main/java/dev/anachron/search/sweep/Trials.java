@@ -22,7 +22,6 @@ import dev.anachron.load.experiment.SweepSection;
 import dev.anachron.load.variant.VariantContent;
 import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.report.Judged;
-import dev.anachron.report.Limits;
 import dev.anachron.report.LoadNotices;
 import dev.anachron.report.Subject;
 import dev.anachron.report.Warning;
@@ -106,7 +105,7 @@ public final class Trials implements Tasks<Task, List<Ending>> {
                         Stream.of(
                                 section.about(), "latency.read.sent.p50", "latency.write.sent.p50"),
                         section.also().stream())
-                .flatMap(name -> Limits.measure(name).stream())
+                .flatMap(name -> Measures.named(name).stream())
                 .toList();
     }
 
