@@ -13,7 +13,7 @@ import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Response;
 import dev.anachron.spi.Timer;
 import dev.anachron.workload.Answer;
-import dev.anachron.workload.Step;
+import dev.anachron.workload.ClientStep;
 import dev.anachron.workload.Workload;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -39,7 +39,7 @@ final class OperationSource {
     private boolean inFinalReads;
 
     /** What the workload does when the timer {@code WorkDone} fires; null unless that timer is set. */
-    private @Nullable LongFunction<Step> afterWork;
+    private @Nullable LongFunction<ClientStep> afterWork;
 
     /** Null unless the client is open. */
     private transient @Nullable ConnectionPool pool;
@@ -90,7 +90,7 @@ final class OperationSource {
                 script.addFirst(new ScriptStep(0, rest, null, ended.asked));
             }
         }
-        follow(ended.ofWorkload ? stepAfter(ended, outcome, done) : Step.REST, out);
+        follow(ended.ofWorkload ? stepAfter(ended, outcome, done) : ClientStep.REST, out);
     }
 
     private boolean isIdle() {
@@ -156,27 +156,28 @@ final class OperationSource {
     }
 
     /** A workload may react to an answer, for example with a write after it has got a lock. */
-    private Step stepAfter(PendingOperation ended, Outcome outcome, Response.@Nullable Done done) {
+    private ClientStep stepAfter(
+            PendingOperation ended, Outcome outcome, Response.@Nullable Done done) {
         Value value = done == null ? Value.NIL : done.value();
         long sentNanos = ended.attempts.sentNanos(done == null ? 1 : done.attempt());
         return Objects.requireNonNull(workload)
                 .after(new Answer(ended.request.command(), outcome, value, sentNanos));
     }
 
-    private void follow(Step step, Outbox out) {
+    private void follow(ClientStep step, Outbox out) {
         switch (step) {
-            case Step.Ask ask -> invokeForWorkload(ask.command(), out);
-            case Step.Busy busy -> {
+            case ClientStep.Ask ask -> invokeForWorkload(ask.command(), out);
+            case ClientStep.Busy busy -> {
                 afterWork = busy.then();
                 out.setTimer(ClientTimer.WORK_DONE, busy.nanos());
             }
-            case Step.Rest _ -> onIdle(out);
+            case ClientStep.Rest _ -> onIdle(out);
             case null -> onIdle(out);
         }
     }
 
     private void onWorkDone(Outbox out) {
-        LongFunction<Step> next = afterWork;
+        LongFunction<ClientStep> next = afterWork;
         afterWork = null;
         if (next != null) {
             follow(next.apply(context.clock().nowNanos()), out);

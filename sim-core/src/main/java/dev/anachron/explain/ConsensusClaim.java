@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** A claim about how nodes elected, proposed, accepted and committed. */
 public sealed interface ConsensusClaim extends Claim {
     /** A claim about one fact of a node. */
-    interface Decision {
+    sealed interface Decision extends ConsensusClaim {
         Noted noted();
     }
 
@@ -27,7 +27,7 @@ public sealed interface ConsensusClaim extends Claim {
      */
     record Elected(
             long atNanos, Noted noted, List<NodeId> voters, int nodes, Fact.@Nullable Append lacked)
-            implements ConsensusClaim, Decision {
+            implements Decision {
         public boolean byMinority() {
             return 2 * (voters.size() + 1) <= nodes;
         }
@@ -39,11 +39,11 @@ public sealed interface ConsensusClaim extends Claim {
      * @param noted like {@code first}, a vote or the node's own candidacy
      */
     record VotedTwice(long atNanos, Noted noted, Noted first, boolean restarted)
-            implements ConsensusClaim, Decision {}
+            implements Decision {}
 
     /** A node voted for a candidate whose log ended with an older entry than its own. */
     record VotedForOlderLog(long atNanos, Noted noted, Version own, Version candidates)
-            implements ConsensusClaim, Decision {}
+            implements Decision {}
 
     /**
      * Before a decision, a node got a reply that must not count for it.
@@ -51,7 +51,7 @@ public sealed interface ConsensusClaim extends Claim {
      * @param askedNanos when it had sent the request that this reply answered
      */
     record Miscounted(long atNanos, Noted noted, Delivered reply, Flaw flaw, long askedNanos)
-            implements ConsensusClaim, Decision {
+            implements Decision {
         /** Why a reply must not count. */
         public enum Flaw {
             /** The reply answered a request from before this ballot, leadership or read. */
@@ -82,7 +82,7 @@ public sealed interface ConsensusClaim extends Claim {
             List<NodeId> holders,
             int nodes,
             List<NodeId> members)
-            implements ConsensusClaim, Decision {
+            implements Decision {
         public int holdingMembers() {
             return (int) holders.stream().filter(members::contains).count();
         }
@@ -97,9 +97,8 @@ public sealed interface ConsensusClaim extends Claim {
         }
     }
 
-    /** When a node decided, the last change of members in its log named these. */
-    record Members(long atNanos, Noted noted, List<NodeId> members)
-            implements ConsensusClaim, Decision {}
+    /** When a node decided, the last change of members in its log named these nodes. */
+    record Members(long atNanos, Noted noted, List<NodeId> members) implements Decision {}
 
     /**
      * A node stored and acknowledged an entry or a snapshot, and did not have it after a crash.
@@ -112,8 +111,8 @@ public sealed interface ConsensusClaim extends Claim {
             Noted noted,
             boolean saved,
             long crashNanos,
-            @Nullable FaultChanged fault) implements ConsensusClaim, Decision {
-        /** Whether it was in a buffer of the process, which a crash alone took. */
+            @Nullable FaultChanged fault) implements Decision {
+        /** Whether the data was in a buffer of the process, so that a crash without a power cut lost it. */
         public boolean wasInProcess() {
             return fault != null
                     && fault.description().type() != FaultType.DISK
@@ -134,30 +133,28 @@ public sealed interface ConsensusClaim extends Claim {
             Delivered message,
             boolean outdated,
             boolean compacted)
-            implements ConsensusClaim, Decision {}
+            implements Decision {}
 
     /** Because of a message, a node executed an entry or appended behind it, although the sender did not have that entry. */
     record KeptConflictingEntry(long atNanos, Noted noted, Fact.Append entry, Delivered message)
-            implements ConsensusClaim, Decision {}
+            implements Decision {}
 
     /** A node appended an entry at another index than the one that it had in the message. */
     record Misplaced(long atNanos, Noted noted, Delivered message, long index)
-            implements ConsensusClaim, Decision {}
+            implements Decision {}
 
     /** A node was appointed to lead, although the node that did so, or a voter of that epoch, had a log with a later last entry. */
     record PassedOver(long atNanos, Noted noted, NodeId voter, Version own, Version voters)
-            implements ConsensusClaim, Decision {}
+            implements Decision {}
 
     /** A node that had executed its log up to this index executed another entry than the next, or installed an older snapshot. */
-    record OutOfOrder(long atNanos, Noted noted, long applied)
-            implements ConsensusClaim, Decision {}
+    record OutOfOrder(long atNanos, Noted noted, long applied) implements Decision {}
 
     /** A leader answered a read before it had committed an entry of its epoch. */
-    record Unready(long atNanos, Noted noted, long epoch) implements ConsensusClaim, Decision {}
+    record Unready(long atNanos, Noted noted, long epoch) implements Decision {}
 
     /** A node executed a request again after it had installed a snapshot that included the first execution. */
-    record Restored(long atNanos, Noted noted, Noted snapshot, Version first)
-            implements ConsensusClaim, Decision {}
+    record Restored(long atNanos, Noted noted, Noted snapshot, Version first) implements Decision {}
 
     /**
      * When a node decided or accepted a value, this was its first ballot with a majority, or else the one with most acceptors.
@@ -171,7 +168,7 @@ public sealed interface ConsensusClaim extends Claim {
             List<NodeId> acceptors,
             List<NodeId> liars,
             int nodes)
-            implements ConsensusClaim, Decision {
+            implements Decision {
         public boolean byMinority() {
             return 2 * acceptors.size() <= nodes;
         }
@@ -184,7 +181,7 @@ public sealed interface ConsensusClaim extends Claim {
      * @param heard the nodes whose replies it had got when it began to propose
      */
     record Proposed(long atNanos, Noted noted, NodeId proposer, List<NodeId> heard)
-            implements ConsensusClaim, Decision {}
+            implements Decision {}
 
     /** A reply to a proposer listed a value that its sender had accepted, or did not. */
     record Reported(long atNanos, Delivered reply, Noted accepted, boolean listed)
@@ -193,11 +190,11 @@ public sealed interface ConsensusClaim extends Claim {
     /** A node accepted a value after it had begun, promised or accepted this higher ballot. */
     record BrokePromise(
             long atNanos, Noted noted, long ballot, long promisedNanos, boolean restarted)
-            implements ConsensusClaim, Decision {}
+            implements Decision {}
 
     /** A node began a ballot that it or another node had begun before. */
     record SameBallot(long atNanos, Noted noted, Noted first, boolean restarted)
-            implements ConsensusClaim, Decision {}
+            implements Decision {}
 
     /** The end of a story: two decisions or executions for one position differ. */
     record Disagreed(long atNanos, Noted first, Noted second) implements ConsensusClaim {}

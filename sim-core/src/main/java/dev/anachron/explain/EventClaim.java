@@ -31,7 +31,11 @@ public sealed interface EventClaim extends Claim {
     record Clock(long atNanos, ClockChanged clock) implements EventClaim {}
 
     /** A node recorded a fact. */
-    record Stated(long atNanos, Noted noted) implements EventClaim {}
+    record Stated(long atNanos, Noted noted) implements EventClaim {
+        public static Stated of(Noted noted) {
+            return new Stated(noted.atNanos(), noted);
+        }
+    }
 
     /** A node had led since it took this role, and no other had taken over, when the first fault of the story began. */
     record Led(long atNanos, Noted role) implements EventClaim {}
@@ -55,7 +59,11 @@ public sealed interface EventClaim extends Claim {
             implements EventClaim {}
 
     /** A client was told that its change had been done. */
-    record Acknowledged(long atNanos, Operation operation) implements AboutOperation {}
+    record Acknowledged(long atNanos, Operation operation) implements AboutOperation {
+        public static Acknowledged of(Operation change) {
+            return new Acknowledged(change.returnedNanos(), change);
+        }
+    }
 
     /**
      * A client read something.
@@ -64,21 +72,29 @@ public sealed interface EventClaim extends Claim {
      * @param sources the replicas that had given its node this version; empty if that asked none
      */
     record Seen(long atNanos, Operation operation, @Nullable Value item, List<NodeId> sources)
-            implements AboutOperation {}
+            implements AboutOperation {
+        public static Seen of(Operation read) {
+            return new Seen(read.returnedNanos(), read, /* item= */ null, List.of());
+        }
+    }
 
     /**
      * A client sent an operation.
      *
-     * @param server null if others passed it on
+     * @param server the node that the client asked; null if other nodes passed the request on
      */
     record Asked(
-            long atNanos, Operation operation, @Nullable NodeId server) implements AboutOperation {}
+            long atNanos, Operation operation, @Nullable NodeId server) implements AboutOperation {
+        public static Asked of(Operation operation) {
+            return new Asked(operation.invokedNanos(), operation, /* server= */ null);
+        }
+    }
 
     /**
      * A node answered.
      *
-     * @param served how, by its own account
-     * @param entry of its log that the answer came from; {@link Version#NONE} in a store without a log
+     * @param served how the node says that it answered; null if it does not say
+     * @param entry the entry of the node's log that the answer came from; {@link Version#NONE} in a store without a log
      */
     record Answered(
             long atNanos,

@@ -21,14 +21,32 @@ public interface Fault {
         return false;
     }
 
-    /** The lists of targets that may name clients. It treats the parties of one list alike. */
+    /** The lists of targets that may name clients. The fault treats the parties of one list alike. */
     default List<List<String>> sides() {
         return List.of();
     }
 
-    /** The failures that it causes. A fault that does not say may cause any. */
+    /** The failures that the fault causes. */
     default List<FailureMode> failureModes() {
-        return List.of(FailureMode.values());
+        return usualFailureModes(type());
+    }
+
+    /** The failures that faults of a type cause. If the type does not settle that, they may cause any. */
+    static List<FailureMode> usualFailureModes(FaultType type) {
+        return switch (type) {
+            case PARTITION, LOSS -> List.of(FailureMode.LOSS);
+            case DELAY, PAUSE, GARBAGE_COLLECTION, SLOWNESS -> List.of(FailureMode.DELAY);
+            case JAM, HOLD, REORDERING -> List.of(FailureMode.DELAY, FailureMode.REORDERING);
+            case BANDWIDTH -> List.of(FailureMode.DELAY, FailureMode.LOSS);
+            case DUPLICATION -> List.of(FailureMode.DUPLICATION);
+            case SPARING -> List.of(FailureMode.REORDERING);
+            case CRASH, POWER_CUT, RESTART, ROLLING_RESTART, UPGRADE -> List.of(FailureMode.CRASH);
+            case FAILOVERS -> List.of(FailureMode.LOSS, FailureMode.CRASH);
+            case TIMEOUT, CLOCK -> List.of(FailureMode.WRONG_CLOCKS);
+            case BYZANTINE -> List.of(FailureMode.TRAITORS);
+            case TRANSFER, MEMBERSHIP, REMOVAL -> List.of(FailureMode.RECONFIGURATION);
+            case CORRUPTION, DISK, EXCEPTION, OTHER -> List.of(FailureMode.values());
+        };
     }
 
     /** Whether the fault lasts until it heals. A fault without duration is over at once. */

@@ -69,12 +69,12 @@ public final class Targets {
         return LEADERS.contains(role) || FOLLOWERS.contains(role) || role.equals(FOLLOWER);
     }
 
-    /** The shard that it names; empty for none. */
+    /** The shard that a word names; empty for none. */
     public static String shard(String word) {
         return word.substring(Math.min(word.length(), role(word).length() + IN.length()));
     }
 
-    /** One group, without repetition. */
+    /** The parties of one group, without repetition. */
     public static List<NodeId> resolve(World world, List<String> words) {
         if (words.contains(OTHERS)) {
             return resolveGroups(world, List.of(words)).getFirst();

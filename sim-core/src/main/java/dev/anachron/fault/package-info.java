@@ -13,7 +13,7 @@
  * </ol>
  *
  * <p>A fault begins at a time, or at a {@code Trigger}. The package {@code engine.faults} does that, and implements
- * {@code World}. Skip the calls of {@code told} and {@code labelled}, which only supply words for reports.
+ * {@code World}. Skip the calls of {@code withSentences} and {@code labelled}, which only supply words for reports.
  */
 @NullMarked
 package dev.anachron.fault;

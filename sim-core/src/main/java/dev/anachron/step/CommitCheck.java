@@ -18,7 +18,7 @@ final class CommitCheck implements StepCheck {
 
     private long term;
 
-    /** The fact of the present handler by which its log may have lost entries. */
+    /** The fact of the present handler by which the node's log may have lost entries. */
     private @Nullable Noted loss;
 
     private @Nullable Committed latest;

@@ -11,12 +11,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Terms, ballots and promises never fall. A term binds a node once it has sent something in it, so it may save it that late. */
+/** Checks that terms, ballots and promises never fall. A node is bound to a term only once it has sent something in that term, so it may save the term that late. */
 final class EpochCheck implements StepCheck {
     private final ConsensusGroup group;
     private final Bounds[] bounds;
 
-    /** A node may fill an instance that is decided with any ballot. */
+    /** By instance, the first decision. A node may fill an instance that is decided with any ballot. */
     private final Map<Long, Noted> chosen = new LinkedHashMap<>();
 
     /** What binds one node. */

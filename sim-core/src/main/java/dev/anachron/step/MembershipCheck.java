@@ -9,7 +9,7 @@ import dev.anachron.trace.TraceEvent.Noted;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The quorums before and after a leader's change of members overlap, also with those of unfinished changes. */
+/** Checks that the quorums before and after a leader's change of members overlap, also with those of unfinished changes. */
 final class MembershipCheck {
     private final ConsensusGroup group;
 
@@ -20,7 +20,7 @@ final class MembershipCheck {
         this.group = group;
     }
 
-    /** A leader has done nothing but append an entry, and has other voters since. */
+    /** Checks a step in which a leader only appended an entry, and got other voters. */
     void changed(
             NodeSteps leader, Noted append, List<List<NodeId>> before, List<List<NodeId>> after) {
         String wrong =

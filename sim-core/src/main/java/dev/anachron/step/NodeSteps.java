@@ -26,14 +26,14 @@ public final class NodeSteps {
 
     ConsensusState state = ConsensusState.NONE;
 
-    /** The latest role that it noted, also before a crash. */
+    /** The latest role that the node noted, also before a crash. */
     @Nullable
     Noted role;
 
     /** Whether the node has said what its disk had kept, or never crashed. */
     boolean recovered = true;
 
-    /** The time of its latest crash; negative for none. */
+    /** The time of the node's latest crash; negative for none. */
     long crashedNanos = -1;
 
     /** Whether the present handler sends something to another node. */
@@ -154,8 +154,8 @@ public final class NodeSteps {
     }
 
     private static boolean has(ByPosition<Fact.Append> entries, long base, Version entry) {
-        Fact.Append there = entries.get(entry.position());
-        return entry.position() <= base || (there != null && there.entry().equals(entry));
+        Fact.Append stored = entries.get(entry.position());
+        return entry.position() <= base || (stored != null && stored.entry().equals(entry));
     }
 
     /** The end of a clause that names a crash since this moment; empty if there was none. */

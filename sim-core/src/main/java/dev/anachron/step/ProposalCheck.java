@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Which values acceptors may accept, and when one is chosen ("Paxos Made Simple", sections 2.2 and 2.3). */
@@ -38,8 +37,7 @@ final class ProposalCheck implements StepCheck {
     }
 
     private List<Ballot> ballots(Version proposal) {
-        List<Ballot> fresh = new ArrayList<>();
-        return Objects.requireNonNullElse(instances.putIfAbsent(proposal.position(), fresh), fresh);
+        return instances.computeIfAbsent(proposal.position(), _ -> new ArrayList<>());
     }
 
     @Override
@@ -57,7 +55,7 @@ final class ProposalCheck implements StepCheck {
         }
     }
 
-    /** For a node whose ballots count for all instances. After a restart it has forgotten what it proposed in them. */
+    /** Checks that a restarted node does not use a ballot again. If its ballots count for all instances, it has forgotten what it proposed in them. */
     private void checkFreshBallot(Noted noted, long ballot, NodeSteps node) {
         Noted first = begun.putIfAbsent(ballot, noted);
         if (first != null

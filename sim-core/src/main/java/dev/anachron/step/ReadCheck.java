@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What a leader must know before it answers a strong read (Raft dissertation, section 6.4). */
+/** Checks what a leader must know before it answers a strong read (Raft dissertation, section 6.4). */
 final class ReadCheck implements StepCheck {
     private final ConsensusGroup group;
 

@@ -12,7 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Replicas at one position have one state. Without a view of the state, it shows in whether a change takes effect. */
+/** Checks that replicas at one position have one state. If nodes do not show their states, a difference shows in whether a change takes effect. */
 final class StateCheck implements StepCheck {
     private final ConsensusGroup group;
     private final Map<Long, Noted> applied = new LinkedHashMap<>();

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Who may vote for whom, and who may lead. */
+/** Checks who may vote for whom, and who may lead. */
 final class VoteCheck implements StepCheck {
     private static final Comparator<Version> UP_TO_DATE =
             Comparator.comparingLong(Version::epoch).thenComparingLong(Version::position);
@@ -43,7 +43,7 @@ final class VoteCheck implements StepCheck {
         this.group = group;
     }
 
-    private Election in(long epoch) {
+    private Election election(long epoch) {
         return elections.computeIfAbsent(epoch, _ -> new Election());
     }
 
@@ -56,16 +56,16 @@ final class VoteCheck implements StepCheck {
             if (role.leads() && !(node.log.leads() && node.log.term() == role.epoch())) {
                 elected = noted;
             } else if (role.kind() == RoleKind.CANDIDATE && role.epoch() > node.log.term()) {
-                in(role.epoch()).votes.putIfAbsent(node.id, noted);
+                election(role.epoch()).votes.putIfAbsent(node.id, noted);
                 if (node.recovered && group.contradictions.hasLogs()) {
-                    in(role.epoch()).lastEntries.put(node.id, node.log.lastEntry());
+                    election(role.epoch()).lastEntries.put(node.id, node.log.lastEntry());
                 }
             }
         }
     }
 
     private void checkVote(Noted noted, Fact.Voted vote, NodeSteps voter) {
-        Election election = in(vote.epoch());
+        Election election = election(vote.epoch());
         election.grants
                 .computeIfAbsent(vote.candidate(), _ -> new ArrayList<>())
                 .add(voter.id);
@@ -115,7 +115,7 @@ final class VoteCheck implements StepCheck {
             return;
         }
         Fact.Role role = (Fact.Role) leader.fact();
-        List<NodeId> grants = in(role.epoch()).grants.getOrDefault(node.id, List.of());
+        List<NodeId> grants = election(role.epoch()).grants.getOrDefault(node.id, List.of());
         String few = group.belowQuorum(
                 node.voters(),
                 group.rules.electionQuorum(),

@@ -34,7 +34,7 @@ public interface Recipe extends Workload {
     /** The session has ended, and the client's nodes with it. */
     void ended(RecipeContext context);
 
-    /** The time is over that the recipe wanted to work. */
+    /** The time of {@link RecipeContext#work} is over. */
     default void worked(RecipeContext context) {}
 
     /** Whether this client is a server that other clients can call. */
@@ -45,7 +45,7 @@ public interface Recipe extends Workload {
     /** A server has answered the call with this number. */
     default void called(long number, NodeId server, RecipeContext context) {}
 
-    /** The operation that the client wants to do with all this. */
+    /** The operation for which the client uses this recipe. */
     @Override
     Command next(RandomStream random);
 

@@ -41,8 +41,8 @@ public interface Workload {
     }
 
     /** The step after the end of a command. By default there is none. */
-    default Step after(Answer answer) {
-        return Step.REST;
+    default ClientStep after(Answer answer) {
+        return ClientStep.REST;
     }
 
     /** Whether a command relies on the end of the one before, so that operations must not overlap. */
@@ -63,7 +63,7 @@ public interface Workload {
         return false;
     }
 
-    /** Whether all its operations are transactions. */
+    /** Whether all operations of the workload are transactions. */
     default boolean transactions() {
         return false;
     }
@@ -81,7 +81,7 @@ public interface Workload {
         return false;
     }
 
-    /** The kinds of changes that it may send. Settings about other kinds have no effect. */
+    /** The kinds of changes that the workload may send. Settings about other kinds have no effect. */
     default List<Class<? extends Command>> changes() {
         if (needsSessions()) {
             return List.of(ZnodeRequest.class);

@@ -42,7 +42,7 @@ public final class FactStory {
 
     private FactStory(StoryBuilder story) {
         this.story = story;
-        this.facts = new NodeFacts(story.part);
+        this.facts = story.facts;
         this.logs = new LogSteps(facts);
         this.lostEntries = new LostEntrySteps(facts);
     }
@@ -53,7 +53,9 @@ public final class FactStory {
         FactStory teller = new FactStory(story);
         return teller.end(
                 shown,
-                shown.size() == 1 ? teller.ofOne(last) : teller.ofTwo(shown.getFirst(), last),
+                shown.size() == 1
+                        ? teller.stepsForOneFact(last)
+                        : teller.stepsForTwoFacts(shown.getFirst(), last),
                 conclusion(shown));
     }
 
@@ -117,7 +119,7 @@ public final class FactStory {
             case SAFE_PROPOSALS ->
                 last.fact() instanceof Fact.Role
                         ? List.of(proposals.sameBallot(first, last))
-                        : ofTwo(first, last);
+                        : stepsForTwoFacts(first, last);
             case CHOSEN_BY_QUORUM -> List.of(ballots(last).quorum(last));
             case ONE_STATE_PER_POSITION, EXECUTED_ONCE ->
                 list(logs.repeatedAfterSnapshot(last).or(() -> logs.repeatedAfterSnapshot(first)));
@@ -150,13 +152,13 @@ public final class FactStory {
         return entry == null ? List.of() : lostEntries.of(entry, last.atNanos(), false);
     }
 
-    private List<Claim> ofOne(Noted noted) {
+    private List<Claim> stepsForOneFact(Noted noted) {
         return noted.fact() instanceof Fact.Truncate
                 ? list(new EntryLosses(facts).ofRemoval(noted))
                 : list(logs.outOfOrder(noted));
     }
 
-    private List<Claim> ofTwo(Noted first, Noted last) {
+    private List<Claim> stepsForTwoFacts(Noted first, Noted last) {
         Fact.Append firstEntry = Contents.entry(first.fact());
         Fact.Append lastEntry = Contents.entry(last.fact());
         if (Roles.leads(first.fact()) && Roles.leads(last.fact())) {
@@ -192,7 +194,7 @@ public final class FactStory {
                 .orElseGet(() -> lostEntries.of(Contents.entry(older), last.atNanos(), false));
     }
 
-    /** Tells where an entry came from that a node should have removed; it is this far before the entry of the fact. */
+    /** Tells where an entry came from that a node should have removed. That entry is {@code before} places before the entry of the fact. */
     private Optional<List<Claim>> ofKept(Noted noted, int before) {
         return Optional.ofNullable(facts.before(noted, noted.node())
                         .entry(Contents.entry(noted).entry().position() - before))
@@ -202,8 +204,7 @@ public final class FactStory {
                                         .filter(earlier -> earlier.node().equals(noted.node())
                                                 && earlier.fact().equals(kept.entry()))
                                         .limit(1)
-                                        .map(earlier ->
-                                                new EventClaim.Stated(earlier.atNanos(), earlier)),
+                                        .map(EventClaim.Stated::of),
                                 Stream.of(kept))
                         .toList());
     }
@@ -238,6 +239,6 @@ public final class FactStory {
 
     /** Tells how several nodes came to lead one epoch. */
     public static void tellRivals(List<Noted> elections, StoryBuilder story) {
-        new VoteSteps(new NodeFacts(story.part)).ofRivals(elections).forEach(story::add);
+        new VoteSteps(story.facts).ofRivals(elections).forEach(story::add);
     }
 }

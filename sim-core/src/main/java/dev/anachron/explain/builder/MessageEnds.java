@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Follows messages to their ends, and counts those that ended alike. */
@@ -39,7 +40,7 @@ public final class MessageEnds {
     private final Set<Long> notAwaited = new TreeSet<>();
     private final Map<List<Object>, Path.Messages> byLink = new LinkedHashMap<>();
 
-    /** For messages that were needed by this moment. */
+    /** Follows messages that were needed by this moment. */
     public MessageEnds(StoryBuilder story, long untilNanos) {
 
         this.story = story;
@@ -55,6 +56,20 @@ public final class MessageEnds {
     public void followIfDisturbed(Sent sent) {
         follow(sent);
         notAwaited.add(sent.id());
+    }
+
+    /** Reads the trace, follows the wanted messages, and tells the most frequent ends that faults caused. */
+    public void tellEndsByFaults(Predicate<Sent> wanted, int atMost) {
+        for (TraceEvent event : story.trace().events()) {
+            if (isOver(event)) {
+                break;
+            }
+            take(event);
+            if (event instanceof Sent sent && wanted.test(sent)) {
+                follow(sent);
+            }
+        }
+        ends().stream().filter(Path.Messages::byFault).limit(atMost).forEach(story::add);
     }
 
     /** Whether later events can add nothing. */
@@ -78,7 +93,7 @@ public final class MessageEnds {
         return null;
     }
 
-    /** @param got null if the run ended first */
+    /** Counts the end of a message that was not dropped, if that end is unusual. {@code got} is null if the run ended first. */
     private void classify(Sent sent, @Nullable Disturbance disturbance, @Nullable Delivered got) {
         long arrivedNanos = got == null ? SimTime.NEVER : got.arrivedNanos();
         long handledNanos = got == null ? SimTime.NEVER : got.atNanos();
@@ -102,7 +117,7 @@ public final class MessageEnds {
         }
     }
 
-    /** Null if the longest part of the message's time went to its link. */
+    /** Why a message waited at its receiver; null if the longest part of the message's time went to its link. */
     private @Nullable End waitAtReceiver(Sent sent, Delivered got) {
         return switch (paths.before(got, sent.atNanos()).getFirst().kind()) {
             case DISK_QUEUE -> End.BEHIND_DISK;
@@ -152,16 +167,21 @@ public final class MessageEnds {
                 classify(sent, story.trace().aftermath().underWay().get(id), null));
         underWay.clear();
         Map<List<?>, Path.Messages> bySender = new LinkedHashMap<>();
-        for (Path.Messages some : byLink.values()) {
-            List<?> sender = Arrays.asList(some.end(), some.purpose(), some.fault(), some.by());
-            bySender.merge(sender, some, Path.Messages::plus);
+        for (Path.Messages messages : byLink.values()) {
+            List<?> sender = Arrays.asList(
+                    messages.end(), messages.purpose(), messages.fault(), messages.by());
+            bySender.merge(sender, messages, Path.Messages::plus);
         }
         return Tally.sum(
                         bySender.values(),
-                        some -> Arrays.asList(some.end(), some.purpose(), some.fault(), some.to()),
+                        messages -> Arrays.asList(
+                                messages.end(),
+                                messages.purpose(),
+                                messages.fault(),
+                                messages.to()),
                         Path.Messages::plus)
                 .stream()
-                .sorted(Comparator.comparing(some -> !some.byFault()))
+                .sorted(Comparator.comparing(messages -> !messages.byFault()))
                 .toList();
     }
 }

@@ -9,6 +9,7 @@ import dev.anachron.explain.ConsensusClaim;
 import dev.anachron.explain.EventClaim;
 import dev.anachron.explain.consensus.WrongDecisions;
 import dev.anachron.explain.evidence.NodeFacts;
+import dev.anachron.history.Operation;
 import dev.anachron.trace.CausalGraph;
 import dev.anachron.trace.CausalGraph.Link;
 import dev.anachron.trace.ClusterTimeline;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,12 +33,15 @@ public final class StoryBuilder {
     /** The run, or the shard of it, that the story is about. */
     public final Dossier part;
 
+    public final NodeFacts facts;
+
     private final Set<Claim> steps = new LinkedHashSet<>();
     private final List<TraceEvent> decisive = new ArrayList<>();
     private final StoryFaults faults;
 
     public StoryBuilder(Dossier part) {
         this.part = part;
+        this.facts = new NodeFacts(part);
         this.faults = new StoryFaults(part);
     }
 
@@ -57,23 +62,23 @@ public final class StoryBuilder {
     }
 
     /** The steps so far. */
-    public Claims told() {
+    public Claims steps() {
         return new Claims(List.copyOf(steps));
     }
 
     /** Adds the step that a node noted this fact. */
     public void state(Noted noted) {
-        add(new EventClaim.Stated(noted.atNanos(), noted));
+        add(EventClaim.Stated.of(noted));
     }
 
     /** States the last few facts of a node up to a moment, and returns them. */
     public List<Noted> stateLastFacts(NodeId node, long untilNanos) {
-        List<Noted> all = trace().of(Noted.class)
-                .filter(noted -> noted.node().equals(node) && noted.atNanos() <= untilNanos)
+        List<Noted> ofNode = facts.upTo(untilNanos)
+                .filter(noted -> noted.node().equals(node))
                 .toList();
-        List<Noted> facts = last(all, FACTS_AT_MOST);
-        facts.forEach(this::state);
-        return facts;
+        List<Noted> latest = last(ofNode, FACTS_AT_MOST);
+        latest.forEach(this::state);
+        return latest;
     }
 
     /** The story will say what was unusual about the messages that led to this event. */
@@ -91,6 +96,14 @@ public final class StoryBuilder {
         return trace().shards().all().stream()
                 .flatMap(shard -> shard.nodes().stream())
                 .toList();
+    }
+
+    /** The operations that changed an object and succeeded, in the order of the history. */
+    public Stream<Operation> acknowledgedChanges(String key) {
+        return part.history().operations().stream()
+                .filter(operation -> operation.ok()
+                        && !operation.isRead()
+                        && operation.command().key().equals(key));
     }
 
     /** The last inputs that led to an event, the nearest first. */
@@ -111,10 +124,11 @@ public final class StoryBuilder {
         decisions()
                 .steps(latestNanos(untilNanos), conclusion instanceof Conclusion.Lost)
                 .forEach(this::add);
-        told().all(ConsensusClaim.Decision.class).forEach(decision -> goBackFrom(decision.noted()));
+        steps().all(ConsensusClaim.Decision.class)
+                .forEach(decision -> goBackFrom(decision.noted()));
         decisions().rule().ifPresent(this::add);
         new DisturbedCauses(this).tell(decisive);
-        steps.addAll(faults.steps(sinceNanos, untilNanos, told()));
+        steps.addAll(faults.steps(sinceNanos, untilNanos, steps()));
         List<Claim> all = new ArrayList<>(steps);
         all.removeIf(decisions()::covers);
         all.removeAll(MinorFaults.of(new Claims(all)));
@@ -126,7 +140,7 @@ public final class StoryBuilder {
     }
 
     private WrongDecisions decisions() {
-        return new WrongDecisions(new NodeFacts(part), told());
+        return new WrongDecisions(facts, steps());
     }
 
     /** The last {@code count} elements, or all if there are fewer. */

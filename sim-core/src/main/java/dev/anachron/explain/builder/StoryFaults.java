@@ -57,6 +57,21 @@ public final class StoryFaults {
                 .toList();
     }
 
+    public boolean isPowerCut(ProcessChanged crash) {
+        FaultChanged strike = strike(crash.fault());
+        return strike != null && strike.description().type() == FaultType.POWER_CUT;
+    }
+
+    /** Whether a crash takes the writes that its node has not flushed. */
+    public boolean losesBuffer(ProcessChanged crash) {
+        return part.trace().aftermath().crashesLoseWrites() || isPowerCut(crash);
+    }
+
+    public boolean areDisksSound() {
+        return part.timeline().faults().stream()
+                .noneMatch(strike -> strike.began().description().type() == FaultType.DISK);
+    }
+
     /** The steps for the clocks whose timers ran at a wrong speed from the start. */
     public List<Claim> driftingClocks() {
         return part.trace()
@@ -71,14 +86,14 @@ public final class StoryFaults {
      * The steps for the strikes that lasted into the time of a story, or else for the last strike before it, and for every strike
      * that a step of the story names.
      */
-    List<Claim> steps(long sinceNanos, long untilNanos, Claims told) {
+    List<Claim> steps(long sinceNanos, long untilNanos, Claims story) {
         List<Span<FaultChanged>> lasting = strikes(sinceNanos, untilNanos);
         List<Span<FaultChanged>> recent = lasting.isEmpty()
                 ? StoryBuilder.last(strikes(0, untilNanos), 1)
                 : StoryBuilder.last(lasting, STRIKES_AT_MOST);
         Stream<Span<FaultChanged>> named = part.timeline().faults().stream()
                 .filter(strike ->
-                        told.list().stream().anyMatch(step -> names(step, strike.began())));
+                        story.list().stream().anyMatch(step -> names(step, strike.began())));
         return Stream.concat(recent.stream(), named)
                 .distinct()
                 .flatMap(strike -> stepsOf(strike, untilNanos).stream())

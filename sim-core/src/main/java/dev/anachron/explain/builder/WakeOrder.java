@@ -80,7 +80,7 @@ record WakeOrder(StoryBuilder story, Delivered message, List<Delivered> waited) 
     }
 
     private boolean isToldRequest(Delivered request) {
-        return story.told()
+        return story.steps()
                 .all(Claim.OfOperation.class)
                 .map(Claim.OfOperation::operation)
                 .anyMatch(operation -> operation.client().equals(request.from())
@@ -94,14 +94,14 @@ record WakeOrder(StoryBuilder story, Delivered message, List<Delivered> waited) 
     }
 
     private boolean bringsChange(Delivered other) {
-        return story.told()
+        return story.steps()
                 .all(ReplicationClaim.Made.class)
                 .anyMatch(made -> DescriptionSearch.saysVersion(
                         other.message(), made.change().version()));
     }
 
     private boolean isFollowed(Delivered other) {
-        return story.told()
+        return story.steps()
                 .all(Path.Messages.class)
                 .anyMatch(some -> some.by().contains(other.from())
                         && some.to().contains(other.to())

@@ -95,10 +95,7 @@ public record DiskSteps(NodeFacts facts) {
             return false;
         }
         return facts.trigger(stored)
-                        .filter(message -> facts.part()
-                                .trace()
-                                .of(Sent.class)
-                                .takeWhile(sent -> sent.atNanos() <= crashNanos)
+                        .filter(message -> facts.upTo(Sent.class, crashNanos)
                                 .anyMatch(sent -> sent.cause() == stored.cause()
                                         && sent.to().equals(message.from())))
                         .isPresent()

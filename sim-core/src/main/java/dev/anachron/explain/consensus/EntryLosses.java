@@ -58,7 +58,7 @@ public record EntryLosses(NodeFacts facts) {
                         facts.upTo(untilNanos)
                                 .filter(noted -> noted.fact().equals(entry))
                                 .limit(1)
-                                .map(noted -> new EventClaim.Stated(noted.atNanos(), noted))))
+                                .map(EventClaim.Stated::of)))
                 .toList();
     }
 

@@ -120,6 +120,6 @@ public record LostEntrySteps(NodeFacts facts) {
                         && noted.fact() instanceof Fact.Append append
                         && append.entry().epoch() == last.epoch())
                 .findFirst()
-                .map(noted -> new EventClaim.Stated(noted.atNanos(), noted));
+                .map(EventClaim.Stated::of);
     }
 }

@@ -38,10 +38,7 @@ public record ProposalSteps(NodeFacts facts) {
     private Optional<Proposal> proposal(Noted accepted) {
         Fact.Append entry = Contents.entry(accepted);
         long id = facts.trigger(accepted).map(Delivered::id).orElse(-1L);
-        List<Sent> carriers = facts.part()
-                .trace()
-                .of(Sent.class)
-                .takeWhile(sent -> sent.atNanos() <= accepted.atNanos())
+        List<Sent> carriers = facts.upTo(Sent.class, accepted.atNanos())
                 .filter(sent -> (sent.id() == id || sent.cause() == accepted.cause())
                         && new Contents(sent.message()).has(entry))
                 .toList();
@@ -54,10 +51,7 @@ public record ProposalSteps(NodeFacts facts) {
     }
 
     private boolean isBroadcast(Sent message) {
-        return facts.part()
-                .trace()
-                .of(Sent.class)
-                .takeWhile(sent -> sent.atNanos() <= message.atNanos())
+        return facts.upTo(Sent.class, message.atNanos())
                 .anyMatch(sent -> sent.cause() == message.cause()
                         && !sent.to().equals(message.to())
                         && sent.message().type().equals(message.message().type()));

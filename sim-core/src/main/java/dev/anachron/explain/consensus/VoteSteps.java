@@ -99,14 +99,14 @@ public record VoteSteps(NodeFacts facts) {
     /** Both votes, and a change of role between them, at which a node may forget its vote without a crash. */
     public List<Claim> twice(Noted first, Noted second) {
         boolean restarted = facts.crashedBetween(second.node(), first.atNanos(), second.atNanos());
-        List<Claim> steps = new ArrayList<>(List.of(new EventClaim.Stated(first.atNanos(), first)));
+        List<Claim> steps = new ArrayList<>(List.of(EventClaim.Stated.of(first)));
         facts.upTo(second)
                 .filter(noted -> !restarted
                         && noted.node().equals(second.node())
                         && noted.cause() > first.cause()
                         && noted.fact() instanceof Fact.Role)
                 .findFirst()
-                .ifPresent(role -> steps.add(new EventClaim.Stated(role.atNanos(), role)));
+                .ifPresent(role -> steps.add(EventClaim.Stated.of(role)));
         steps.add(new VotedTwice(second.atNanos(), second, first, restarted));
         return steps;
     }

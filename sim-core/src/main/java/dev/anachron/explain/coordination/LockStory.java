@@ -13,7 +13,6 @@ import dev.anachron.explain.EventClaim;
 import dev.anachron.explain.NodeClaim;
 import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.explain.copy.NodeRules;
-import dev.anachron.explain.evidence.Reasons;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
@@ -36,7 +35,7 @@ public final class LockStory {
 
     private LockStory() {}
 
-    /** Empty if the writer still had the lock, since then something else was wrong. */
+    /** The story of a write; empty if the writer still had the lock, since then something else was wrong. */
     public static List<Claim> of(Operation write, StoryBuilder story) {
         Command.Write command = (Command.Write) write.command();
         Holds holds = new Holds();
@@ -51,17 +50,19 @@ public final class LockStory {
                 }
             }
         }
-        Hold own = holds.of(command);
-        return own == null || late == null ? List.of() : tell(write, own, taken, holds, story);
+        Hold writersHold = holds.of(command);
+        return writersHold == null || late == null
+                ? List.of()
+                : tell(write, writersHold, taken, holds, story);
     }
 
     private static List<Claim> tell(
-            Operation write, Hold own, List<Noted> taken, Holds holds, StoryBuilder story) {
+            Operation write, Hold writersHold, List<Noted> taken, Holds holds, StoryBuilder story) {
         History history = story.part.history();
         Noted late = taken.getLast();
         Noted newer = taken.stream()
                 .filter(noted -> noted.node().equals(late.node())
-                        && FencedWrites.command(noted).token() > own.token())
+                        && FencedWrites.command(noted).token() > writersHold.token())
                 .max(Comparator.comparingLong(
                         noted -> FencedWrites.command(noted).token()))
                 .orElse(null);
@@ -69,23 +70,22 @@ public final class LockStory {
                 .filter(lost -> lost.by().equals(write) || lost.lost().equals(write))
                 .findFirst()
                 .orElse(null);
-        Noted ended = own.ended();
+        Noted ended = writersHold.ended();
         if (ended == null && newer == null && update == null) {
             return List.of();
         }
-        Hold next = own.successor();
-        tellEnd(own, story);
-        for (Hold hold : next == null ? List.of(own) : List.of(own, next)) {
+        Hold next = writersHold.successor();
+        tellEnd(writersHold, story);
+        for (Hold hold : next == null ? List.of(writersHold) : List.of(writersHold, next)) {
             story.state(hold.given());
             since(hold, history)
                     .filter(operation -> operation.ok()
                             && operation.isRead()
                             && operation.command().key().equals(write.command().key()))
                     .findFirst()
-                    .ifPresent(read -> story.add(
-                            new EventClaim.Seen(read.returnedNanos(), read, null, List.of())));
+                    .ifPresent(read -> story.add(EventClaim.Seen.of(read)));
         }
-        tellOtherWrites(write, own, taken, holds, story);
+        tellOtherWrites(write, writersHold, taken, holds, story);
         tellSending(write, late.node(), ended, story);
         new NodeRules(story).tellRuleOf(late);
         story.add(new EventClaim.TakenLate(late.atNanos(), write, late, newer));
@@ -104,7 +104,7 @@ public final class LockStory {
                 .filter(step -> step.atNanos() <= endNanos);
         second.ifPresent(story::add);
         return story.end(
-                own.given().atNanos(),
+                writersHold.given().atNanos(),
                 endNanos,
                 new Conclusion.SharedLock(
                         endNanos,
@@ -132,13 +132,13 @@ public final class LockStory {
     }
 
     private static void tellOtherWrites(
-            Operation write, Hold own, List<Noted> taken, Holds holds, StoryBuilder story) {
+            Operation write, Hold writersHold, List<Noted> taken, Holds holds, StoryBuilder story) {
         List<Claim> others = new ArrayList<>();
         for (Noted noted : taken) {
             Hold other = holds.of(FencedWrites.command(noted));
             if (other != null
-                    && !other.client().equals(own.client())
-                    && noted.atNanos() >= own.given().atNanos()
+                    && !other.client().equals(writersHold.client())
+                    && noted.atNanos() >= writersHold.given().atNanos()
                     && FencedWrites.command(noted).key().equals(write.command().key())) {
                 others.add(new EventClaim.Taken(noted.atNanos(), noted, other.client()));
             }
@@ -160,7 +160,7 @@ public final class LockStory {
                 sentNanos, write, ended != null && ended.atNanos() <= sentNanos ? ended : null));
     }
 
-    /** A service notes a release as that of the holder, whichever client asked for it. */
+    /** Tells how a hold ended. A service notes a release as that of the holder, whichever client asked for it. */
     private static void tellEnd(Hold hold, StoryBuilder story) {
         Noted ended = hold.ended();
         if (ended == null) {
@@ -207,29 +207,25 @@ public final class LockStory {
 
     /** The story of a write that failed; empty unless a node said why it refused it. */
     public static List<Claim> ofRefused(Operation write, StoryBuilder story) {
-        Reason refusal =
-                Reasons.between(story.trace(), write.invokedNanos(), write.returnedNanos()).stream()
-                        .filter(reason -> reason.kind() == Reason.Kind.REFUSES
-                                && reason.party().equals(write.client()))
-                        .reduce((_, later) -> later)
-                        .orElse(null);
+        Reason refusal = story.facts
+                .refusals(write.invokedNanos(), write.returnedNanos())
+                .filter(reason -> reason.party().equals(write.client()))
+                .reduce((_, later) -> later)
+                .orElse(null);
         if (refusal == null) {
             return List.of();
         }
         Holds holds = new Holds();
-        story.trace()
-                .of(Noted.class)
-                .takeWhile(noted -> noted.atNanos() <= refusal.atNanos())
-                .forEach(holds::take);
-        Hold own = holds.of((Command.Write) write.command());
-        if (own == null) {
+        story.facts.upTo(refusal.atNanos()).forEach(holds::take);
+        Hold writersHold = holds.of((Command.Write) write.command());
+        if (writersHold == null) {
             return List.of();
         }
-        story.state(own.given());
-        tellEnd(own, story);
-        Stream.ofNullable(own.successor()).map(Hold::given).forEach(story::state);
-        tellSending(write, refusal.node(), own.ended(), story);
+        story.state(writersHold.given());
+        tellEnd(writersHold, story);
+        Stream.ofNullable(writersHold.successor()).map(Hold::given).forEach(story::state);
+        tellSending(write, refusal.node(), writersHold.ended(), story);
         story.add(new NodeClaim.Refusal(refusal.atNanos(), refusal));
-        return story.end(own.given().atNanos(), refusal.atNanos(), null);
+        return story.end(writersHold.given().atNanos(), refusal.atNanos(), null);
     }
 }

@@ -40,7 +40,7 @@ public final class SessionSteps {
         Set<Long> over = new TreeSet<>();
         run.trace().of(Noted.class).forEach(noted -> {
             switch (noted.fact()) {
-                case Fact.SessionEnds _ -> steps.add(new EventClaim.Stated(noted.atNanos(), noted));
+                case Fact.SessionEnds _ -> steps.add(EventClaim.Stated.of(noted));
                 case Fact.Lease lease
                 when lease.change() == Fact.Lease.Change.GIVEN -> {
                     boolean expired = over.contains(lease.token());
@@ -55,7 +55,7 @@ public final class SessionSteps {
                     // A server that starts again executes its log again, so a lease may end twice.
                     if (over.add(lease.token())) {
                         holders.remove(lease.lock(), lease.client());
-                        steps.add(new EventClaim.Stated(noted.atNanos(), noted));
+                        steps.add(EventClaim.Stated.of(noted));
                     }
                 }
                 default -> {}

@@ -26,14 +26,11 @@ public final class WatchStory {
 
     private WatchStory() {}
 
-    /** Empty unless the read used a copy of a watched value, and missed an acknowledged write. */
+    /** The story of an old copy; empty unless the read used a copy of a watched value, and missed an acknowledged write. */
     public static List<Claim> ofCopy(Operation read, StoryBuilder story) {
 
-        List<Operation> writes = story.part.history().operations().stream()
-                .filter(operation -> operation.ok()
-                        && !operation.isRead()
-                        && operation.precedes(read)
-                        && operation.command().key().equals(read.command().key()))
+        List<Operation> writes = story.acknowledgedChanges(read.command().key())
+                .filter(write -> write.precedes(read))
                 .toList();
         Optional<Operation> missed = writes.stream()
                 .filter(write -> read.version().precedes(write.version()))
@@ -46,8 +43,7 @@ public final class WatchStory {
         }
         Operation write = missed.orElseThrow();
         StoryBuilder.last(writes.subList(0, writes.indexOf(write) + 1), 2)
-                .forEach(operation -> story.add(
-                        new EventClaim.Acknowledged(operation.returnedNanos(), operation)));
+                .forEach(operation -> story.add(EventClaim.Acknowledged.of(operation)));
         contacts.forEach(story::add);
         story.add(new CoordinationClaim.OldCopy(
                 read.returnedNanos(), read, write, why(read, contacts.getLast())));
@@ -71,19 +67,19 @@ public final class WatchStory {
                     && noted.node().equals(read.client())
                     && noted.fact() instanceof Fact.Informed informed
                     && informed.path().equals(read.command().key())) {
-                contacts.add(
-                        informed.isNews()
-                                ? new EventClaim.Woken(
-                                        noted.atNanos(),
-                                        new Wakings.Waking(
-                                                noted.atNanos(),
-                                                informed.path(),
-                                                informed.children(),
-                                                List.of(noted.node())))
-                                : new CoordinationClaim.Fetched(noted.atNanos(), noted, watch));
+                contacts.add(contact(noted, informed, watch));
             }
         }
         return contacts;
+    }
+
+    private static Claim contact(Noted noted, Fact.Informed informed, boolean watch) {
+        if (!informed.isNews()) {
+            return new CoordinationClaim.Fetched(noted.atNanos(), noted, watch);
+        }
+        Wakings.Waking waking = new Wakings.Waking(
+                noted.atNanos(), informed.path(), informed.children(), List.of(noted.node()));
+        return new EventClaim.Woken(noted.atNanos(), waking);
     }
 
     private static CoordinationClaim.OldCopy.Why why(Operation read, Claim lastContact) {
@@ -106,11 +102,8 @@ public final class WatchStory {
         Wakings.Waking most = Collections.max(
                 all, Comparator.comparingInt(waking -> waking.clients().size()));
         List<Claim> steps = SessionSteps.of(story.part);
-        StoryBuilder.last(
-                        steps.subList(
-                                0, steps.indexOf(new EventClaim.Woken(most.atNanos(), most)) + 1),
-                        STEPS_AT_MOST)
-                .forEach(story::add);
+        int woken = steps.indexOf(new EventClaim.Woken(most.atNanos(), most));
+        StoryBuilder.last(steps.subList(0, woken + 1), STEPS_AT_MOST).forEach(story::add);
         story.add(new CoordinationClaim.Herd(
                 most.atNanos(),
                 all.stream().mapToLong(waking -> waking.clients().size()).sum(),

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -39,8 +40,8 @@ record ChangeMessages(
     private static final int ENDS_AT_MOST = 2;
 
     /**
-     * Tells where the messages ended that would have brought it to nodes which lacked it. Those are the messages that name its
-     * version, and those of a handler that got it.
+     * Tells where the messages ended that would have brought the change to nodes which lacked it. These are the messages that name its
+     * version, and those of a handler that got the change.
      */
     void tell(List<NodeId> lacking, long sinceNanos, long neededNanos) {
         MessageEnds carriers = new MessageEnds(story, neededNanos);
@@ -48,7 +49,7 @@ record ChangeMessages(
         Reasons refusals = new Reasons();
         Set<NodeId> addressed = new TreeSet<>();
         boolean hasLog = !(copies.presence() instanceof VersionPresence);
-        boolean outnumbered = story.told().has(ReplicationClaim.Outnumbered.class);
+        boolean outnumbered = story.steps().has(ReplicationClaim.Outnumbered.class);
         // Where a sender names an entry again, each later message could have made up for its loss.
         Set<List<Object>> sendingLog = new LinkedHashSet<>();
         Set<Integer> gaining = copies.gains.values().stream()
@@ -58,8 +59,9 @@ record ChangeMessages(
                 .collect(Collectors.toCollection(TreeSet::new));
 
         Map<Integer, Reason> reasons = new TreeMap<>();
-        Reasons.between(story.trace(), sinceNanos, neededNanos).stream()
-                .filter(reason -> reason.kind() == Reason.Kind.REFUSES && !decided)
+        story.facts
+                .refusals(sinceNanos, neededNanos)
+                .filter(_ -> !decided)
                 .forEach(reason -> reasons.put(reason.cause(), reason));
         for (TraceEvent event : story.trace().events()) {
             if (carriers.isOver(event)) {
@@ -99,16 +101,16 @@ record ChangeMessages(
         }
         List<Path> ends = Stream.<Path>concat(
                         carriers.ends().stream()
-                                .filter(some -> !Collections.disjoint(some.to(), lacking)),
+                                .filter(messages -> !Collections.disjoint(messages.to(), lacking)),
                         refusals.refusals().stream())
                 .limit(ENDS_AT_MOST)
                 .toList();
-        boolean byFault =
-                ends.stream().anyMatch(end -> end instanceof Path.Messages some && some.byFault());
+        boolean byFault = ends.stream()
+                .anyMatch(end -> end instanceof Path.Messages messages && messages.byFault());
         ends.stream()
                 .filter(end -> !(byFault
-                        && end instanceof Path.Messages some
-                        && some.end() == Path.End.IGNORED))
+                        && end instanceof Path.Messages messages
+                        && messages.end() == Path.End.IGNORED))
                 .forEach(story::add);
     }
 
@@ -130,9 +132,8 @@ record ChangeMessages(
     /** Whether the change went to the same node in another message of the same step. */
     private boolean isBesideCarrier(Sent sent) {
         return !names(sent)
-                && story.trace()
-                        .of(Sent.class)
-                        .takeWhile(earlier -> earlier.atNanos() <= sent.atNanos())
+                && story.facts
+                        .upTo(Sent.class, sent.atNanos())
                         .anyMatch(earlier -> earlier.cause() == sent.cause()
                                 && earlier.to().equals(sent.to())
                                 && names(earlier));
@@ -140,21 +141,11 @@ record ChangeMessages(
 
     /** Tells of the fault that kept the news of a commit from a node which had the entry. */
     static void tellNewsOfCommit(Noted commit, NodeId node, long neededNanos, StoryBuilder story) {
-        MessageEnds news = new MessageEnds(story, neededNanos);
-        for (TraceEvent event : story.trace().events()) {
-            if (news.isOver(event)) {
-                break;
-            }
-            news.take(event);
-            if (event instanceof Sent sent
-                    && sent.from().equals(commit.node())
-                    && sent.to().equals(node)
-                    && sent.atNanos() >= commit.atNanos()
-                    && sent.atNanos() <= neededNanos) {
-                news.follow(sent);
-            }
-        }
-        news.ends().stream().filter(Path.Messages::byFault).limit(1).forEach(story::add);
+        Predicate<Sent> news = sent -> sent.from().equals(commit.node())
+                && sent.to().equals(node)
+                && sent.atNanos() >= commit.atNanos()
+                && sent.atNanos() <= neededNanos;
+        new MessageEnds(story, neededNanos).tellEndsByFaults(news, 1);
     }
 
     private boolean isNode(NodeId party) {
@@ -165,7 +156,7 @@ record ChangeMessages(
         return DescriptionSearch.saysVersion(sent.message(), change.version());
     }
 
-    /** A later version of the object would have served as well. */
+    /** Whether a message names a later version of the object, which would have served as well. */
     private boolean namesLater(Sent sent) {
         return copies.presence() instanceof VersionPresence versions
                 && DescriptionSearch.saysKey(sent.message(), versions.key())

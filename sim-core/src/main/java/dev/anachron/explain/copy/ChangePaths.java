@@ -44,7 +44,7 @@ final class ChangePaths {
     /** Whether a write can be the one that won against the change. */
     private final Predicate<Operation> survived;
 
-    /** Up to the last moment. */
+    /** The copies of the change up to {@code untilNanos}. */
     final Copies copies;
 
     /** Whether the story already says how the change was lost. */
@@ -62,7 +62,7 @@ final class ChangePaths {
         this.copies = new Copies(change, story.part, untilNanos);
     }
 
-    /** When the first node had it; this other moment if none did. */
+    /** When the first node had the change; {@code otherwiseNanos} if none did. */
     long madeNanos(long otherwiseNanos) {
         return copies.gains.values().stream()
                 .mapToLong(Noted::atNanos)
@@ -70,7 +70,7 @@ final class ChangePaths {
                 .orElse(otherwiseNanos);
     }
 
-    /** Tells who led when it was made, who made it, and when its client was told. */
+    /** Tells who led when the change was made, who made it, and when its client was told. */
     void tellMade() {
         Noted made = copies.presence().made();
         List<Noted> leaders = story.timeline().leaderships().stream()
@@ -90,80 +90,76 @@ final class ChangePaths {
         if (made != null) {
             story.add(new ReplicationClaim.Made(made.atNanos(), change, made));
         }
-        Operation told = change.operation();
-        if (told != null && told.returnedNanos() <= untilNanos) {
-            story.add(new EventClaim.Acknowledged(told.returnedNanos(), told));
+        Operation operation = change.operation();
+        if (operation != null && operation.returnedNanos() <= untilNanos) {
+            story.add(EventClaim.Acknowledged.of(operation));
         }
     }
 
-    /** Tells by which rule its node acknowledged it, unless it lost against another write. */
+    /** Tells by which rule a node acknowledged the change, unless the change lost against another write. */
     void tellRuleOfWriter() {
-        Operation told = change.operation();
-        if (told != null && told.returnedNanos() <= untilNanos) {
+        Operation operation = change.operation();
+        if (operation != null && operation.returnedNanos() <= untilNanos) {
             NodeRules rules = new NodeRules(story);
-            rules.tellLoweredGuarantee(told);
+            rules.tellLoweredGuarantee(operation);
             if ((!explained
                             || copies.losses.values().stream()
                                     .anyMatch(ReplicationClaim.Gone.class::isInstance))
-                    && !isForgottenDespiteCopies(told)) {
-                rules.of(told).ifPresent(rules::tell);
+                    && !isForgottenDespiteCopies(operation)) {
+                rules.servingRule(operation).ifPresent(rules::tell);
             }
         }
     }
 
-    /** Then its writer's crash lost it, and a wait for other nodes would not have helped. */
-    private boolean isForgottenDespiteCopies(Operation told) {
+    /** Whether the writer lost the change in a crash although another node had a copy. Then a wait for other nodes would not have helped. */
+    private boolean isForgottenDespiteCopies(Operation operation) {
         return story.trace().aftermath().crashesLoseWrites()
                 && copies.losses.keySet().stream()
                         .anyMatch(loss -> loss instanceof ProcessChanged restart
-                                && restart.node().equals(told.servedBy()))
+                                && restart.node().equals(operation.servedBy()))
                 && copies.gains.keySet().stream()
-                        .anyMatch(node -> !node.equals(told.servedBy()) && copies.got(node));
+                        .anyMatch(node -> !node.equals(operation.servedBy()) && copies.got(node));
     }
 
     boolean isExplained() {
         return explained;
     }
 
-    /** Tells which nodes had it at a moment; returns those that did not. */
+    /** Tells which nodes had the change at a moment; returns those that did not. */
     List<NodeId> tellHolders(long atNanos) {
-        Copies then = new Copies(
+        Copies copiesThen = new Copies(
                 change, story.part, Math.min(atNanos, story.trace().events().endNanos()));
-        List<NodeId> with = then.holders();
-        List<ReplicaState> others = then.states.values().stream()
-                .filter(state -> !with.contains(state.node()))
+        List<NodeId> with = copiesThen.holders();
+        List<NodeId> lacking = story.part.shard().nodes().stream()
+                .filter(node -> !with.contains(node))
                 .toList();
-        if (then.presence() instanceof VersionPresence versions) {
-            tellVersions(then, versions, atNanos);
-            return story.part.shard().nodes().stream()
-                    .filter(node -> !with.contains(node))
-                    .toList();
+        if (copiesThen.presence() instanceof VersionPresence versions) {
+            tellVersions(copiesThen, versions, atNanos);
+            return lacking;
         }
-        List<NodeId> without = others.stream()
-                .filter(state -> !state.lastEntry().equals(Version.NONE))
+        // An empty log is that of a watcher, unless this is the first entry.
+        List<NodeId> without = copiesThen.states.values().stream()
+                .filter(state ->
+                        !with.contains(state.node()) && !state.lastEntry().equals(Version.NONE))
                 .map(ReplicaState::node)
                 .toList();
         if (!with.isEmpty()) {
             story.add(new ReplicationClaim.Holders(atNanos, change, with, without));
         }
-        // An empty log is that of a watcher, unless this is the first entry.
-        return without.isEmpty()
-                ? story.part.shard().nodes().stream()
-                        .filter(node -> !with.contains(node))
-                        .toList()
-                : without;
+        return without.isEmpty() ? lacking : without;
     }
 
-    private void tellVersions(Copies then, VersionPresence versions, long atNanos) {
+    private void tellVersions(Copies copiesThen, VersionPresence versions, long atNanos) {
         Noted made = versions.made();
         QuorumSets quorums = new QuorumSets(story, change);
-        if (new VersionConflicts(story, change).tellKept(then, versions, atNanos)) {
+        if (new VersionConflicts(story, change).tellKept(copiesThen, versions, atNanos)) {
             explained = true;
         } else if (made != null && !(untilNanos == SimTime.NEVER && tellEarlierWinner())) {
             if (!quorums.tellConfirmed(made, atNanos)
-                    && then.keepers().equals(then.holders())
-                    && !(explained && then.holders().isEmpty())) {
-                story.add(new ReplicationClaim.Holders(atNanos, change, then.holders(), List.of()));
+                    && copiesThen.keepers().equals(copiesThen.holders())
+                    && !(explained && copiesThen.holders().isEmpty())) {
+                story.add(new ReplicationClaim.Holders(
+                        atNanos, change, copiesThen.holders(), List.of()));
             }
             if (copies.gains.isEmpty()) {
                 quorums.tellDiscardedHints(made, untilNanos);
@@ -173,30 +169,30 @@ final class ChangePaths {
 
     /** Tells of an earlier write with a greater number, unless the loss is explained; returns whether it did. */
     boolean tellEarlierWinner() {
-        boolean told =
+        boolean found =
                 !explained && new VersionConflicts(story, change).tellEarlierWinner(survived);
-        explained |= told;
-        return told;
+        explained |= found;
+        return found;
     }
 
-    /** Without facts, only a change that its own node or the whole store lacks is known to have been dropped. */
-    private boolean tellUnnoted(Operation told, Predicate<NodeId> concerned) {
+    /** Tells how nodes that note no versions lost the change; returns whether it did. Only a change that its own node or the whole store lacks is known to have been dropped. */
+    private boolean tellUnnoted(Operation operation, Predicate<NodeId> concerned) {
         UnnotedLosses losses = new UnnotedLosses(story);
-        NodeId server = told.servedBy();
+        NodeId server = operation.servedBy();
         if (server == null || !losses.applies()) {
             return false;
         }
-        boolean dropped = concerned.test(server) || Losses.writes(story.part).contains(told);
-        return (dropped && losses.tellUnsaved(told, untilNanos))
+        boolean dropped = concerned.test(server) || Losses.writes(story.part).contains(operation);
+        return (dropped && losses.tellUnsaved(operation, untilNanos))
                 || losses.tellMerge(
-                        told.command().key(),
-                        told.invokedNanos(),
+                        operation.command().key(),
+                        operation.invokedNanos(),
                         untilNanos,
                         reason -> concerned.test(reason.node()))
-                || (dropped && (tellEarlierWinner() || losses.tellForgottenBefore(told)));
+                || (dropped && (tellEarlierWinner() || losses.tellForgottenBefore(operation)));
     }
 
-    /** Tells how some nodes lost it; returns whether any did. */
+    /** Tells how some nodes lost the change; returns whether any did. */
     boolean tellLosses(Predicate<NodeId> concerned) {
         Map<List<Object>, ReplicationClaim> together = new LinkedHashMap<>();
         copies.losses.forEach((event, loss) -> {
@@ -206,31 +202,29 @@ final class ChangePaths {
                 story.goBackFrom(event);
             }
         });
-        together.values().forEach(story::add);
+        Claims losses = new Claims(List.copyOf(together.values()));
+        losses.list().forEach(story::add);
         if (copies.presence() instanceof VersionPresence) {
-            new Claims(List.copyOf(together.values()))
-                    .all(ReplicationClaim.Gone.class)
-                    .forEach(gone -> {
-                        PowerLosses.tell(gone, copies, story);
-                        if (gone.event() instanceof Noted dropped
-                                && change.command() instanceof Command.Delete) {
-                            new NodeRules(story).tellRuleOf(dropped, dropped.node());
-                        }
-                    });
+            losses.all(ReplicationClaim.Gone.class).forEach(gone -> {
+                PowerLosses.tell(gone, copies, story);
+                if (gone.event() instanceof Noted dropped
+                        && change.command() instanceof Command.Delete) {
+                    new NodeRules(story).tellRuleOf(dropped, dropped.node());
+                }
+            });
         }
-        together.values().stream()
-                .filter(ReplicationClaim.Replaced.class::isInstance)
-                .findFirst()
-                .ifPresent(loss -> new VersionConflicts(story, change)
-                        .tellStamps((ReplicationClaim.Replaced) loss));
-        Operation told = change.operation();
+        losses.first(ReplicationClaim.Replaced.class)
+                .ifPresent(new VersionConflicts(story, change)::tellStamps);
+        Operation operation = change.operation();
         boolean any = !together.isEmpty()
-                || (told != null && copies.gains.isEmpty() && tellUnnoted(told, concerned));
+                || (operation != null
+                        && copies.gains.isEmpty()
+                        && tellUnnoted(operation, concerned));
         explained |= any;
         return any;
     }
 
-    /** Losses of one kind within a millisecond are told together. */
+    /** The key by which losses are grouped: losses of one kind within a millisecond are told together. */
     private static List<Object> kind(ReplicationClaim loss) {
         Object how = loss instanceof ReplicationClaim.Replaced replaced
                 ? List.of(replaced.held(), replaced.by())
@@ -258,7 +252,7 @@ final class ChangePaths {
                 replaced.by());
     }
 
-    /** Tells of the first leader without it, and of the nodes that had it and voted for that leader. */
+    /** Tells of the first leader without the change, and of the nodes that had it and voted for that leader. */
     void tellUsurper() {
         Noted election = copies.election;
         ReplicationClaim.ElectedWithout without = copies.usurper;
@@ -308,20 +302,13 @@ final class ChangePaths {
         });
     }
 
-    /** Tells where the messages ended that would have brought it to nodes which lacked it. */
-    void tellMessages(List<NodeId> lacking, long neededNanos) {
-        tellHints(lacking, neededNanos);
-        tellMessages(lacking, neededNanos, false);
-    }
-
-    /** Tells of the first hints that were kept for nodes which lacked it. */
+    /** Tells of the first hints that were kept for nodes which lacked the change. */
     void tellHints(List<NodeId> lacking, long neededNanos) {
         for (Fact.Stored.Holding holding :
                 List.of(Fact.Stored.Holding.HINTED, Fact.Stored.Holding.DISCARDED)) {
-            story.trace()
-                    .of(Noted.class)
-                    .filter(noted -> noted.atNanos() <= neededNanos
-                            && noted.fact() instanceof Fact.Stored stored
+            story.facts
+                    .upTo(neededNanos)
+                    .filter(noted -> noted.fact() instanceof Fact.Stored stored
                             && stored.holding() == holding
                             && stored.version().equals(change.version()))
                     .limit(1)
@@ -330,14 +317,14 @@ final class ChangePaths {
         }
     }
 
-    /** Tells only of the messages, and if wanted also of those that arrived and changed nothing. */
+    /** Tells where the messages ended that would have brought the change to nodes which lacked it; with {@code ignoredToo} also those that arrived and changed nothing. */
     void tellMessages(List<NodeId> lacking, long neededNanos, boolean ignoredToo) {
-        Operation told = change.operation();
+        Operation operation = change.operation();
         // A coordinator without a copy sends it before any replica has it.
         Noted made = copies.presence().made();
         long sinceNanos = Math.min(
                 made == null ? SimTime.NEVER : made.atNanos(),
-                madeNanos(told == null || explained ? neededNanos : told.invokedNanos()));
+                madeNanos(operation == null || explained ? neededNanos : operation.invokedNanos()));
         new ChangeMessages(
                         story,
                         change,

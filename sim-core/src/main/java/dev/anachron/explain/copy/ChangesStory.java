@@ -71,7 +71,8 @@ public final class ChangesStory {
         story.add(new ReplicationClaim.Lacked(made.atNanos(), lacked, made.node()));
         ChangePaths paths = new ChangePaths(story, lacked, made.atNanos());
         paths.tellLosses(made.node()::equals);
-        paths.tellMessages(List.of(made.node()), made.atNanos());
+        paths.tellHints(List.of(made.node()), made.atNanos());
+        paths.tellMessages(List.of(made.node()), made.atNanos(), /* ignoredToo= */ false);
     }
 
     /** Whether the trace shows that a node of a leaderless store made a change while it lacked another, which existed already. */

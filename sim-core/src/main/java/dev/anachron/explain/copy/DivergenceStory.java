@@ -26,10 +26,7 @@ public final class DivergenceStory {
         if (firstRead.servedBy() == null || secondRead.servedBy() == null) {
             return List.of();
         }
-        long changedNanos = story.part.history().operations().stream()
-                .filter(change -> change.ok()
-                        && !change.isRead()
-                        && change.command().key().equals(firstRead.command().key()))
+        long changedNanos = story.acknowledgedChanges(firstRead.command().key())
                 .mapToLong(Operation::returnedNanos)
                 .max()
                 .orElse(0);
@@ -39,16 +36,22 @@ public final class DivergenceStory {
                 /* operation= */ secondRead,
                 /* other= */ firstRead,
                 Math.min(firstRead.invokedNanos(), secondRead.invokedNanos()) - changedNanos);
-        Optional<ReplicationClaim.KeptLast> here =
+        Optional<ReplicationClaim.KeptLast> atFirst =
                 keptLast(firstRead, secondRead.version(), story.trace());
-        Optional<ReplicationClaim.KeptLast> there =
+        Optional<ReplicationClaim.KeptLast> atSecond =
                 keptLast(secondRead, firstRead.version(), story.trace());
-        if (here.isPresent() && there.isPresent()) {
-            VersionConflicts.tell(here.get().first(), here.get().last(), story);
-            Stream.of(here.get(), there.get(), seen(firstRead), seen(secondRead))
+        if (atFirst.isPresent() && atSecond.isPresent()) {
+            VersionConflicts.tell(atFirst.get().first(), atFirst.get().last(), story);
+            Stream.of(
+                            atFirst.get(),
+                            atSecond.get(),
+                            EventClaim.Seen.of(firstRead),
+                            EventClaim.Seen.of(secondRead))
                     .forEach(story::add);
             return story.end(
-                    Math.min(here.get().first().atNanos(), here.get().last().atNanos()),
+                    Math.min(
+                            atFirst.get().first().atNanos(),
+                            atFirst.get().last().atNanos()),
                     endNanos,
                     diverged);
         }
@@ -64,16 +67,13 @@ public final class DivergenceStory {
                         endNanos,
                         reason -> reason.node().equals(firstRead.servedBy())
                                 || reason.node().equals(secondRead.servedBy()))) {
-            Stream.of(seen(firstRead), seen(secondRead)).forEach(story::add);
+            Stream.of(EventClaim.Seen.of(firstRead), EventClaim.Seen.of(secondRead))
+                    .forEach(story::add);
             return story.end(changedNanos, endNanos, diverged);
         }
-        story.add(seen(wrong.equals(firstRead) ? secondRead : firstRead));
+        story.add(EventClaim.Seen.of(wrong.equals(firstRead) ? secondRead : firstRead));
         return ReadStory.of(
                 WrongAnswers.of(wrong, List.of(wrong), story.part), usual -> diverged, story);
-    }
-
-    private static Claim seen(Operation read) {
-        return new EventClaim.Seen(read.returnedNanos(), read, null, List.of());
     }
 
     /** How the node of a read took the version that it returned, if it had held the rival one before. */

@@ -18,11 +18,8 @@ public final class EmptyReadStory {
     /** Tells of the first of these reads. */
     public static List<Claim> of(List<Operation> empty, StoryBuilder story) {
         Operation read = empty.getFirst();
-        List<Operation> changes = story.part.history().operations().stream()
-                .filter(operation -> operation.ok()
-                        && !operation.isRead()
-                        && operation.command().key().equals(read.command().key())
-                        && operation.invokedNanos() < read.returnedNanos())
+        List<Operation> changes = story.acknowledgedChanges(read.command().key())
+                .filter(operation -> operation.invokedNanos() < read.returnedNanos())
                 .sorted(Comparator.comparing(Operation::version))
                 .toList();
         Operation deletion = changes.getLast();
@@ -38,8 +35,8 @@ public final class EmptyReadStory {
         story.add(
                 last.invokedNanos() < writes.getFirst().invokedNanos()
                         ? new EventClaim.Belated(last.returnedNanos(), last, writes.getFirst())
-                        : new EventClaim.Acknowledged(last.returnedNanos(), last));
-        story.add(new EventClaim.Acknowledged(deletion.returnedNanos(), deletion));
+                        : EventClaim.Acknowledged.of(last));
+        story.add(EventClaim.Acknowledged.of(deletion));
         return story.end(
                 last.invokedNanos(),
                 read.returnedNanos(),

@@ -7,6 +7,7 @@ import dev.anachron.explain.Claim;
 import dev.anachron.explain.EventClaim;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Request;
+import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent.Sent;
 
 import java.util.List;
@@ -16,35 +17,37 @@ import java.util.Optional;
 public final class ForeignMarkers {
     private ForeignMarkers() {}
 
-    /** A client that keeps one marker for all shards demands a place in the log of another shard. */
+    /** The claim that a read demanded a place in the log of another shard, because its client keeps one marker for all shards; empty if it did not. */
     public static Optional<Claim> of(Operation read, Dossier run) {
         Shards shards = run.trace().shards();
-        Version demanded = !shards.divided()
-                ? Version.NONE
-                : run.trace()
-                        .of(Sent.class)
-                        .filter(sent -> sent.atNanos() >= read.invokedNanos()
-                                && sent.from().equals(read.client()))
-                        .findFirst()
-                        .map(sent -> sent.message() instanceof Request request
-                                ? request.atLeast()
-                                : Version.NONE)
-                        .orElse(Version.NONE);
+        Version demanded = shards.divided() ? demandedPlace(read, run.trace()) : Version.NONE;
+        if (demanded.equals(Version.NONE)) {
+            return Optional.empty();
+        }
         List<Operation> sources = run.history().operations().stream()
-                .filter(operation -> operation.ok()
-                        && operation.client().owner().equals(read.client().owner())
-                        && operation.precedes(read))
-                .filter(operation -> !demanded.equals(Version.NONE)
-                        && demanded.equals(
-                                operation.isRead() ? operation.position() : operation.version()))
+                .filter(earlier ->
+                        earlier.ok() && earlier.sameClient(read) && earlier.precedes(read))
+                .filter(earlier ->
+                        demanded.equals(earlier.isRead() ? earlier.position() : earlier.version()))
                 .toList();
-        return sources.stream()
-                        .anyMatch(source -> shards.of(source.command().key())
-                                .equals(shards.of(read.command().key())))
-                ? Optional.empty()
-                : sources.stream()
-                        .reduce((_, later) -> later)
-                        .map(source -> new EventClaim.ForeignMarker(
-                                read.invokedNanos(), read, demanded, source, shards));
+        Shards.Shard home = shards.of(read.command().key());
+        if (sources.isEmpty()
+                || sources.stream()
+                        .anyMatch(source -> shards.of(source.command().key()).equals(home))) {
+            return Optional.empty();
+        }
+        return Optional.of(new EventClaim.ForeignMarker(
+                read.invokedNanos(), read, demanded, sources.getLast(), shards));
+    }
+
+    private static Version demandedPlace(Operation read, Trace trace) {
+        return trace.of(Sent.class)
+                .filter(sent ->
+                        sent.atNanos() >= read.invokedNanos() && sent.from().equals(read.client()))
+                .findFirst()
+                .map(sent -> sent.message() instanceof Request request
+                        ? request.atLeast()
+                        : Version.NONE)
+                .orElse(Version.NONE);
     }
 }

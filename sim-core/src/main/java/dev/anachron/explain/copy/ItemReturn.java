@@ -8,7 +8,6 @@ import dev.anachron.base.Version;
 import dev.anachron.explain.ReplicationClaim.Merged;
 import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.explain.evidence.Exchange;
-import dev.anachron.explain.evidence.Reasons;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.Reason;
@@ -39,7 +38,7 @@ final class ItemReturn {
         this.untilNanos = untilNanos;
     }
 
-    /** Empty if the trace does not show which copy it was. */
+    /** The merge that gave the item back; empty if the trace does not show it. */
     Optional<Merged> find() {
         List<Noted> stores = new ArrayList<>();
         boolean withValues = false;
@@ -111,9 +110,8 @@ final class ItemReturn {
      */
     private Optional<Merged> byMessages() {
         long removedNanos = Exchange.of(removal, story.trace()).answeredNanos();
-        long shownNanos = story.trace()
-                .of(Sent.class)
-                .takeWhile(sent -> sent.atNanos() <= untilNanos)
+        long shownNanos = story.facts
+                .upTo(Sent.class, untilNanos)
                 .filter(sent -> sent.atNanos() > removedNanos
                         && sent.from().equals(node)
                         && DescriptionSearch.holdsItem(sent.message(), remove.item()))
@@ -130,15 +128,13 @@ final class ItemReturn {
                 .map(first -> new Merged(first.atNanos(), first, remove, false));
     }
 
-    /** A node may acknowledge the removal of an item that it has not heard of. */
+    /** Whether the node had the item before it removed it. A node may acknowledge the removal of an item that it has not heard of. */
     private boolean hadItem(long removedNanos) {
         return copies().findFirst()
                         .filter(copy -> copy.atNanos() < removedNanos)
                         .isPresent()
-                || story.part.history().operations().stream()
-                        .anyMatch(operation -> operation.ok()
-                                && operation.command() instanceof Command.Insert insert
-                                && insert.key().equals(remove.key())
+                || story.acknowledgedChanges(remove.key())
+                        .anyMatch(operation -> operation.command() instanceof Command.Insert insert
                                 && insert.item().equals(remove.item())
                                 && operation.precedes(removal)
                                 && node != null
@@ -147,9 +143,9 @@ final class ItemReturn {
 
     /** What the node said that its merge of this copy had dropped. */
     Optional<Reason> wrongMerge(Delivered copy) {
-        return Reasons.between(story.trace(), copy.atNanos(), untilNanos).stream()
-                .filter(reason ->
-                        reason.cause() == copy.number() && reason.kind() == Reason.Kind.REFUSES)
+        return story.facts
+                .refusals(copy.atNanos(), untilNanos)
+                .filter(reason -> reason.cause() == copy.number())
                 .findFirst();
     }
 
@@ -163,9 +159,8 @@ final class ItemReturn {
 
     private Stream<Delivered> fromOtherNodes() {
         List<NodeId> nodes = story.part.shard().nodes();
-        return story.trace()
-                .of(Delivered.class)
-                .takeWhile(got -> got.atNanos() <= untilNanos)
+        return story.facts
+                .upTo(Delivered.class, untilNanos)
                 .filter(got -> got.to().equals(node)
                         && !got.from().equals(node)
                         && nodes.contains(got.from()));

@@ -1,5 +1,6 @@
 package dev.anachron.explain.copy;
 
+import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Change;
 import dev.anachron.explain.Claim;
@@ -24,7 +25,7 @@ public final class LateWriteStory {
 
     public static List<Claim> of(
             Operation write, Operation missed, Operation found, StoryBuilder story) {
-        story.add(new EventClaim.Asked(write.invokedNanos(), write, null));
+        story.add(EventClaim.Asked.of(write));
         story.add(new ReplicationClaim.GaveUp(write.returnedNanos(), write));
         Change change = new Change(found.version(), write.command(), null);
         ChangePaths paths = new ChangePaths(story, change, found.returnedNanos());
@@ -40,7 +41,9 @@ public final class LateWriteStory {
         } else if (made != null) {
             paths.tellMade();
             if (paths.madeNanos(SimTime.NEVER) <= missed.invokedNanos()) {
-                paths.tellMessages(paths.tellHolders(missed.invokedNanos()), missed.invokedNanos());
+                List<NodeId> lacking = paths.tellHolders(missed.invokedNanos());
+                paths.tellHints(lacking, missed.invokedNanos());
+                paths.tellMessages(lacking, missed.invokedNanos(), /* ignoredToo= */ false);
                 Stream.of(missed, found)
                         .forEach(read -> new QuorumSets(story, change)
                                 .tellHeard(read, Exchange.of(read, story.trace())));
@@ -49,9 +52,8 @@ public final class LateWriteStory {
         paths.copies.gains.values().stream()
                 .min(Comparator.comparingLong(Noted::atNanos))
                 .ifPresent(story::goBackFrom);
-        Stream.of(missed, found)
-                .forEach(read -> story.add(
-                        new EventClaim.Seen(read.returnedNanos(), read, null, List.of())));
+        story.add(EventClaim.Seen.of(missed));
+        story.add(EventClaim.Seen.of(found));
         return story.end(
                 write.invokedNanos(),
                 found.returnedNanos(),

@@ -24,31 +24,31 @@ public final class LossStory {
 
     public static List<Claim> of(Change change, StoryBuilder story) {
         ChangePaths paths = new ChangePaths(story, change, SimTime.NEVER);
-        Operation told = change.operation();
+        Operation write = change.operation();
         UnnotedLosses unnoted = new UnnotedLosses(story);
         // A sum does not show which addition it lacks, so the story is about the first merge that
         // lost one.
-        boolean merged = told != null
-                && told.command() instanceof Command.Add
+        boolean merged = write != null
+                && write.command() instanceof Command.Add
                 && unnoted.applies()
-                && unnoted.tellMergedAdditions(told.command().key(), SimTime.NEVER);
+                && unnoted.tellMergedAdditions(write.command().key(), SimTime.NEVER);
         if (!merged) {
             follow(change, paths, story);
         }
         FinalState state = story.trace().aftermath().finalState();
-        Value remaining = state == null || told == null
+        Value remaining = state == null || write == null
                 ? null
-                : state.values(told.command().key()).getFirst();
-        long toldNanos = story.latestNanos(told == null ? 0 : told.returnedNanos());
+                : state.values(write.command().key()).getFirst();
+        long lastStepNanos = story.latestNanos(write == null ? 0 : write.returnedNanos());
         // If no event shows the loss, the story goes on to the next fault.
         long atNanos = story.timeline().faults().stream()
                 .mapToLong(Span::fromNanos)
-                .filter(nanos -> nanos > toldNanos
+                .filter(nanos -> nanos > lastStepNanos
                         && !merged
                         && !paths.isExplained()
                         && paths.copies.election == null)
                 .findFirst()
-                .orElse(toldNanos);
+                .orElse(lastStepNanos);
         List<NodeId> left = remaining == null ? paths.copies.keepers() : List.of();
 
         return story.end(
@@ -57,25 +57,28 @@ public final class LossStory {
 
     private static void follow(Change change, ChangePaths paths, StoryBuilder story) {
         Copies copies = paths.copies;
-        Operation told = change.operation();
+        Operation write = change.operation();
         Noted made = copies.presence().made();
         Noted election = copies.election;
         paths.tellMade();
         boolean lost = paths.tellLosses(node -> true);
         paths.tellUsurper();
-        if (told != null) {
-            List<NodeId> lacking = paths.tellHolders(told.returnedNanos());
-            paths.tellOlder(told.returnedNanos(), (node, version) -> true);
-            long lostNanos =
-                    election != null ? election.atNanos() : story.latestNanos(told.returnedNanos());
+        if (write != null) {
+            List<NodeId> lacking = paths.tellHolders(write.returnedNanos());
+            paths.tellOlder(write.returnedNanos(), (node, version) -> true);
+            long lostNanos = election != null
+                    ? election.atNanos()
+                    : story.latestNanos(write.returnedNanos());
             // No message could have saved a write that lost to an earlier one.
-            if (story.told()
+            if (story.steps()
                     .all(ReplicationClaim.Outnumbered.class)
                     .noneMatch(outnumbered -> outnumbered.winner().atNanos()
                             <= outnumbered.loser().atNanos())) {
-                paths.tellMessages(
-                        lacking.stream().filter(node -> !copies.got(node)).toList(),
-                        Math.max(lostNanos, told.returnedNanos()));
+                List<NodeId> unreached =
+                        lacking.stream().filter(node -> !copies.got(node)).toList();
+                long neededNanos = Math.max(lostNanos, write.returnedNanos());
+                paths.tellHints(unreached, neededNanos);
+                paths.tellMessages(unreached, neededNanos, /* ignoredToo= */ false);
             }
             paths.tellRuleOfWriter();
         }

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /** Tells by which rules and clocks nodes acted. */
 public record NodeRules(StoryBuilder story) {
     /** The rule by which the node of an operation served it. */
-    Optional<Reason> of(Operation operation) {
+    Optional<Reason> servingRule(Operation operation) {
         return last(
                 operation.returnedNanos(),
                 rule -> rule.atNanos() >= operation.invokedNanos()
@@ -69,23 +69,23 @@ public record NodeRules(StoryBuilder story) {
                 .reduce((_, later) -> later);
     }
 
-    /** A node that stops waiting for others says so, in one of the steps that led to its answer. */
+    /** Tells if the node of an operation stopped waiting for other nodes. The node says so, in one of the steps that led to its answer. */
     void tellLoweredGuarantee(Operation operation) {
         List<Integer> causes = Stream.ofNullable(
                         Exchange.of(operation, story.trace()).completed())
                 .flatMap(end -> story.inputsBefore(end).stream())
                 .map(Input::number)
                 .toList();
-        Reasons.between(story.trace(), operation.invokedNanos(), operation.returnedNanos()).stream()
-                .filter(reason -> reason.kind() == Reason.Kind.REFUSES
-                        && reason.node().equals(operation.servedBy())
+        story.facts
+                .refusals(operation.invokedNanos(), operation.returnedNanos())
+                .filter(reason -> reason.node().equals(operation.servedBy())
                         && reason.party().equals(reason.node()))
                 .filter(reason -> causes.contains(reason.cause()))
                 .findFirst()
                 .ifPresent(reason -> story.add(Reasons.claim(reason, "")));
     }
 
-    /** A node with a log looks at its clock for a read only to check a bound on staleness, or its lease. */
+    /** Tells the error of a clock on which a read relied. A node with a log looks at its clock for a read only to check a bound on staleness, or its lease. */
     void tellClockOfRead(NodeId node, Exchange read) {
         Sent asked = read.asked();
         boolean bounded = asked != null
@@ -99,7 +99,7 @@ public record NodeRules(StoryBuilder story) {
         }
     }
 
-    /** Only a clock that runs slow or is set back makes a lease last too long. */
+    /** Whether a node's clock ran slow or was set back. Only that makes a lease last too long. */
     private boolean lostTime(NodeId node, long untilNanos) {
         long lastNanos = errorNanos(node, untilNanos);
         return story.trace()
@@ -113,7 +113,7 @@ public record NodeRules(StoryBuilder story) {
         return Stamps.clock(node, atNanos, story.trace()).wall().errorAt(atNanos);
     }
 
-    /** A lease or a bound on staleness is only as good as the clock that measures it. */
+    /** Tells the error of a node's clock, if the node can notice it. A lease or a bound on staleness is only as good as the clock that measures it. */
     public void tellClock(NodeId node, long atNanos) {
         ClockChanged clock = Stamps.clock(node, atNanos, story.trace());
         long errorNanos = clock.wall().errorAt(atNanos);

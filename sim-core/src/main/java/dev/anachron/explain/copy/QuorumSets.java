@@ -68,7 +68,7 @@ public record QuorumSets(StoryBuilder story, Change change) {
                         sets.tellHeard(read, Exchange.of(read, story.trace()));
                     }
                 });
-        return story.told().has(ReplicationClaim.Overlap.class) ? story.told().list() : List.of();
+        return story.steps().has(ReplicationClaim.Overlap.class) ? story.steps().list() : List.of();
     }
 
     /** The replicas that counted for an answered operation; empty if the trace does not show them. */
@@ -84,7 +84,7 @@ public record QuorumSets(StoryBuilder story, Change change) {
         if (made != null) {
             new QuorumSets(story, change).tellConfirmed(made, operation.returnedNanos());
         }
-        return story.told()
+        return story.steps()
                 .all(ReplicationClaim.Confirmed.class)
                 .flatMap(confirmed -> confirmed.replicas().stream())
                 .toList();
@@ -99,9 +99,9 @@ public record QuorumSets(StoryBuilder story, Change change) {
                 || write.command().conditional()) {
             return false;
         }
-        Copies then = new Copies(change, story.part, acknowledged.atNanos());
-        List<NodeId> holders = then.holders();
-        List<NodeId> hinted = then.states.values().stream()
+        Copies copies = new Copies(change, story.part, acknowledged.atNanos());
+        List<NodeId> holders = copies.holders();
+        List<NodeId> hinted = copies.states.values().stream()
                 .filter(state ->
                         state.keepsHint(write.version()) && !holders.contains(state.node()))
                 .map(ReplicaState::node)
@@ -117,13 +117,13 @@ public record QuorumSets(StoryBuilder story, Change change) {
             replicas.add(made.node());
         }
         // A coordinator with a rival version may have counted itself, so the quorum is not known.
-        ReplicaState own = then.states.get(made.node());
+        ReplicaState own = copies.states.get(made.node());
         boolean unsure = !having.contains(made.node())
                 && own != null
                 && own.versions(write.command().key()).stream()
                         .anyMatch(held -> held.position() >= write.version().position());
         if (unsure
-                || (then.gains.containsKey(made.node()) && !having.contains(made.node()))
+                || (copies.gains.containsKey(made.node()) && !having.contains(made.node()))
                 || !traced
                 || replicas.isEmpty()
                 || !having.containsAll(replicas)) {
@@ -135,7 +135,7 @@ public record QuorumSets(StoryBuilder story, Change change) {
                 made.node(),
                 List.copyOf(replicas),
                 hinted.stream().filter(replicas::contains).toList(),
-                others(then, acknowledged.atNanos(), replicas)));
+                others(copies, acknowledged.atNanos(), replicas)));
         return true;
     }
 
@@ -207,14 +207,14 @@ public record QuorumSets(StoryBuilder story, Change change) {
         if (served == null || exchange.heard().isEmpty()) {
             return;
         }
-        Copies then = new Copies(change, story.part, served.atNanos());
-        if (then.presence() instanceof VersionPresence versions
+        Copies copies = new Copies(change, story.part, served.atNanos());
+        if (copies.presence() instanceof VersionPresence versions
                 && versions.key().equals(read.command().key())) {
             List<HeldVersion> replicas = exchange.heard().stream()
                     .map(heard -> held(heard.replica(), heard.version(), versions))
                     .toList();
             if ((mayBeOnlyAccepted() && HeldVersion.currentNodes(replicas).isEmpty())
-                    || replicas.stream().anyMatch(held -> hasAsSibling(held, then, versions))) {
+                    || replicas.stream().anyMatch(held -> hasAsSibling(held, copies, versions))) {
                 return;
             }
             ReplicationClaim.Heard heard = new ReplicationClaim.Heard(
@@ -223,9 +223,9 @@ public record QuorumSets(StoryBuilder story, Change change) {
                     change,
                     served.node(),
                     replicas,
-                    others(then, served.atNanos(), HeldVersion.nodes(replicas)));
+                    others(copies, served.atNanos(), HeldVersion.nodes(replicas)));
             story.add(heard);
-            story.told()
+            story.steps()
                     .all(ReplicationClaim.Confirmed.class)
                     .filter(write -> write.write().version().equals(change.version())
                             && write.atNanos() <= read.invokedNanos())
@@ -234,9 +234,9 @@ public record QuorumSets(StoryBuilder story, Change change) {
         }
     }
 
-    /** A replica's answer is noted by its greatest version, which does not show that it has the change beside it. */
-    private static boolean hasAsSibling(HeldVersion held, Copies then, VersionPresence versions) {
-        ReplicaState state = then.states.get(held.node());
+    /** Whether a replica has the change as a sibling. Its answer does not show that, since only its greatest version is noted. */
+    private static boolean hasAsSibling(HeldVersion held, Copies copies, VersionPresence versions) {
+        ReplicaState state = copies.states.get(held.node());
         return !held.current()
                 && state != null
                 && state.versions(versions.key()).contains(held.version())
@@ -251,14 +251,16 @@ public record QuorumSets(StoryBuilder story, Change change) {
                         || change.command() instanceof Command.CompareAndSet);
     }
 
-    /** A node that has crashed is left out, since it notes nothing if its disk is empty. */
-    private List<HeldVersion> others(Copies then, long atNanos, Collection<NodeId> counted) {
-        VersionPresence versions = (VersionPresence) then.presence();
+    /** The versions of the nodes that did not count for a quorum. A node that has crashed is left out, since it notes nothing if its disk is empty. */
+    private List<HeldVersion> others(Copies copies, long atNanos, Collection<NodeId> counted) {
+        VersionPresence versions = (VersionPresence) copies.presence();
         List<NodeId> nodes = story.part.shard().nodes();
         List<HeldVersion> others = new ArrayList<>();
-        for (NodeId node :
-                nodes.size() > NODES_AT_MOST || versions.merges() ? List.<NodeId>of() : nodes) {
-            ReplicaState state = then.states.get(node);
+        if (nodes.size() > NODES_AT_MOST || versions.merges()) {
+            return List.of();
+        }
+        for (NodeId node : nodes) {
+            ReplicaState state = copies.states.get(node);
             List<Version> own =
                     state == null ? List.of() : List.copyOf(state.versions(versions.key()));
             if (!counted.contains(node)

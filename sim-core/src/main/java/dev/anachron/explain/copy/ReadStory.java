@@ -51,7 +51,7 @@ public final class ReadStory {
         this.exchange = Exchange.of(answer, story.trace());
     }
 
-    /** Tells of a read, or of a change whose answer shows the object. Without its node, nothing is known about it. */
+    /** Tells of a read, or of a change whose answer shows the object. The story is empty if the node that answered is not known. */
     public static List<Claim> of(WrongAnswer wrong, StoryBuilder story) {
         return of(wrong, UnaryOperator.identity(), story);
     }
@@ -108,7 +108,7 @@ public final class ReadStory {
         List<Operation> blamed = wrong.proof();
         long answeredNanos = exchange.answeredNanos();
         if (exchange.wasAltered(story.trace())) {
-            story.add(new EventClaim.Asked(answer.invokedNanos(), answer, null));
+            story.add(EventClaim.Asked.of(answer));
             Stream.ofNullable(exchange.completed()).forEach(story::goBackFrom);
             return story.end(
                     answer.invokedNanos(),
@@ -121,7 +121,7 @@ public final class ReadStory {
                 .reduce(answer.invokedNanos(), Math::min);
         Change change = wrong.missed();
         if (BelievedAnswers.tell(answer, story)) {
-            story.add(new EventClaim.Asked(answer.invokedNanos(), answer, null));
+            story.add(EventClaim.Asked.of(answer));
             return story.end(
                     sinceNanos,
                     answer.returnedNanos(),
@@ -157,21 +157,12 @@ public final class ReadStory {
         if (!server.equals(answer.client())) {
             story.add(
                     asked == null
-                            ? new EventClaim.Asked(answer.invokedNanos(), answer, null)
+                            ? EventClaim.Asked.of(answer)
                             : new EventClaim.Asked(asked.atNanos(), answer, server));
         }
         boolean logged = answer.isRead()
                 && !story.part.history().circumstances().leaderless()
-                && story.trace()
-                        .of(Noted.class)
-                        .takeWhile(noted -> noted.atNanos() <= exchange.answeredNanos())
-                        .anyMatch(noted -> answer.version()
-                                .equals(
-                                        noted.fact() instanceof Fact.Append append
-                                                ? append.entry()
-                                                : noted.fact() instanceof Fact.Apply apply
-                                                        ? apply.entry()
-                                                        : null));
+                && story.facts.upTo(exchange.answeredNanos()).anyMatch(this::isEntryOfAnswer);
         story.add(new EventClaim.Answered(
                 exchange.answeredNanos(),
                 answer,
@@ -180,6 +171,14 @@ public final class ReadStory {
                 logged ? answer.version() : Version.NONE,
                 item));
         Stream.ofNullable(exchange.completed()).forEach(story::goBackFrom);
+    }
+
+    private boolean isEntryOfAnswer(Noted noted) {
+        return switch (noted.fact()) {
+            case Fact.Append append -> append.entry().equals(answer.version());
+            case Fact.Apply apply -> apply.entry().equals(answer.version());
+            default -> false;
+        };
     }
 
     /** Tells of another read of the verdict, and from which replicas it had its answer. */
@@ -207,8 +206,8 @@ public final class ReadStory {
         Copies copies = paths.copies;
         paths.tellMade();
         List<NodeId> lacking = copies.presence() instanceof VersionPresence versions
-                ? ofVersions(change, paths, versions)
-                : ofLog(change, paths);
+                ? tellWhyReplicasLacked(change, paths, versions)
+                : tellWhyLogLacked(change, paths);
         // A node that had it and lost it could have got it back from the others.
         List<NodeId> concerned = lacking.stream().allMatch(copies::got) && !copies.losses.isEmpty()
                 ? story.part.shard().nodes()
@@ -220,7 +219,7 @@ public final class ReadStory {
         // A hint promises nothing about the order of reads, unless it counted for the write's
         // quorum.
         if (!unrepaired
-                || story.told()
+                || story.steps()
                         .all(ReplicationClaim.Confirmed.class)
                         .anyMatch(write -> !write.hints().isEmpty())) {
             paths.tellHints(unreached, answeredNanos);
@@ -258,9 +257,8 @@ public final class ReadStory {
     private boolean sentRepair(
             Operation read, Exchange readExchange, NodeId replica, VersionPresence versions) {
         Noted made = versions.made();
-        return story.trace()
-                .of(Sent.class)
-                .takeWhile(sent -> sent.atNanos() <= readExchange.answeredNanos())
+        return story.facts
+                .upTo(Sent.class, readExchange.answeredNanos())
                 .anyMatch(sent -> sent.atNanos() >= read.invokedNanos()
                         && sent.from().equals(read.servedBy())
                         && sent.to().equals(replica)
@@ -278,22 +276,22 @@ public final class ReadStory {
                                 own.node().equals(server) && own.atNanos() > answer.invokedNanos());
     }
 
-    /** Tells why a node with a log answered without an entry; returns it if its log lacked the entry. */
-    private List<NodeId> ofLog(Change change, ChangePaths paths) {
+    /** Tells why a node with a log answered without an entry; returns that node. */
+    private List<NodeId> tellWhyLogLacked(Change change, ChangePaths paths) {
         long answeredNanos = exchange.answeredNanos();
         ReplicaState state = paths.copies.states.get(server);
         UnnotedLosses unnoted = new UnnotedLosses(story);
         if (story.trace().events().hasNoted(Fact.Role.class)) {
             rules.tellClockOfRead(server, exchange);
-            rules.of(answer).ifPresent(rules::tell);
+            rules.servingRule(answer).ifPresent(rules::tell);
         }
         if (FormerLeader.tell(server, answeredNanos, story)) {
             return List.of(server);
         } else if (state == null || unnoted.applies()) {
-            Operation told = change.operation();
-            if (told != null && unnoted.applies() && unnoted.tellUnreached(told, answer)) {
-                rules.of(answer).ifPresent(rules::tell);
-                unnoted.tellUnsaved(told, answeredNanos);
+            Operation write = change.operation();
+            if (write != null && unnoted.applies() && unnoted.tellUnreached(write, answer)) {
+                rules.servingRule(answer).ifPresent(rules::tell);
+                unnoted.tellUnsaved(write, answeredNanos);
             } else {
                 paths.tellLosses(server::equals);
             }
@@ -305,8 +303,8 @@ public final class ReadStory {
                 && !paths.copies.holders().contains(server)) {
             paths.tellUsurper();
             paths.tellLosses(node -> true);
-            Stream.ofNullable(change.operation()).forEach(told -> {
-                paths.tellHolders(told.returnedNanos());
+            Stream.ofNullable(change.operation()).forEach(write -> {
+                paths.tellHolders(write.returnedNanos());
                 paths.tellRuleOfWriter();
             });
         } else if (!paths.tellLosses(server::equals)
@@ -328,11 +326,12 @@ public final class ReadStory {
     }
 
     /** Tells which replicas lacked a version when they were asked, and returns them. */
-    private List<NodeId> ofVersions(Change change, ChangePaths paths, VersionPresence versions) {
+    private List<NodeId> tellWhyReplicasLacked(
+            Change change, ChangePaths paths, VersionPresence versions) {
         long answeredNanos = exchange.answeredNanos();
-        Operation told = change.operation();
+        Operation write = change.operation();
         long knownNanos = Math.min(
-                told == null ? SimTime.NEVER : told.returnedNanos(), answer.invokedNanos());
+                write == null ? SimTime.NEVER : write.returnedNanos(), answer.invokedNanos());
         List<NodeId> asked =
                 exchange.heard().stream().map(Fact.Served.Heard::replica).toList();
         List<NodeId> lacking = asked.isEmpty() ? List.of(server) : asked;
@@ -347,7 +346,7 @@ public final class ReadStory {
                 : exchange.heard().stream().anyMatch(heard -> versions.covers(heard.version()));
         if (Survivors.tell(change, answer, story)) {
             hadIt = true;
-        } else if (hadIt || (told != null && Losses.writes(story.part).contains(told))) {
+        } else if (hadIt || (write != null && Losses.writes(story.part).contains(write))) {
             paths.tellEarlierWinner();
         }
         paths.tellOlder(
@@ -356,7 +355,7 @@ public final class ReadStory {
                         && (lacking.contains(node) || !paths.copies.losses.isEmpty()));
         rules.tellLoweredGuarantee(answer);
         if (!hadIt && !paths.isExplained()) {
-            rules.of(answer).ifPresentOrElse(rules::tell, paths::tellRuleOfWriter);
+            rules.servingRule(answer).ifPresentOrElse(rules::tell, paths::tellRuleOfWriter);
         }
         if (asked.isEmpty()
                 && !paths.copies.holders().contains(server)
@@ -385,7 +384,7 @@ public final class ReadStory {
         return last;
     }
 
-    /** An answer that missed nothing may show siblings, or the result of a wrong merge. */
+    /** Tells of an answer that missed no change. It may show siblings, or the result of a wrong merge. */
     private void tellWithoutChange(List<Operation> blamed) {
         String key = answer.command().key();
         UnnotedLosses unnoted = new UnnotedLosses(story);
@@ -399,9 +398,8 @@ public final class ReadStory {
                     .limit(1)
                     .forEach(operation -> story.add(RetryStory.result(operation)));
         }
-        story.part.history().operations().stream()
-                .filter(operation -> operation.ok()
-                        && operation.command().equals(new Command.Delete(key))
+        story.acknowledgedChanges(key)
+                .filter(operation -> operation.command().equals(new Command.Delete(key))
                         && operation.precedes(answer))
                 .reduce((_, later) -> later)
                 .ifPresent(deletion -> Survivors.tell(Change.of(deletion), answer, story));

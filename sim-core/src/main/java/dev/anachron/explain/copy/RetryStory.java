@@ -103,11 +103,11 @@ final class RetryStory {
     static Claim result(Operation operation) {
         NodeId server = operation.servedBy();
         if (operation.isRead()) {
-            return new EventClaim.Seen(operation.returnedNanos(), operation, null, List.of());
+            return EventClaim.Seen.of(operation);
         }
         return operation.command().answers() && server != null
                 ? new EventClaim.Completed(operation.returnedNanos(), operation, server, 0)
-                : new EventClaim.Acknowledged(operation.returnedNanos(), operation);
+                : EventClaim.Acknowledged.of(operation);
     }
 
     private static void tellRepetition(

@@ -18,7 +18,7 @@ public final class ReturnedItemStory {
 
     public static List<Claim> of(Operation removal, Operation read, StoryBuilder story) {
         Value item = ((Command.Remove) removal.command()).item();
-        story.add(new EventClaim.Acknowledged(removal.returnedNanos(), removal));
+        story.add(EventClaim.Acknowledged.of(removal));
         ItemReturn back = new ItemReturn(removal, read.returnedNanos(), story);
         back.find().ifPresent(merge -> {
             story.add(merge);

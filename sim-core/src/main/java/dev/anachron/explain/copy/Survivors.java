@@ -17,8 +17,6 @@ import dev.anachron.spi.Fact;
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Noted;
 
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -46,7 +44,7 @@ final class Survivors {
         this.made = made;
     }
 
-    /** Returns whether it told of a change that survived this one. */
+    /** Tells of a change that survived a deletion or removal, and that a read returned; returns whether there is one. */
     static boolean tell(Change change, Operation read, StoryBuilder story) {
         if (!read.isRead()
                 || read.servedBy() == null
@@ -85,8 +83,8 @@ final class Survivors {
         }
         // Only a store with siblings sends a vector, which names all versions behind the answer.
         VersionVector context = exchange.context(story.trace());
-        Operation told = change.operation();
-        long doneNanos = told == null ? made.atNanos() : told.returnedNanos();
+        Operation operation = change.operation();
+        long doneNanos = operation == null ? made.atNanos() : operation.returnedNanos();
         return !context.covers(change.version())
                 ? Optional.empty()
                 : latest().filter(noted -> shows(noted) && isHeld(written(noted).version()))
@@ -138,15 +136,14 @@ final class Survivors {
 
     /** The changes of the object before the answer, the latest first. */
     private Stream<Noted> latest() {
-        List<Noted> all = new ArrayList<>();
-        for (Noted noted : story.trace().events().noted(Fact.Written.class)) {
-            if (noted.atNanos() <= exchange.answeredNanos()
-                    && written(noted).command().key().equals(removal.key())) {
-                all.add(noted);
-            }
-        }
-        Collections.reverse(all);
-        return all.stream();
+        return story
+                .facts
+                .upTo(exchange.answeredNanos())
+                .filter(noted -> noted.fact() instanceof Fact.Written write
+                        && write.command().key().equals(removal.key()))
+                .toList()
+                .reversed()
+                .stream();
     }
 
     /** Whether the answer has what this change left and the removal was to take away. */
@@ -168,26 +165,25 @@ final class Survivors {
                 .anyMatch(state -> state.versions(removal.key()).contains(version));
     }
 
-    /** A replica that lags may still hold the set from which the item was removed. */
+    /** Whether the removal was made from the version of a change. A replica that lags may still hold the set from which the item was removed. */
     private boolean isSourceOfRemoval(Noted change) {
         return !VersionConflicts.overwrites(written(made).command())
                 && ((VersionPresence) copies(change, made.atNanos()).presence())
                         .covers(written(made).version());
     }
 
-    /** In a set that merges, a removal takes away only the insertions that its node has. */
+    /** Whether the removal missed an insertion that the read saw. In a set that merges, a removal takes away only the insertions that its node has. */
     private boolean isUnseenInsertion(Noted insertion) {
         return !has(made.node(), insertion, made.atNanos())
                 && asked().anyMatch(node -> has(node, insertion, exchange.answeredNanos()));
     }
 
-    /** A node that merges whole states notes only the newest version, so its messages count, too. */
+    /** Whether a node had a change. A node that merges whole states notes only the newest version, so its messages count, too. */
     private boolean has(NodeId node, Noted change, long untilNanos) {
         Version own = written(change).version();
         return copies(change, untilNanos).holders().contains(node)
-                || story.trace()
-                        .of(Delivered.class)
-                        .takeWhile(got -> got.atNanos() <= untilNanos)
+                || story.facts
+                        .upTo(Delivered.class, untilNanos)
                         .anyMatch(got -> got.to().equals(node)
                                 && DescriptionSearch.saysVersion(
                                         got.message(),

@@ -7,7 +7,6 @@ import dev.anachron.explain.EventClaim;
 import dev.anachron.explain.ReplicationClaim;
 import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.explain.evidence.Exchange;
-import dev.anachron.explain.evidence.Reasons;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.Events;
@@ -63,7 +62,7 @@ record UnnotedLosses(StoryBuilder story) {
         return false;
     }
 
-    /** A node that forgot an earlier change may give its number to this one. */
+    /** Tells if the node of a change had forgotten an earlier change, whose number it may have used again; returns whether it had. */
     boolean tellForgottenBefore(Operation change) {
         Optional<Operation> earlier = story.timeline().stops().stream()
                 .map(Span::began)
@@ -80,22 +79,21 @@ record UnnotedLosses(StoryBuilder story) {
             return tellMergedAdditions(key, untilNanos);
         }
         List<NodeId> nodes = story.part.shard().nodes();
-        Optional<Reason> first = Reasons.between(story.trace(), sinceNanos, untilNanos).stream()
-                .filter(reason -> reason.kind() == Reason.Kind.REFUSES
-                        && nodes.contains(reason.party())
+        Optional<Reason> first = story.facts
+                .refusals(sinceNanos, untilNanos)
+                .filter(reason -> nodes.contains(reason.party())
                         && !reason.party().equals(reason.node())
                         && concerned.test(reason))
                 .findFirst();
         first.ifPresent(reason -> {
             story.add(new ReplicationClaim.Decided(reason.atNanos(), reason));
             StoryBuilder.last(changes(key, reason.atNanos()).toList(), 2)
-                    .forEach(operation -> story.add(
-                            new EventClaim.Acknowledged(operation.returnedNanos(), operation)));
+                    .forEach(change -> story.add(EventClaim.Acknowledged.of(change)));
         });
         return first.isPresent();
     }
 
-    /** A merge of counts loses something only if each has an addition that the other lacks; returns whether it told one. */
+    /** Tells of the first merge of two counts of which each had an addition that the other lacked; returns whether there was one. No other merge loses anything. */
     boolean tellMergedAdditions(String key, long untilNanos) {
         ChangeSpread.Meeting meeting = new ChangeSpread(
                         changes(key, untilNanos).toList(), untilNanos, story.part)
@@ -104,12 +102,11 @@ record UnnotedLosses(StoryBuilder story) {
         if (meeting == null) {
             return false;
         }
-        Optional<Reason> rule =
-                Reasons.between(story.trace(), meeting.message().atNanos(), untilNanos).stream()
-                        .filter(reason -> reason.cause() == meeting.message().number()
-                                && reason.kind() == Reason.Kind.REFUSES
-                                && reason.party().equals(meeting.message().from()))
-                        .findFirst();
+        Optional<Reason> rule = story.facts
+                .refusals(meeting.message().atNanos(), untilNanos)
+                .filter(reason -> reason.cause() == meeting.message().number()
+                        && reason.party().equals(meeting.message().from()))
+                .findFirst();
         rule.ifPresent(reason -> {
             story.add(RetryStory.result(meeting.held()));
             story.add(RetryStory.result(meeting.brought()));
@@ -142,10 +139,7 @@ record UnnotedLosses(StoryBuilder story) {
     }
 
     private Stream<Operation> changes(String key, long untilNanos) {
-        return story.part.history().operations().stream()
-                .filter(operation -> operation.ok()
-                        && !operation.isRead()
-                        && operation.command().key().equals(key)
-                        && operation.returnedNanos() <= untilNanos);
+        return story.acknowledgedChanges(key)
+                .filter(change -> change.returnedNanos() <= untilNanos);
     }
 }

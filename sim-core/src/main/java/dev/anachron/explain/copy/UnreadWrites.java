@@ -12,14 +12,13 @@ final class UnreadWrites {
     /** Tells that the client of {@code write} had not read the value of {@code other}, if that is so. */
     static void tell(Operation write, Operation other, StoryBuilder story) {
         Value value = other.command().appliedTo(Value.NIL);
-        if (story.part
+        boolean hadRead = story.part
                 .history()
                 .reads()
-                .noneMatch(read -> read.client().owner().equals(write.client().owner())
+                .anyMatch(read -> read.sameClient(write)
                         && read.returnedNanos() <= write.invokedNanos()
-                        && (read.value() instanceof Value.Siblings siblings
-                                ? siblings.values().contains(value)
-                                : read.value().equals(value)))) {
+                        && Value.siblings(read.value()).contains(value));
+        if (!hadRead) {
             story.add(new NodeClaim.Unread(write.invokedNanos(), write, other));
         }
     }

@@ -68,20 +68,16 @@ public record VersionConflicts(StoryBuilder story, Change change) {
 
     /** The node that made a version, and those that have handled a message of that step. */
     private List<NodeId> reached(Noted made, long untilNanos) {
-        List<Long> ids = story.trace()
-                .of(Sent.class)
-                .takeWhile(sent -> sent.atNanos() <= untilNanos)
+        List<Long> ids = story.facts
+                .upTo(Sent.class, untilNanos)
                 .filter(sent -> sent.cause() == made.cause())
                 .map(Sent::id)
                 .toList();
-        return Stream.concat(
-                        Stream.of(made.node()),
-                        story.trace()
-                                .of(Delivered.class)
-                                .takeWhile(delivered -> delivered.atNanos() <= untilNanos)
-                                .filter(delivered -> ids.contains(delivered.id()))
-                                .map(Delivered::to))
-                .toList();
+        Stream<NodeId> receivers = story.facts
+                .upTo(Delivered.class, untilNanos)
+                .filter(delivered -> ids.contains(delivered.id()))
+                .map(Delivered::to);
+        return Stream.concat(Stream.of(made.node()), receivers).toList();
     }
 
     /**
@@ -90,22 +86,20 @@ public record VersionConflicts(StoryBuilder story, Change change) {
      * @param survived whether a write is known to have outlasted the change
      */
     boolean tellEarlierWinner(Predicate<Operation> survived) {
-        Operation own = change.operation();
-        if (own == null || !overwrites(own)) {
+        Operation loser = change.operation();
+        if (loser == null || !overwrites(loser)) {
             return false;
         }
-        Optional<Stamp> winner = story.part.history().operations().stream()
-                .filter(operation -> operation.ok()
-                        && overwrites(operation)
-                        && operation.precedes(own)
-                        && operation.command().key().equals(own.command().key())
-                        && operation.version().compareTo(own.version()) > 0
+        Optional<Stamp> winner = story.acknowledgedChanges(loser.command().key())
+                .filter(operation -> overwrites(operation)
+                        && operation.precedes(loser)
+                        && operation.version().compareTo(loser.version()) > 0
                         && survived.test(operation))
                 .max(Comparator.comparing(Operation::version))
                 .map(operation -> Stamps.of(operation, story.trace()))
                 .filter(stamp -> stamp.isTime() || WriteOrder.of(story.part).leaderless());
         winner.ifPresent(won ->
-                tellWinner(own.returnedNanos(), Stamps.of(own, story.trace()), won, List.of()));
+                tellWinner(loser.returnedNanos(), Stamps.of(loser, story.trace()), won, List.of()));
         return winner.isPresent();
     }
 
@@ -113,7 +107,7 @@ public record VersionConflicts(StoryBuilder story, Change change) {
         return operation.servedBy() != null && overwrites(operation.command());
     }
 
-    /** Whether its effect does not depend on the value before. */
+    /** Whether the effect of a command does not depend on the value before. */
     public static boolean overwrites(Command command) {
         return command instanceof Command.Write || command instanceof Command.Delete;
     }

@@ -129,9 +129,8 @@ public final class WorkloadStory {
 
     private static boolean isUnreached(Operation first, Operation last, StoryBuilder story) {
         return !Objects.equals(first.servedBy(), last.servedBy())
-                && story.trace()
-                        .of(Delivered.class)
-                        .takeWhile(delivered -> delivered.atNanos() <= last.returnedNanos())
+                && story.facts
+                        .upTo(Delivered.class, last.returnedNanos())
                         .filter(delivered -> delivered.atNanos() >= first.invokedNanos()
                                 && delivered.to().equals(last.servedBy()))
                         .allMatch(delivered -> delivered.message() instanceof Request request

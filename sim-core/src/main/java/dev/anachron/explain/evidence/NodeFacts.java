@@ -7,6 +7,7 @@ import dev.anachron.explain.ConsensusClaim.Members;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.LogState;
+import dev.anachron.trace.Reason;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Noted;
@@ -15,20 +16,31 @@ import dev.anachron.trace.TraceEvent.ProcessChanged;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Questions about the circumstances of a fact. */
+/** Looks up what the nodes of a run, or of one shard, had noted, sent, received and refused by some moment. */
 public record NodeFacts(Dossier part) {
     public int nodes() {
         return part.shard().nodes().size();
     }
 
-    public Stream<Noted> upTo(long atNanos) {
-        return part.trace().of(Noted.class).takeWhile(noted -> noted.atNanos() <= atNanos);
+    /** The events of one kind, up to and including a moment. */
+    public <E extends TraceEvent> Stream<E> upTo(Class<E> kind, long atNanos) {
+        return part.trace().of(kind).takeWhile(event -> event.atNanos() <= atNanos);
     }
 
-    /** The facts before one, with the rest of its handler. */
+    public Stream<Noted> upTo(long atNanos) {
+        return upTo(Noted.class, atNanos);
+    }
+
+    /** The facts up to this one, and the remaining facts of its handler. */
     public Stream<Noted> upTo(Noted last) {
         return upTo(last.atNanos())
                 .filter(noted -> noted.atNanos() < last.atNanos() || noted.cause() <= last.cause());
+    }
+
+    /** The reasons with which nodes refused something, from one moment to another. */
+    public Stream<Reason> refusals(long fromNanos, long toNanos) {
+        return Reasons.between(part.trace(), fromNanos, toNanos).stream()
+                .filter(reason -> reason.kind() == Reason.Kind.REFUSES);
     }
 
     /** A node's log just before a fact of any node. */
@@ -53,9 +65,7 @@ public record NodeFacts(Dossier part) {
 
     /** The message of a node that was being handled when a fact was noted. */
     public Optional<Delivered> trigger(Noted noted) {
-        return part.trace()
-                .of(Delivered.class)
-                .takeWhile(message -> message.atNanos() <= noted.atNanos())
+        return upTo(Delivered.class, noted.atNanos())
                 .filter(message -> message.number() == noted.cause())
                 .findFirst()
                 .filter(message -> part.shard().nodes().contains(message.from()));
@@ -91,12 +101,14 @@ public record NodeFacts(Dossier part) {
 
     /** The epoch of a role or a vote; -1 for other facts. */
     public static long epoch(Noted noted) {
-        return noted.fact() instanceof Fact.Role role
-                ? role.epoch()
-                : noted.fact() instanceof Fact.Voted vote ? vote.epoch() : -1;
+        return switch (noted.fact()) {
+            case Fact.Role role -> role.epoch();
+            case Fact.Voted vote -> vote.epoch();
+            default -> -1;
+        };
     }
 
-    /** A candidate votes for itself. */
+    /** The node for which a vote is. A candidacy counts as a node's vote for itself. */
     public static NodeId candidate(Noted vote) {
         return vote.fact() instanceof Fact.Voted given ? given.candidate() : vote.node();
     }

@@ -251,9 +251,8 @@ record NodeWaits(StoryBuilder story) {
                         && !reason.party().equals(leader)
                         && reason.needed() > 0)
                 .forEach(reason -> handlers.set(reason.cause()));
-        return story.trace()
-                .of(Sent.class)
-                .takeWhile(sent -> sent.atNanos() <= untilNanos)
+        return story.facts
+                .upTo(Sent.class, untilNanos)
                 .filter(sent -> sent.cause() >= 0
                         && handlers.get(sent.cause())
                         && !sent.message().isUrgent())

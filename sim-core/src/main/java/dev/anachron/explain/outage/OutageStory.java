@@ -92,7 +92,7 @@ public record OutageStory(
         story.faults().driftingClocks().forEach(story::add);
         // Retries keep a queue long after the fault that began it.
         List<Claim> claims = story.end(
-                queued && story.told().has(Path.Queue.class) ? 0 : time.fromNanos(),
+                queued && story.steps().has(Path.Queue.class) ? 0 : time.fromNanos(),
                 time.toNanos(),
                 new OutageClaim.Outage(
                         time.toNanos(),
@@ -236,7 +236,7 @@ public record OutageStory(
     /** Two stretches may call the roll of the same requests. */
     private boolean repeats(Claim claim) {
         return claim instanceof RollCall call
-                && story.told()
+                && story.steps()
                         .all(RollCall.class)
                         .anyMatch(told -> told.atNanos() == call.atNanos()
                                 && told.caller().equals(call.caller())

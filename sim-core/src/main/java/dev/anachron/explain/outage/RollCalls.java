@@ -6,14 +6,12 @@ import dev.anachron.explain.RollCall;
 import dev.anachron.explain.RollCall.Peer;
 import dev.anachron.explain.RollCall.ReplyStatus;
 import dev.anachron.explain.builder.StoryBuilder;
-import dev.anachron.explain.evidence.Reasons;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
 import dev.anachron.spi.Routed;
 import dev.anachron.trace.CriticalPaths;
 import dev.anachron.trace.CriticalPaths.Part;
 import dev.anachron.trace.Disturbance;
-import dev.anachron.trace.Reason;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Delivered;
@@ -70,7 +68,7 @@ final class RollCalls {
 
         boolean answered;
 
-        /** Set once it, its handler or its answer has turned out to be late. */
+        /** The longest part of the delay. Set once the message, its handler or its answer has turned out to be late. */
         @Nullable
         Part delay;
 
@@ -177,11 +175,6 @@ final class RollCalls {
                 : sent.message() instanceof Response response ? response : null;
     }
 
-    /** Each peer with the message that came furthest, unless only a needless repetition failed. */
-    List<Peer> peers() {
-        return peers(sent -> false);
-    }
-
     /**
      * Each peer with the message that came furthest, unless only a needless repetition failed.
      *
@@ -194,9 +187,9 @@ final class RollCalls {
                         Stream.ofNullable(call.handled), Stream.ofNullable(call.reply)))
                 .mapToLong(event -> event.atNanos() + 1)
                 .reduce(time.toNanos(), Math::max);
-        Reasons.between(story.trace(), time.fromNanos(), lastNanos).stream()
-                .filter(reason ->
-                        reason.kind() == Reason.Kind.REFUSES && reason.party().equals(caller))
+        story.facts
+                .refusals(time.fromNanos(), lastNanos)
+                .filter(reason -> reason.party().equals(caller))
                 .forEach(reason -> refusals.put(reason.cause(), reason.why()));
         Map<NodeId, Peer> peers = new TreeMap<>();
         calls.forEach(call -> peers.merge(
@@ -262,7 +255,7 @@ final class RollCalls {
                 fate.compareTo(ReplyStatus.LATE) > 0 ? resumed(call) : null);
     }
 
-    /** A step has the time of its request, so without this a paused peer would seem to act. */
+    /** The end of a pause between a message and the peer's reaction. A step has the time of its request, so without this a paused peer would seem to act. */
     private @Nullable ProcessChanged resumed(Call call) {
         TraceEvent acted = call.reply != null && call.reply.atNanos() <= time.toNanos()
                 ? call.reply
@@ -316,8 +309,8 @@ final class RollCalls {
     static RollCall ofLeader(
             StoryBuilder story, NodeId leader, Interval time, List<NodeId> others) {
         Set<NodeId> unasked = new TreeSet<>(others);
-        List<Peer> peers =
-                new RollCalls(story, leader, time, sent -> unasked.remove(sent.to())).peers();
+        List<Peer> peers = new RollCalls(story, leader, time, sent -> unasked.remove(sent.to()))
+                .peers(_ -> false);
         return new RollCall(
                 peers.stream()
                         .mapToLong(peer -> peer.message().atNanos())

@@ -16,9 +16,8 @@ public final class ClockStory {
 
     static List<Claim> of(Noted first, Noted second, StoryBuilder story) {
         for (Noted last : List.of(first, second)) {
-            List<Noted> own = story.trace()
-                    .of(Noted.class)
-                    .takeWhile(noted -> noted.atNanos() <= last.atNanos())
+            List<Noted> own = story.facts
+                    .upTo(last.atNanos())
                     .filter(noted ->
                             noted.node().equals(last.node()) && noted.fact() instanceof Fact.Event)
                     .toList();

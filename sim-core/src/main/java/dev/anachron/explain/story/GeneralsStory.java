@@ -61,7 +61,7 @@ final class GeneralsStory {
         long endNanos = decisions.getLast().atNanos();
         story.add(passed(sent.getFirst().atNanos(), List.of(commander), null));
         tellTraitors(endNanos);
-        long traitors = story.told()
+        long traitors = story.steps()
                 .all(GeneralsClaim.Passed.class)
                 .filter(passed -> !passed.isLoyal()
                         && (story.trace().aftermath().liars().contains(passed.general())
@@ -77,7 +77,7 @@ final class GeneralsStory {
         for (Noted decision : decisions) {
             story.add(
                     decision.node().equals(commander)
-                            ? new EventClaim.Stated(decision.atNanos(), decision)
+                            ? EventClaim.Stated.of(decision)
                             : decided(decision));
         }
         return story.end(sent.getFirst().atNanos(), endNanos, FactStory.conclusion(decisions));

@@ -91,18 +91,18 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
                         story.last(TransactionClaim.Unchecked.class))
                 .<Claim>flatMap(Optional::stream)
                 .filter(rule -> !rule.equals(mechanism))
-                .map(rule -> Cause.design(of(rule)))
+                .map(rule -> Cause.design(sentence(rule)))
                 .toList();
         Stream<Cause> clock = story.last(ReplicationClaim.ClockError.class).stream()
                 .filter(error -> !error.equals(mechanism))
-                .map(error -> Cause.event(of(error)));
+                .map(error -> Cause.event(sentence(error)));
         // A rule alone, such as the period of gossip, would seem to explain an age that a fault
         // caused.
         boolean ruleSuffices =
                 !own.getFirst().ofDesign() && !(story.has(Conclusion.Stale.class) && nameFault());
         return Stream.of(
                         rules.stream()
-                                .flatMap(rule -> plain.stream().map(cause -> cause.thenRule(rule))),
+                                .flatMap(rule -> plain.stream().map(cause -> cause.then(rule))),
                         clock.flatMap(error -> plain.stream().map(cause -> cause.then(error))),
                         plain.stream(),
                         rules.stream().filter(rule -> ruleSuffices))
@@ -122,7 +122,7 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
             case CoordinationClaim.NotDeleted _ ->
                 inTwoSentences(mechanism, "The node of a released lock stayed in the queue.");
             default -> {
-                String text = of(mechanism);
+                String text = sentence(mechanism);
                 yield text.isEmpty()
                         ? List.of()
                         : List.of(
@@ -134,7 +134,8 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
     }
 
     private List<Cause> inTwoSentences(Claim claim, String summary) {
-        return List.of(new Cause(narrator.words(claim), 2, false, false), Cause.event(summary));
+        return List.of(
+                new Cause(narrator.words(claim), 2, /* ofDesign= */ false), Cause.event(summary));
     }
 
     private List<Cause> disjointQuorums(ReplicationClaim.Overlap sets) {
@@ -146,12 +147,12 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
         return List.of(
                 uninformed(sets)
                         .map(node ->
-                                Cause.event(after(node, "lacked the write")).then(disjoint))
+                                Cause.event(withFault(node, "lacked the write")).then(disjoint))
                         .orElseGet(() -> Cause.design(narrator.words(sets))),
                 disjoint);
     }
 
-    /** A power cut lets nodes forget their votes, too, but the lost write is what matters. */
+    /** The claim that shows the mechanism best. A power cut lets nodes forget their votes, too, but the lost write is what matters. */
     private Optional<Claim> mechanism() {
         return Stream.<Claim>concat(
                         story.all(ReplicationClaim.Gone.class)
@@ -190,23 +191,23 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
         return nodes.stream().filter(node -> !effects(node, "").isEmpty()).findFirst();
     }
 
-    /** The text is empty if the claim has no short sentence. */
-    private String of(Claim claim) {
+    /** The short sentence for a claim; empty if it has none. */
+    private String sentence(Claim claim) {
         return switch (claim) {
             case EventClaim.Unaware unaware -> {
                 NodeId node = unaware.own().node();
-                yield after(node, onlyLink(node), "still believed that it was the leader");
+                yield withFault(node, onlyLink(node), "still believed that it was the leader");
             }
             case ReplicationClaim.Behind behind ->
-                after(
+                withFault(
                         behind.node(),
                         "answered before it had " + (behind.logged() ? "applied" : "stored")
                                 + " the write");
             case ReplicationClaim.Lacked lacked ->
-                after(lacked.node(), "answered from a copy that lacked the write");
+                withFault(lacked.node(), "answered from a copy that lacked the write");
             case EventClaim.Disturbed woken
             when woken.next() != null ->
-                after(
+                withFault(
                         woken.message().to().owner(),
                         "handled " + woken.message().from().owner() + "'s message before "
                                 + woken.next().from() + "'s");
@@ -245,7 +246,7 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
     }
 
     /** A sentence about a node, which begins with the fault that kept the news from it. */
-    private String after(NodeId node, String deed) {
+    private String withFault(NodeId node, String deed) {
         // The sender may be the one that is alone.
         List<NodeId> senders = story.all(Path.Messages.class)
                 .filter(messages -> messages.to().contains(node)
@@ -254,10 +255,10 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
                 .flatMap(messages -> messages.by().stream())
                 .distinct()
                 .toList();
-        return after(node, senders.isEmpty() ? "" : " from " + NodeId.list(senders), deed);
+        return withFault(node, senders.isEmpty() ? "" : " from " + NodeId.list(senders), deed);
     }
 
-    private String after(NodeId node, String cutFrom, String deed) {
+    private String withFault(NodeId node, String cutFrom, String deed) {
         String faults = effects(node, cutFrom);
         return node + " " + (faults.isEmpty() ? "" : faults + ", and ") + deed + ".";
     }
@@ -306,7 +307,7 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
                 .orElse(List.of(ranked));
     }
 
-    /** Only a wait that had too few answers is a cause by itself. */
+    /** The sentence about the peers that did not answer; empty unless the wait had too few answers, since only then is it a cause by itself. */
     private String missingPeers(RollCall call) {
         Map<String, List<NodeId>> byState = new LinkedHashMap<>();
         call.peers().stream()

@@ -17,7 +17,7 @@ import java.util.List;
 
 /** The sentences with which stories end. */
 record ConclusionSentences(Notation say) {
-    String of(Conclusion conclusion) {
+    String sentence(Conclusion conclusion) {
         return switch (conclusion) {
             case Conclusion.AboutOperation about -> ofOperation(about);
             case Conclusion.Lost lost -> lost(lost);
@@ -38,11 +38,6 @@ record ConclusionSentences(Notation say) {
                         : "The storm lasted to the end of the run.");
     }
 
-    /** A sum does not show which of its additions is missing. */
-    private static boolean isOneOfSum(Conclusion.Lost lost) {
-        return lost.remaining() != null && lost.change().command() instanceof Command.Add;
-    }
-
     private String lost(Conclusion.Lost lost) {
         Operation write = lost.change().operation();
         if (write == null) {
@@ -50,19 +45,19 @@ record ConclusionSentences(Notation say) {
                     + ", which had been committed.";
         }
         Value remaining = lost.remaining();
-        if (isOneOfSum(lost) && remaining != null) {
+        if (remaining != null && lost.change().command() instanceof Command.Add) {
+            // A sum does not show which of its additions is missing.
             return "at least one acknowledged addition was lost: in the end the store has "
                     + Notation.value(write.command().key(), remaining) + ".";
         }
         String end;
         if (remaining != null) {
-            end = "in the end the store has "
+            end = "in the end the store has " + Notation.value(write.command().key(), remaining)
                     + (remaining.equals(Value.NIL)
-                            ? "no value of " + write.command().key()
-                            : write.command().key() + " = " + Value.brief(remaining)
-                                    + (write.command() instanceof Command.Remove
-                                            ? ", with the item"
-                                            : ", without it"));
+                            ? ""
+                            : write.command() instanceof Command.Remove
+                                    ? ", with the item"
+                                    : ", without it");
         } else if (!lost.left().isEmpty()) {
             end = "the cluster goes on without it, although " + say.names(lost.left()) + " still "
                     + (lost.left().size() == 1 ? "has" : "have")
@@ -80,7 +75,7 @@ record ConclusionSentences(Notation say) {
         Operation operation = conclusion.operation();
         String client = say.name(operation.client());
         String key = operation.command().key();
-        boolean found = !operation.value().equals(Value.NIL);
+
         return switch (conclusion) {
             case Conclusion.Stale stale ->
                 client + " got "
@@ -101,14 +96,14 @@ record ConclusionSentences(Notation say) {
                         + ", in reads that began at least " + SimTime.length(diverged.quietNanos())
                         + " after its last change.";
             case Conclusion.DoneAgain again ->
-                say.own(operation) + " took effect " + Counts.times(again.count()) + ".";
+                say.withClient(operation) + " took effect " + Counts.times(again.count()) + ".";
             case Conclusion.BothTook both ->
                 say.names(List.of(both.other().client(), operation.client())) + " both took "
                         + key + ": " + "checking and writing were two steps, and "
                         + say.name(both.look().client()) + " looked before "
                         + say.name(both.other().client()) + "'s write was done.";
             case Conclusion.Apart apart ->
-                say.own(apart.other()) + " and "
+                say.withClient(apart.other()) + " and "
                         + say.beside(
                                 apart.other().client(),
                                 apart.other().command(),
@@ -116,28 +111,14 @@ record ConclusionSentences(Notation say) {
                                 operation.command())
                         + " were each answered by a node that did not have the other.";
             case Conclusion.ShortSum sum ->
-                client + " read " + Notation.answer(operation, null) + ", although additions of "
+                client + " read " + Notation.answer(operation) + ", although additions of "
                         + sum.least() + " in all had been acknowledged.";
             case Conclusion.Altered _ ->
-                client + " was told " + Notation.answer(operation, null)
-                        + " by an altered message.";
+                client + " was told " + Notation.answer(operation) + " by an altered message.";
             case Conclusion.Unwritten _ ->
-                client + " was told " + Notation.answer(operation, null)
+                client + " was told " + Notation.answer(operation)
                         + ", which no client had ever written.";
-            case Conclusion.Unexplained _ -> {
-                if (operation.value() instanceof Value.Siblings siblings) {
-                    yield client + " got " + siblings.values().size() + " values of " + key
-                            + ", where a single copy would have one.";
-                }
-                yield client + " was told "
-                        + (!operation.isRead()
-                                ? CommandWords.of(operation.command()) + " → "
-                                        + Value.brief(operation.value())
-                                : found
-                                        ? Notation.answer(operation, null)
-                                        : "that " + key + " had no value")
-                        + ", which does not fit the other answers.";
-            }
+            case Conclusion.Unexplained _ -> client + unexplained(operation);
             case Conclusion.Empty empty ->
                 client + " found no " + key + ": " + say.name(empty.deletion().client())
                         + " had deleted it.";
@@ -149,18 +130,33 @@ record ConclusionSentences(Notation say) {
             case Conclusion.Furthest furthest ->
                 "The furthest that a read went back: after "
                         + Value.brief(furthest.before().value()) + ", " + client + " read "
-                        + Notation.answer(operation, null) + ".";
+                        + Notation.answer(operation) + ".";
             case Conclusion.Stalest stalest ->
                 "The stalest of " + stalest.count() + " stale reads" + say.inWholeRun() + ": "
                         + client + " got "
-                        + (found ? Notation.answer(operation, null) : "no value of " + key)
+                        + Notation.answer(operation)
                         + ", at least "
                         + SimTime.length(stalest.staleNanos()) + " out of date.";
         };
     }
 
+    private static String unexplained(Operation operation) {
+        String key = operation.command().key();
+        Value value = operation.value();
+        if (value instanceof Value.Siblings siblings) {
+            return " got " + siblings.values().size() + " values of " + key
+                    + ", where a single copy would have one.";
+        }
+        String answer = !operation.isRead()
+                ? CommandWords.of(operation.command()) + " → " + Value.brief(value)
+                : value.equals(Value.NIL)
+                        ? "that " + key + " had no value"
+                        : Notation.answer(operation);
+        return " was told " + answer + ", which does not fit the other answers.";
+    }
+
     private String wentBack(Conclusion.WentBack back, Operation read, Operation before) {
-        boolean same = before.client().owner().equals(read.client().owner());
+        boolean same = before.sameClient(read);
         String who = same ? "it" : say.name(before.client());
         String earlier =
                 before.value().equals(Value.NIL) ? "no value" : Value.brief(before.value());
@@ -168,14 +164,13 @@ record ConclusionSentences(Notation say) {
         if (item != null) {
             return " did not find " + item.text() + ", which " + who + " had read before";
         } else if (!back.older()) {
-            return " read " + Notation.answer(read, null) + " after " + who + " had read "
-                    + earlier;
+            return " read " + Notation.answer(read) + " after " + who + " had read " + earlier;
         }
         return (same ? " went back in time: after " : " read the past: after " + who + " had read ")
                 + earlier + " it "
                 + (read.value().equals(Value.NIL)
                         ? "found no value"
-                        : "read the older " + Notation.answer(read, null));
+                        : "read the older " + Notation.answer(read));
     }
 
     private String sharedLock(Conclusion.SharedLock shared, String client) {
@@ -191,7 +186,7 @@ record ConclusionSentences(Notation say) {
         return two
                 + (update == null
                         ? "."
-                        : ", and " + say.own(update.lost()) + " is lost: "
+                        : ", and " + say.withClient(update.lost()) + " is lost: "
                                 + say.name(update.by().client()) + " had not seen it when it made "
                                 + CommandWords.named(update.by().command()) + ".");
     }

@@ -34,7 +34,6 @@ import dev.anachron.explain.evidence.Contents;
 import dev.anachron.explain.evidence.NodeFacts;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.FaultType;
-import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.FaultChanged;
 import dev.anachron.trace.TraceEvent.Noted;
 
@@ -42,24 +41,17 @@ import java.util.stream.Stream;
 
 /** The sentences for each {@link ConsensusClaim}. */
 record ConsensusSentences(Notation say) {
-    String of(ConsensusClaim claim) {
-        if (claim instanceof Disagreed two) {
-            return disagreed(two) + ".";
-        } else if (claim instanceof RuleBroken broken) {
-            return broken.step().isEmpty()
-                    ? "a node violated the rule " + broken.rule().text() + ". "
-                            + broken.rule().sentence()
-                    : broken.step() + ". That violates the rule "
-                            + broken.rule().text() + ".";
-        }
-        return clause(claim) + ".";
-    }
-
-    /** A step, beginning with a node's name. */
-    private String clause(ConsensusClaim claim) {
+    String sentence(ConsensusClaim claim) {
         return switch (claim) {
+            case Disagreed two -> disagreed(two) + ".";
+            case RuleBroken broken ->
+                broken.step().isEmpty()
+                        ? "a node violated the rule " + broken.rule().text() + ". "
+                                + broken.rule().sentence()
+                        : broken.step() + ". That violates the rule "
+                                + broken.rule().text() + ".";
             case Reported report ->
-                message(report.reply()) + (report.listed() ? " told " : " did not tell ")
+                say.message(report.reply()) + (report.listed() ? " told " : " did not tell ")
                         + say.name(report.reply().to()) + " that "
                         + say.name(report.reply().from()) + " had accepted "
                         + value(report.accepted())
@@ -67,23 +59,24 @@ record ConsensusSentences(Notation say) {
                         + (report.listed()
                                 ? ". A proposer must adopt the reported value of the highest "
                                         + say.era()
-                                : "");
+                                : "")
+                        + ".";
             case Proposed proposed ->
                 say.name(proposed.proposer()) + " proposed " + value(proposed.noted())
                         + instance(proposed.noted()) + " in "
                         + era(BallotSteps.ballot(proposed.noted()))
                         + (proposed.heard().isEmpty()
                                 ? ""
-                                : ", after hearing from " + say.names(proposed.heard()));
-            case Quorum quorum -> quorum(quorum);
-            default -> {
-                Noted noted = ((Decision) claim).noted();
-                yield say.name(noted.node()) + predicate(claim, noted);
-            }
+                                : ", after hearing from " + say.names(proposed.heard()))
+                        + ".";
+            case Quorum quorum -> quorum(quorum) + ".";
+            case Decision decision -> say.name(decision.noted().node()) + predicate(decision) + ".";
         };
     }
 
-    private String predicate(ConsensusClaim claim, Noted noted) {
+    /** What a node decided, in words that follow its name. */
+    private String predicate(Decision claim) {
+        Noted noted = claim.noted();
         return switch (claim) {
             case Elected elected -> {
                 Fact.Append lacked = elected.lacked();
@@ -118,7 +111,12 @@ record ConsensusSentences(Notation say) {
                                 ? " (" + say.name(noted.node()) + " had asked at "
                                         + SimTime.moment(wrong.askedNanos()) + ")"
                                 : "");
-            case Members members -> members(members) + ", by the last change of members in its log";
+            case Members known ->
+                " took " + say.names(known.members())
+                        + (known.members().size() == 1
+                                ? " for the only member"
+                                : " for the members")
+                        + ", by the last change of members in its log";
             case BrokePromise broke ->
                 " accepted " + value(noted) + " in " + era(BallotSteps.ballot(noted))
                         + ", although it had promised to accept nothing below "
@@ -147,11 +145,11 @@ record ConsensusSentences(Notation say) {
                         + (kept.noted().fact() instanceof Fact.Append
                                 ? "appended behind it"
                                 : "committed it")
-                        + " on " + message(kept.message());
+                        + " on " + say.message(kept.message());
             case Misplaced wrong ->
                 " appended " + value(noted) + " at index "
                         + Contents.entry(noted).entry().position() + ", although "
-                        + message(wrong.message()) + " had it at index " + wrong.index();
+                        + say.message(wrong.message()) + " had it at index " + wrong.index();
             case OutOfOrder wrong ->
                 noted.fact() instanceof Fact.Snapshot snapshot
                         ? " installed an old snapshot that ended at index "
@@ -170,20 +168,15 @@ record ConsensusSentences(Notation say) {
                         + value(noted)
                         + " as " + say.entry(restored.first())
                         + ", but it executed that request again";
-            case Reported _, Proposed _, Quorum _, Disagreed _, RuleBroken _ ->
+            case Proposed _, Quorum _ ->
                 throw new IllegalArgumentException("This claim has a clause of its own: " + claim);
         };
-    }
-
-    private String members(Members known) {
-        return " took " + say.names(known.members())
-                + (known.members().size() == 1 ? " for the only member" : " for the members");
     }
 
     /** Only the reply on which a node decided is known to have counted. */
     private String miscounted(Miscounted wrong) {
         return (wrong.decided() ? " counted " : " got ")
-                + message(wrong.reply())
+                + say.message(wrong.reply())
                 + switch (wrong.flaw()) {
                     case OLD ->
                         wrong.noted().fact() instanceof Fact.Served
@@ -214,7 +207,7 @@ record ConsensusSentences(Notation say) {
         if (removed.compacted()) {
             return " from its log when it took a snapshot that did not include that entry";
         }
-        return " from its log on " + message(removed.message())
+        return " from its log on " + say.message(removed.message())
                 + (removed.outdated()
                         ? ", although that message was of an earlier " + say.era()
                         : ", although " + say.name(removed.message().from())
@@ -268,10 +261,6 @@ record ConsensusSentences(Notation say) {
         return NodeFacts.candidate(vote).equals(vote.node())
                 ? "itself"
                 : say.name(NodeFacts.candidate(vote));
-    }
-
-    private String message(Delivered message) {
-        return say.name(message.from()) + "'s " + message.message().type();
     }
 
     private String era(long epoch) {

@@ -13,7 +13,7 @@ import java.util.Objects;
 
 /** The sentences for locks, sessions and watches. */
 record CoordinationSentences(Notation say) {
-    String of(CoordinationClaim claim) {
+    String sentence(CoordinationClaim claim) {
         return switch (claim) {
             case CoordinationClaim.WrongRelease wrong -> {
                 Fact.Lease lease = (Fact.Lease) wrong.ended().fact();
@@ -76,9 +76,9 @@ record CoordinationSentences(Notation say) {
 
     private String used(CoordinationClaim.OldCopy old) {
         Operation read = old.operation();
-        return say.name(read.client()) + " still used " + Notation.answer(read, null) + ", "
+        return say.name(read.client()) + " still used " + Notation.answer(read) + ", "
                 + SimTime.length(read.invokedNanos() - old.write().returnedNanos()) + " after "
-                + say.own(old.write()) + " was acknowledged";
+                + say.withClient(old.write()) + " was acknowledged";
     }
 
     private String why(CoordinationClaim.OldCopy old) {

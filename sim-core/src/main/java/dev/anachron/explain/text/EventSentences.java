@@ -7,6 +7,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.check.invariant.Roles;
 import dev.anachron.explain.EventClaim;
+import dev.anachron.explain.Stamp;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.Disturbance;
@@ -19,7 +20,7 @@ import java.util.List;
 
 /** The sentences for things that happened. */
 record EventSentences(Notation say) {
-    String of(EventClaim event) {
+    String sentence(EventClaim event) {
         return switch (event) {
             case EventClaim.Fault fault -> {
                 fault.event().description().parties().forEach(say::name);
@@ -35,7 +36,7 @@ record EventSentences(Notation say) {
                             case REFUSED -> " could not start: the disk has unreadable records.";
                         };
             case EventClaim.Clock clock -> clock(clock.clock());
-            case EventClaim.Stated stated -> new FactSentences(say).of(stated.noted()) + ".";
+            case EventClaim.Stated stated -> new FactSentences(say).sentence(stated.noted()) + ".";
             case EventClaim.Led led ->
                 say.name(led.role().node()) + " had been the "
                         + Roles.told((Fact.Role) led.role().fact())
@@ -52,8 +53,7 @@ record EventSentences(Notation say) {
                 yield disturbed(disturbed.message(), disturbed.sentNanos())
                         + (next == null
                                 ? "."
-                                : ", before " + say.name(next.from()) + "'s "
-                                        + next.message().type() + ", which had waited since "
+                                : ", before " + say.message(next) + ", which had waited since "
                                         + SimTime.moment(next.arrivedNanos()) + ".");
             }
             case EventClaim.Outdated old ->
@@ -104,9 +104,9 @@ record EventSentences(Notation say) {
                         + ", which says nothing about the log of shard "
                         + marker.shards().of(key).name() + ".";
             case EventClaim.Belated belated ->
-                say.own(operation) + " had been on its way since "
+                say.withClient(operation) + " had been on its way since "
                         + SimTime.moment(operation.invokedNanos()) + ", and replaced "
-                        + say.own(belated.newer()) + ", which had begun later, at "
+                        + say.withClient(belated.newer()) + ", which had begun later, at "
                         + SimTime.moment(belated.newer().invokedNanos()) + ".";
             case EventClaim.SentUnderLock sent -> {
                 Noted lost = sent.lost();
@@ -188,9 +188,7 @@ record EventSentences(Notation say) {
     private String clock(ClockChanged clock) {
         long aheadNanos = clock.wall().at(clock.atNanos()) - clock.atNanos();
         long drift = clock.wall().driftPpb();
-        String error = aheadNanos == 0
-                ? "right"
-                : SimTime.length(Math.abs(aheadNanos)) + (aheadNanos > 0 ? " ahead" : " behind");
+        String error = aheadNanos == 0 ? "right" : Stamp.error(aheadNanos);
         return "The wall clock of " + say.name(clock.node()) + " was " + error
                 + (drift == 0
                         ? ""
@@ -203,8 +201,7 @@ record EventSentences(Notation say) {
         Disturbance disturbance = message.disturbance();
         Effect effect = disturbance == null ? null : disturbance.effect();
         String what = say.name(message.to()) + " handled "
-                + (effect == Effect.DUPLICATED ? "a copy of " : "") + say.name(message.from())
-                + "'s " + message.message().type();
+                + (effect == Effect.DUPLICATED ? "a copy of " : "") + say.message(message);
         if (effect == Effect.DUPLICATED || effect == Effect.ALTERED) {
             return what + (effect == Effect.ALTERED ? ", which had been altered on its way" : "");
         }

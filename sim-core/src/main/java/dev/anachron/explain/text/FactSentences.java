@@ -12,9 +12,10 @@ import dev.anachron.trace.TraceEvent.Noted;
 
 /** The words for a fact that a node noted. */
 record FactSentences(Notation say) {
-    String of(Noted noted) {
+    String sentence(Noted noted) {
         Fact fact = noted.fact();
         if (fact instanceof Fact.Lease lease) {
+            // Most sentences about a lease must not name the node that noted it.
             return lease(lease, noted.node());
         }
         String node = say.name(noted.node());

@@ -3,10 +3,8 @@ package dev.anachron.explain.text;
 import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
 import dev.anachron.explain.GeneralsClaim;
-import dev.anachron.spi.Fact;
 import dev.anachron.spi.Message;
 import dev.anachron.trace.TraceEvent.Delivered;
-import dev.anachron.trace.TraceEvent.Noted;
 import dev.anachron.trace.TraceEvent.Sent;
 
 import java.util.ArrayList;
@@ -19,14 +17,14 @@ import java.util.stream.Collectors;
 
 /** The sentences for orders and the decisions that follow from them. */
 record GeneralsSentences(Notation say) {
-    String of(GeneralsClaim claim) {
-        if (claim instanceof GeneralsClaim.Traitors some) {
-            return some.count() + " of the " + some.generals()
-                    + " generals altered or withheld orders. Oral messages work only if fewer than a third do so.";
-        }
-        return claim instanceof GeneralsClaim.Passed passed
-                ? passed(passed)
-                : decided((GeneralsClaim.Decided) claim);
+    String sentence(GeneralsClaim claim) {
+        return switch (claim) {
+            case GeneralsClaim.Traitors traitors ->
+                traitors.count() + " of the " + traitors.generals()
+                        + " generals altered or withheld orders. Oral messages work only if fewer than a third do so.";
+            case GeneralsClaim.Passed passed -> passed(passed);
+            case GeneralsClaim.Decided decided -> decided(decided);
+        };
     }
 
     private String passed(GeneralsClaim.Passed passed) {
@@ -42,7 +40,8 @@ record GeneralsSentences(Notation say) {
     }
 
     private String decided(GeneralsClaim.Decided decided) {
-        return decision(decided.decision()) + ". It had heard "
+        return say.name(decided.decision().node()) + " decided on "
+                + quoted(decided.chosen().value()) + ". It had heard "
                 + byPlan(
                         decided.reports(),
                         Delivered::message,
@@ -52,14 +51,9 @@ record GeneralsSentences(Notation say) {
                 + (decided.deeper() ? "; and their reports about each other." : ".")
                 + (decided.late() == 0
                         ? ""
-                        : " "
-                                + Notation.capitalised((decided.late() == 1
-                                                ? "one report"
-                                                : decided.late() + " reports")
-                                        + " reached "
-                                        + say.name(decided.decision().node())
-                                        + " only after its time for waiting was over")
-                                + ".")
+                        : " " + (decided.late() == 1 ? "One report" : decided.late() + " reports")
+                                + " reached " + say.name(decided.decision().node())
+                                + " only after its time for waiting was over.")
                 + rule(decided).map(rule -> " " + rule + ".").orElse("");
     }
 
@@ -80,11 +74,6 @@ record GeneralsSentences(Notation say) {
                         : decided.obeyed()
                                 ? ", but obeyed the commander instead of retreating"
                                 : ""));
-    }
-
-    private String decision(Noted noted) {
-        return say.name(noted.node()) + " decided on "
-                + quoted(((Fact.Chosen) noted.fact()).value());
     }
 
     private <E> String byPlan(

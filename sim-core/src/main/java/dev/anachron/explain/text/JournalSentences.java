@@ -31,7 +31,7 @@ import java.util.List;
 
 /** The sentence for each step in the journal of transactions, without its full stop. */
 record JournalSentences(Notation say) {
-    String of(TransactionStepClaim took) {
+    String sentence(TransactionStepClaim took) {
         TransactionStep step = took.step();
         return switch (step) {
             case Snapshot snapshot ->

@@ -51,17 +51,18 @@ public final class Narrator {
 
     String words(Claim claim) {
         return switch (claim) {
-            case EventClaim event -> new EventSentences(notation).of(event);
+            case EventClaim event -> new EventSentences(notation).sentence(event);
             case CoordinationClaim coordination ->
-                new CoordinationSentences(notation).of(coordination);
-            case GeneralsClaim generals -> new GeneralsSentences(notation).of(generals);
-            case NodeClaim node -> new NodeSentences(notation).of(node);
-            case ReplicationClaim copy -> new CopySentences(notation).of(copy);
-            case Path path -> new PathSentences(notation).of(path);
-            case ConsensusClaim consensus -> new ConsensusSentences(notation).of(consensus);
-            case TransactionClaim transaction -> new TransactionSentences(notation).of(transaction);
-            case OutageClaim outage -> new OutageSentences(notation).of(outage) + ".";
-            case Conclusion conclusion -> new ConclusionSentences(notation).of(conclusion);
+                new CoordinationSentences(notation).sentence(coordination);
+            case GeneralsClaim generals -> new GeneralsSentences(notation).sentence(generals);
+            case NodeClaim node -> new NodeSentences(notation).sentence(node);
+            case ReplicationClaim copy -> new CopySentences(notation).sentence(copy);
+            case Path path -> new PathSentences(notation).sentence(path);
+            case ConsensusClaim consensus -> new ConsensusSentences(notation).sentence(consensus);
+            case TransactionClaim transaction ->
+                new TransactionSentences(notation).sentence(transaction);
+            case OutageClaim outage -> new OutageSentences(notation).sentence(outage) + ".";
+            case Conclusion conclusion -> new ConclusionSentences(notation).sentence(conclusion);
         };
     }
 

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 
 /** The sentences for the behaviour of nodes of any protocol. */
 record NodeSentences(Notation say) {
-    String of(NodeClaim claim) {
+    String sentence(NodeClaim claim) {
         return switch (claim) {
             case NodeClaim.Misordered events -> misordered(events) + ": " + why(events) + ".";
             case NodeClaim.Loop loop -> Notation.capitalised(loop(loop)) + ".";
@@ -31,12 +31,13 @@ record NodeSentences(Notation say) {
             case NodeClaim.Refusal refusal -> refusal(refusal) + ".";
             case NodeClaim.Unreached unreached ->
                 server(unreached.operation()) + " had heard from no other node since "
-                        + say.own(unreached.earlier()) + " went to " + server(unreached.earlier())
+                        + say.withClient(unreached.earlier()) + " went to "
+                        + server(unreached.earlier())
                         + ".";
             case NodeClaim.Unread unread ->
                 say.name(unread.operation().client()) + " sent "
                         + CommandWords.named(unread.operation().command()) + " without having read "
-                        + say.own(unread.other()) + ".";
+                        + say.withClient(unread.other()) + ".";
             case NodeClaim.SameId same ->
                 "the id " + Value.brief(same.operation().value()) + " was given twice.";
             case NodeClaim.Lagging lagging ->

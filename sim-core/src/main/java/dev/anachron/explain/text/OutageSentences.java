@@ -45,14 +45,15 @@ record OutageSentences(Notation say) {
         };
     }
 
-    String of(OutageClaim claim) {
+    String sentence(OutageClaim claim) {
         return switch (claim) {
             case RollCall call -> rollCall(call);
             case OutageClaim.Outage outage -> outage(outage);
             case OutageClaim.TimeSpent spent -> sum(spent);
             case OutageClaim.Outlasted wait -> {
                 Operation request = wait.operation();
-                yield "But " + say.own(request) + " of " + SimTime.moment(request.invokedNanos())
+                yield "But " + say.withClient(request) + " of "
+                        + SimTime.moment(request.invokedNanos())
                         + " waited " + SimTime.length(wait.nanos())
                         + (request.ok() ? "" : " in vain");
             }
@@ -79,8 +80,7 @@ record OutageSentences(Notation say) {
             case OutageClaim.SteppedDown end ->
                 say.name(end.role().node()) + " stepped down on "
                         + (end.input() instanceof Delivered message
-                                ? "receiving " + say.name(message.from()) + "'s "
-                                        + message.message().type()
+                                ? "receiving " + say.message(message)
                                 : "its own timeout")
                         + ", and became "
                         + Roles.told((Fact.Role) end.role().fact());
@@ -102,7 +102,7 @@ record OutageSentences(Notation say) {
         if (slow != null
                 && (slow.command() instanceof Command.Write
                         || slow.command() instanceof Command.Read)) {
-            return say.own(slow) + " took " + SimTime.length(slow.latencyNanos());
+            return say.withClient(slow) + " took " + SimTime.length(slow.latencyNanos());
         }
         String own = "its " + outage.kind().plural();
         boolean all = outage.kind() == Outage.Kind.ALL;

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /** The sentences about where messages ended, and what nodes waited for. */
 record PathSentences(Notation say) {
-    String of(Path path) {
+    String sentence(Path path) {
         String until = SimTime.moment(path.untilNanos()).equals(SimTime.moment(path.atNanos()))
                 ? ""
                 : " until " + SimTime.moment(path.untilNanos());
@@ -59,39 +59,39 @@ record PathSentences(Notation say) {
         };
     }
 
-    /** Continues a number; mutual messages are told without their directions. */
-    private String messages(Path.Messages some, boolean mutual) {
+    /** The words after the number of some messages. Mutual messages are told without their directions. */
+    private String messages(Path.Messages messages, boolean mutual) {
         boolean among = mutual
-                && some.by().size() > 1
-                && some.end() != Path.End.RECEIVER_DOWN
-                && some.end() != Path.End.RECEIVER_PAUSED;
-        List<NodeId> from = among ? Tally.union(some.by(), some.to()) : some.by();
+                && messages.by().size() > 1
+                && messages.end() != Path.End.RECEIVER_DOWN
+                && messages.end() != Path.End.RECEIVER_PAUSED;
+        List<NodeId> from = among ? Tally.union(messages.by(), messages.to()) : messages.by();
         String route = (!among
                         ? " from "
                         : Notation.count(from) == 2 ? " in both directions between " : " among ")
                 + say.names(from);
-        String to = among ? "" : " to " + say.names(some.to());
-        String noun = switch (some.purpose()) {
+        String to = among ? "" : " to " + say.names(messages.to());
+        String noun = switch (messages.purpose()) {
             case REQUEST -> "request";
             case ANSWER -> "answer";
             case OTHER ->
-                (some.types().size() == 1 ? some.types().getFirst() + " " : "") + "message";
+                (messages.types().size() == 1 ? messages.types().getFirst() + " " : "") + "message";
         };
-        boolean single = some.count() == 1;
-        String were = Notation.were(some.count());
-        String receivers = Notation.count(some.to()) == 1 ? "which was " : "which were ";
-        FaultChanged fault = some.fault();
-        String took = SimTime.length(some.tookNanos()) + (single ? "" : " on average");
+        boolean single = messages.count() == 1;
+        String were = Notation.were(messages.count());
+        String receivers = Notation.count(messages.to()) == 1 ? "which was " : "which were ";
+        FaultChanged fault = messages.fault();
+        String took = SimTime.length(messages.tookNanos()) + (single ? "" : " on average");
         String needed = single ? " when it was needed" : " when they were needed";
-        String handled = say.names(some.to()) + ", and" + were + " handled after " + took;
+        String handled = say.names(messages.to()) + ", and" + were + " handled after " + took;
         return noun
                 + (single ? "" : "s")
                 + route
-                + switch (some.end()) {
+                + switch (messages.end()) {
                     case RECEIVER_DOWN ->
-                        " went to " + say.names(some.to()) + ", " + receivers + "down";
+                        " went to " + say.names(messages.to()) + ", " + receivers + "down";
                     case RECEIVER_PAUSED ->
-                        " went to " + say.names(some.to()) + ", " + receivers + "paused";
+                        " went to " + say.names(messages.to()) + ", " + receivers + "paused";
                     case LOST ->
                         to + were + " lost"
                                 + (fault != null
@@ -102,13 +102,13 @@ record PathSentences(Notation say) {
                     case HELD -> to + were + " held back";
                     case LATE ->
                         to
-                                + (some.tookNanos() == 0
+                                + (messages.tookNanos() == 0
                                         ? were + " delayed"
                                         : (single ? "" : " were sent, and") + " took " + took);
                     // The trace does not show whether a message that was never handled had arrived.
                     case UNDER_WAY ->
                         to
-                                + (some.tookNanos() == 0
+                                + (messages.tookNanos() == 0
                                         ? " had not been handled" + needed
                                         : were + " still on " + (single ? "its" : "their") + " way"
                                                 + needed + ", and took " + took);

@@ -10,13 +10,13 @@ import dev.anachron.history.Operation;
 /** The sentences about retries, and about the answers that a client counted. */
 record RequestSentences(Notation say) {
 
-    String of(ReplicationClaim.OfRequest claim) {
+    String sentence(ReplicationClaim.OfRequest claim) {
         Operation operation = claim.operation();
         String client = say.name(operation.client());
         String command = CommandWords.named(operation.command());
         return switch (claim) {
             case ReplicationClaim.Executed executed ->
-                say.name(executed.node()) + " executed " + say.own(operation)
+                say.name(executed.node()) + " executed " + say.withClient(operation)
                         + (executed.again() ? " again, as if it were a new request." : ".");
             case ReplicationClaim.Retried retried ->
                 client + " had no result yet, and sent " + command + " again, to "

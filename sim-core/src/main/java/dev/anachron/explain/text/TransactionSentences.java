@@ -48,7 +48,6 @@ import java.util.stream.IntStream;
 
 /** The sentences for each {@link TransactionClaim}. */
 final class TransactionSentences {
-    static final String EVERY_VOTE = "the coordinator of a two-phase commit needs every vote";
 
     private final Notation say;
     private final JournalSentences steps;
@@ -58,34 +57,28 @@ final class TransactionSentences {
         this.steps = new JournalSentences(say);
     }
 
-    String of(TransactionClaim claim) {
+    String sentence(TransactionClaim claim) {
+        return clause(claim) + ".";
+    }
+
+    private String clause(TransactionClaim claim) {
         return switch (claim) {
-            case TransactionStepClaim took -> steps.of(took) + ".";
+            case TransactionStepClaim took -> steps.sentence(took);
             case Reported step ->
                 steps.who(step) + " "
-                        + ((Fact.Progress) step.noted().fact()).what().text() + ".";
+                        + ((Fact.Progress) step.noted().fact()).what().text();
             case Retried retry ->
                 steps.who(retry) + " began again, after " + Counts.of(retry.aborts(), "abort")
                         + (retry.afterOthers()
-                                ? ". Other transactions had committed meanwhile."
-                                : ".");
+                                ? ". Other transactions had committed meanwhile"
+                                : "");
             case GaveUp end ->
-                say.name(end.operation().client()) + " gave up on "
-                        + end.who().name()
-                        + (end.aborts() > 1 ? ", after " + end.aborts() + " aborts." : ".");
+                say.name(end.operation().client()) + " gave up on " + end.who().name()
+                        + (end.aborts() > 1 ? ", after " + end.aborts() + " aborts" : "");
             case Undelivered lost ->
-                Notation.capitalised("the "
-                                + (lost.step().entry().is(Voted.class) ? "vote" : "decision")
-                                + " of "
-                                + say.name(lost.message().from()) + " did not reach "
-                                + say.name(lost.message().to()))
-                        + ".";
-            default -> conclusion(claim) + ".";
-        };
-    }
-
-    private String conclusion(TransactionClaim claim) {
-        return switch (claim) {
+                (lost.step().entry().is(Voted.class) ? "The vote of " : "The decision of ")
+                        + say.name(lost.message().from()) + " did not reach "
+                        + say.name(lost.message().to());
             case NoSerialOrder order ->
                 "the results fit " + noOrder(order) + textbookName(order.cycle()) + ": "
                         + dependencies(order);
@@ -123,7 +116,10 @@ final class TransactionSentences {
                                                 .equals(twice.second().entry().node())
                                 ? " did not know of the first commit, and ran the request again"
                                 : " had not logged its first decision, and ran the request again");
-            case Unvoted unvoted -> unvoted(unvoted) + ": " + EVERY_VOTE;
+            case Unvoted unvoted ->
+                Counts.of(unvoted.attempts(), "attempt") + " of "
+                        + say.name(unvoted.abort().operation().client())
+                        + " got no further than the vote: the coordinator of a two-phase commit needs every vote";
             case Deadlock deadlock ->
                 "there was a deadlock: " + waits(deadlock)
                         + (isDistributed(deadlock)
@@ -155,17 +151,10 @@ final class TransactionSentences {
                             case TIME_OUT -> " after a timeout";
                             default -> " for the same kind of reason";
                         };
-            case TransactionStepClaim _, Reported _, Retried _, GaveUp _, Undelivered _ ->
-                throw new IllegalArgumentException("This claim is no conclusion: " + claim);
         };
     }
 
-    private String unvoted(Unvoted claim) {
-        return Counts.of(claim.attempts(), "attempt") + " of "
-                + say.name(claim.abort().operation().client()) + " got no further than the vote";
-    }
-
-    /** Two cycles of two have names in textbooks. */
+    /** {@code (write skew)} or {@code (a lost update)}, the two cycles of two transactions that textbooks name; empty for others. */
     private static String textbookName(List<Dependency> cycle) {
         List<Dependency> misses = cycle.stream()
                 .filter(edge -> edge.kind() == Dependency.Kind.MISSED)
@@ -182,7 +171,7 @@ final class TransactionSentences {
         return misses.size() == 2 ? " (write skew)" : lost ? " (a lost update)" : "";
     }
 
-    /** A cycle that needs real time may still be serializable. */
+    /** The words for the order that does not exist. A cycle that needs real time may still be serializable. */
     private static String noOrder(NoSerialOrder order) {
         return "no serial order"
                 + (order.cycle().stream().anyMatch(edge -> edge.kind() == Dependency.Kind.EARLIER)

@@ -17,7 +17,7 @@ record VersionSentences(Notation say) {
     /** Moments are rounded to milliseconds, so a difference of one shows nothing. */
     private static final long VISIBLE_DELAY_NANOS = 2 * SimTime.MILLI;
 
-    String of(ReplicationClaim.OfVersions claim) {
+    String sentence(ReplicationClaim.OfVersions claim) {
         return switch (claim) {
             case ReplicationClaim.Stamped stamped -> stamped(stamped.stamp());
             case ReplicationClaim.Outnumbered lost ->
@@ -47,7 +47,7 @@ record VersionSentences(Notation say) {
 
     /** {@code ann's write x=1}. */
     private String write(Stamp stamp) {
-        return say.name(stamp.client()) + "'s " + CommandWords.owned(stamp.command());
+        return say.withClient(stamp.client(), stamp.command());
     }
 
     private String survived(ReplicationClaim.Survived claim) {
@@ -71,9 +71,9 @@ record VersionSentences(Notation say) {
     }
 
     private String stamped(Stamp stamp) {
-        boolean own = !stamp.stamper().equals(stamp.node());
+        boolean byClient = !stamp.stamper().equals(stamp.node());
         return say.name(stamp.stamper()) + " gave "
-                + (own ? "its " + CommandWords.owned(stamp.command()) : write(stamp)) + " the "
+                + (byClient ? "its " + CommandWords.owned(stamp.command()) : write(stamp)) + " the "
                 + noun(stamp) + " "
                 + stamp.text(stamp)
                 + (!stamp.byClock()
@@ -81,7 +81,7 @@ record VersionSentences(Notation say) {
                         : " by its clock" + reading(stamp) + ".");
     }
 
-    /** Without the delay, a timestamp that is earlier than its step would suggest a slow clock. */
+    /** How wrong a clock was, and how long before the step it was read. Without that delay, a timestamp that is earlier than its step would suggest a slow clock. */
     private static String reading(Stamp stamp) {
         long delayNanos = stamp.atNanos() - stamp.readNanos();
         String error = stamp.errorNanos() == 0 ? "" : ", which was " + stamp.error();
@@ -91,7 +91,7 @@ record VersionSentences(Notation say) {
                         + SimTime.length(delayNanos) + " earlier";
     }
 
-    /** Timestamps are not negative, but a slow clock can be early in a run. */
+    /** The end of a sentence about a timestamp above its slow clock. Timestamps are not negative, but a slow clock can be early in a run. */
     private static String slowClock(Stamp stamp) {
         String clock = "its clock, which was " + stamp.error() + ", showed ";
         return stamp.version().position() * stamp.unitNanos() < SimTime.MILLI

@@ -7,8 +7,6 @@ import dev.anachron.explain.TransactionClaim.Deadlock;
 import dev.anachron.explain.TransactionClaim.Unvoted;
 import dev.anachron.spi.internal.TransactionStep.Abandoned;
 import dev.anachron.spi.internal.TransactionStep.Aborted;
-import dev.anachron.spi.internal.TransactionStep.Compared;
-import dev.anachron.spi.internal.TransactionStep.Executed;
 import dev.anachron.spi.internal.TransactionStep.Ground;
 import dev.anachron.spi.internal.TransactionStep.Prepared;
 import dev.anachron.spi.internal.TransactionStep.Slept;
@@ -77,7 +75,7 @@ final class AbortStory {
         return ((Aborted) abort.step()).ground();
     }
 
-    /** Whether other transactions caused its abort, and no node. */
+    /** Whether other transactions caused the abort of an attempt, rather than the failure of a node. */
     boolean isConflict(TransactionAttempt attempt) {
         return attempt.abort().stream().flatMap(steps.index::others).findAny().isPresent()
                 || !locks.deadlock(attempt).isEmpty();
@@ -102,14 +100,15 @@ final class AbortStory {
                     .others(end)
                     .forEach(other -> tellConflict(attempt, other, ((Aborted) end.step()).key()));
             attempt.all(Abandoned.class).filter(entry -> entry.isBefore(end)).forEach(steps::tell);
-            steps.offer(statements(attempt).filter(entry -> entry.isBefore(end)));
+            steps.offer(attempt.statements().filter(entry -> entry.isBefore(end)));
             steps.offer(attempt.entries.stream()
                     .filter(entry -> entry.isBefore(end)
                             && (entry.is(Slept.class)
                                     || entry.is(Waited.class)
                                     || entry.is(Prepared.class))));
         }
-        steps.offer(steps.committed(attempt.operation).stream().flatMap(AbortStory::statements));
+        steps.offer(steps.committed(attempt.operation).stream()
+                .flatMap(TransactionAttempt::statements));
     }
 
     /** Tells of votes that were given but did not arrive in time, if votes took half of a wait; false if not. */
@@ -177,14 +176,8 @@ final class AbortStory {
         loser.lastWrite(key).ifPresent(steps::tell);
         TransactionCycle.missed(loser, winner)
                 .ifPresent(edge -> Stream.of(edge.from(), edge.to()).forEach(steps::tell));
-        loser.writes()
-                .map(TransactionCycle::key)
+        loser.writtenKeys()
                 .forEach(written -> steps.offer(winner.entries.stream()
                         .filter(entry -> entry.read(written).isPresent())));
-    }
-
-    static Stream<JournalEntry> statements(TransactionAttempt attempt) {
-        return attempt.entries.stream()
-                .filter(entry -> entry.is(Executed.class) || entry.is(Compared.class));
     }
 }

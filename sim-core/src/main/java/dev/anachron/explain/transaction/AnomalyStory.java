@@ -14,7 +14,6 @@ import dev.anachron.spi.internal.TransactionStep.Aborted;
 import dev.anachron.spi.internal.TransactionStep.Applied;
 import dev.anachron.spi.internal.TransactionStep.CommitWait;
 import dev.anachron.spi.internal.TransactionStep.Committed;
-import dev.anachron.spi.internal.TransactionStep.Compared;
 import dev.anachron.spi.internal.TransactionStep.Executed;
 import dev.anachron.spi.internal.TransactionStep.Guard;
 import dev.anachron.spi.internal.TransactionStep.Snapshot;
@@ -64,15 +63,15 @@ final class AnomalyStory {
         }
     }
 
-    /** With the writers of what they read, and of the versions beside their own. */
-    private List<TransactionAttempt> withNeighbours(List<TransactionAttempt> some) {
-        List<Action> actions = some.stream()
+    /** These attempts, with the writers of what they read, and of the versions beside their own. */
+    private List<TransactionAttempt> withNeighbours(List<TransactionAttempt> attempts) {
+        List<Action> actions = attempts.stream()
                 .flatMap(attempt -> attempt.entries.stream())
                 .flatMap(entry -> entry.actions().stream())
                 .toList();
         Set<List<Object>> beside = new LinkedHashSet<>();
-        for (TransactionAttempt attempt : some) {
-            attempt.writes().map(TransactionCycle::key).forEach(key -> {
+        for (TransactionAttempt attempt : attempts) {
+            attempt.writtenKeys().forEach(key -> {
                 beside.add(List.of(key, attempt.version(key) - 1));
                 beside.add(List.of(key, attempt.version(key) + 1));
             });
@@ -87,7 +86,7 @@ final class AnomalyStory {
                                         List.<Object>of(write.key(), write.version()))))
                 .map(index::attempt);
         return Stream.of(
-                        some.stream(),
+                        attempts.stream(),
                         actions.stream().flatMap(read -> index.writer(read.writer())),
                         next)
                 .flatMap(all -> all)
@@ -188,16 +187,11 @@ final class AnomalyStory {
                 .flatMap(entry -> entry.write().stream())
                 .map(Action::key)
                 .toList();
-        List<JournalEntry> all =
-                members.stream().flatMap(attempt -> attempt.entries.stream()).toList();
-        steps.offer(all.stream()
-                .filter(entry ->
-                        entry.actions().stream().anyMatch(action -> keys.contains(action.key()))));
-        steps.offer(
-                all.stream().filter(entry -> entry.is(Executed.class) || entry.is(Compared.class)));
-        steps.offer(all.stream()
-                .filter(entry ->
-                        entry.is(Waited.class) && index.others(entry).allMatch(members::contains)));
+        steps.offerUses(keys, members.stream());
+        steps.offer(members.stream().flatMap(TransactionAttempt::statements));
+        steps.offer(members.stream()
+                .flatMap(attempt -> attempt.all(Waited.class))
+                .filter(wait -> index.others(wait).allMatch(members::contains)));
     }
 
     /** Whether the read's own rule explains the miss. It is no news that a transaction misses writes after its end. */
@@ -249,20 +243,21 @@ final class AnomalyStory {
         }
     }
 
-    /** One part of a snapshot lacked a commit that was old enough for another part. */
+    /** Tells if one part of a snapshot lacked a commit that was old enough for another part; returns whether it did. */
     private boolean tellSplit(List<Edge> cycle) {
         for (int i = 0; i < cycle.size(); i++) {
             Edge in = cycle.get(i);
             Edge out = cycle.get((i + 1) % cycle.size());
-            List<JournalEntry> parts = in.kind() == Dependency.Kind.EARLIER
-                            || in.kind() == Dependency.Kind.MISSED
-                            || out.kind() != Dependency.Kind.MISSED
-                    ? List.of()
-                    : Stream.of(in.to(), out.from())
-                            .flatMap(read -> snapshot(read).stream())
-                            .distinct()
-                            .sorted(Comparator.comparingInt(JournalEntry::index))
-                            .toList();
+            if (in.kind() == Dependency.Kind.EARLIER
+                    || in.kind() == Dependency.Kind.MISSED
+                    || out.kind() != Dependency.Kind.MISSED) {
+                continue;
+            }
+            List<JournalEntry> parts = Stream.of(in.to(), out.from())
+                    .flatMap(read -> snapshot(read).stream())
+                    .distinct()
+                    .sorted(Comparator.comparingInt(JournalEntry::index))
+                    .toList();
             if (parts.size() == 2
                     && !TransactionCycle.isOlder(
                             snapshot(in.to()).orElseThrow(), commit(out.to()))) {

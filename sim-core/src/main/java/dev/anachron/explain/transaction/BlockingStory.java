@@ -1,7 +1,6 @@
 package dev.anachron.explain.transaction;
 
 import dev.anachron.base.NodeId;
-import dev.anachron.base.Shards;
 import dev.anachron.base.SimTime;
 import dev.anachron.explain.TransactionClaim.Blocked;
 import dev.anachron.spi.internal.TransactionStep.Abandoned;
@@ -61,20 +60,16 @@ final class BlockingStory {
                 .sorted(Comparator.comparingInt(JournalEntry::index))
                 .toList()) {
             for (TransactionAttempt holder : steps.index.others(wait).toList()) {
-                List<Object> pair = List.of(wait.attempt().client(), holder, place(wait.node()));
+                List<Object> pair =
+                        List.of(wait.attempt().client(), holder, steps.lockPlace(wait.node()));
                 Queue before = queues.getOrDefault(pair, new Queue(holder, new ArrayList<>(), 0));
                 long releasedNanos = locks.release(holder, wait)
                         .map(JournalEntry::atNanos)
                         .orElse(SimTime.NEVER);
                 before.waits().add(wait);
-                queues.put(
-                        pair,
-                        new Queue(
-                                holder,
-                                before.waits(),
-                                Math.max(
-                                        before.untilNanos(),
-                                        Math.min(locks.endNanos(wait), releasedNanos))));
+                long untilNanos = Math.max(
+                        before.untilNanos(), Math.min(locks.endNanos(wait), releasedNanos));
+                queues.put(pair, new Queue(holder, before.waits(), untilNanos));
             }
         }
         return queues.values().stream()
@@ -87,6 +82,7 @@ final class BlockingStory {
         return obstacle(queue).isPresent();
     }
 
+    /** The step at which the holder stood halfway through the wait. */
     private Optional<JournalEntry> obstacle(Queue queue) {
         long atNanos = queue.middleNanos();
         TransactionAttempt holder = queue.holder();
@@ -102,20 +98,13 @@ final class BlockingStory {
     }
 
     private boolean isSamePlace(NodeId node, NodeId other) {
-        return place(node).equals(place(other));
-    }
-
-    /** Locks belong to a shard, or else to a node. */
-    private Object place(NodeId node) {
-        Shards shards = steps.run.trace().shards();
-        return shards.divided() ? shards.of(node) : node;
+        return steps.lockPlace(node).equals(steps.lockPlace(other));
     }
 
     /** The end of a step that takes time; otherwise -1. */
     private long endNanos(JournalEntry entry) {
         if (entry.step() instanceof Slept sleep
-                && steps.index.attempt(entry).entries.stream()
-                        .noneMatch(journalEntry -> journalEntry.is(Abandoned.class))) {
+                && steps.index.attempt(entry).first(Abandoned.class).isEmpty()) {
             return entry.atNanos() + sleep.nanos();
         } else if (entry.step() instanceof CommitWait wait) {
             return entry.atNanos() + wait.nanos();
@@ -165,7 +154,7 @@ final class BlockingStory {
                 at, steps.took(wait), queue.untilNanos(), attempts, steps.took(obstacle), stop));
     }
 
-    /** Of the commit, only what concerns the participant with the lock. */
+    /** Tells the steps of a two-phase commit that concern the participant with the lock. */
     private void tellDoubt(TransactionAttempt holder, JournalEntry vote, JournalEntry wait) {
         Stream.of(Prepared.class, Committed.class, Aborted.class, AbortChosen.class)
                 .forEach(kind -> holder.first(kind).ifPresent(steps::tell));

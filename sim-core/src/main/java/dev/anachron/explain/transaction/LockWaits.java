@@ -36,7 +36,7 @@ record LockWaits(TransactionIndex index, Dossier run) {
         return end(wait).map(JournalEntry::atNanos).orElseGet(() -> forgottenNanos(wait));
     }
 
-    /** Waits are only in the memory of a node, or of the leader of a shard. */
+    /** When a node forgot a wait. Waits are only in the memory of a node, or of the leader of a shard. */
     private long forgottenNanos(JournalEntry wait) {
         RoleSpan role = run.timeline().role(wait.node(), wait.atNanos());
         long lastNanos =
@@ -69,7 +69,7 @@ record LockWaits(TransactionIndex index, Dossier run) {
             return List.of();
         } else if (end.step() instanceof Victim victim) {
             return index.attempts(victim.cycle())
-                    .flatMap(transactionAttempt -> transactionAttempt
+                    .flatMap(member -> member
                             .all(Waited.class)
                             .filter(wait -> wait.isBefore(end) && wait.node().equals(end.node()))
                             .reduce((first, later) -> later)

@@ -1,7 +1,6 @@
 package dev.anachron.explain.transaction;
 
 import dev.anachron.base.Action;
-import dev.anachron.base.Shards;
 import dev.anachron.explain.TransactionClaim.CommittedTwice;
 import dev.anachron.explain.TransactionClaim.Forgotten;
 import dev.anachron.history.Operation;
@@ -18,10 +17,8 @@ import dev.anachron.spi.internal.TransactionStep.Prepared;
 import dev.anachron.spi.internal.TransactionStep.PresumedAbort;
 import dev.anachron.spi.internal.TransactionStep.RolledBack;
 import dev.anachron.spi.internal.TransactionStep.Voted;
-import dev.anachron.trace.FaultType;
 import dev.anachron.trace.JournalEntry;
 import dev.anachron.trace.Span;
-import dev.anachron.trace.TraceEvent.FaultChanged;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
 
 import java.util.Comparator;
@@ -40,19 +37,16 @@ public record LostCommitStory(TransactionSteps steps) {
     boolean tell(List<TransactionAttempt> suspects, List<TransactionAttempt> witnesses) {
         for (TransactionAttempt suspect : suspects) {
             if (tellLoss(suspect) || tellRepetition(suspect.operation)) {
-                List<String> keys = suspect.writes().map(TransactionCycle::key).toList();
-                steps.offer(witnesses.stream()
-                        .filter(attempt -> !attempt.equals(suspect))
-                        .flatMap(attempt -> attempt.entries.stream())
-                        .filter(entry -> entry.actions().stream()
-                                .anyMatch(action -> keys.contains(action.key()))));
+                List<String> keys = suspect.writtenKeys().toList();
+                steps.offerUses(
+                        keys, witnesses.stream().filter(attempt -> !attempt.equals(suspect)));
                 return true;
             }
         }
         return false;
     }
 
-    /** Whether some of its writes remain, and others do not. */
+    /** Whether some writes of an attempt are in the final state, and others are not. */
     boolean isPartial(TransactionAttempt attempt) {
         return attempt.writes().anyMatch(this::isGone) && !attempt.writes().allMatch(this::isGone);
     }
@@ -82,7 +76,7 @@ public record LostCommitStory(TransactionSteps steps) {
         List<Span<ProcessChanged>> crashes =
                 steps.run.timeline().crashes(step.node(), step.atNanos()).toList();
         Optional<Span<ProcessChanged>> losing = crashes.stream()
-                .filter(crash -> isLogged(step) && losesBuffer(crash.began()))
+                .filter(crash -> isLogged(step) && steps.story.faults().losesBuffer(crash.began()))
                 .findFirst();
         losing.or(() -> crashes.stream().findFirst())
                 .ifPresent(crash -> steps.lastsUntil(
@@ -90,14 +84,14 @@ public record LostCommitStory(TransactionSteps steps) {
 
         boolean unflushed = losing.isPresent()
                 && !steps.run.trace().shards().divided()
-                && steps.run.timeline().faults().stream()
-                        .noneMatch(strike -> strike.began().description().type() == FaultType.DISK);
+                && steps.story.faults().areDisksSound();
         steps.conclude(at -> new Forgotten(
                 at,
                 steps.took(write),
                 steps.took(step),
                 unflushed,
-                losing.filter(crash -> isPowerCut(crash.began())).isPresent(),
+                losing.filter(crash -> steps.story.faults().isPowerCut(crash.began()))
+                        .isPresent(),
                 isPartial(attempt)));
         return true;
     }
@@ -122,7 +116,7 @@ public record LostCommitStory(TransactionSteps steps) {
                         || steps.run
                                 .timeline()
                                 .crashes(entry.node(), entry.atNanos())
-                                .anyMatch(crash -> losesBuffer(crash.began())))
+                                .anyMatch(crash -> steps.story.faults().losesBuffer(crash.began())))
                 .toList();
         return attempt.first(CommitIgnored.class).isPresent()
                         && attempt.first(PresumedAbort.class).isEmpty()
@@ -130,20 +124,12 @@ public record LostCommitStory(TransactionSteps steps) {
                 : possible.size() == 1 ? Optional.of(possible.getFirst()) : Optional.empty();
     }
 
+    /** Whether the node wrote a step to its disk. A vote or a decision may be kept in memory only. */
     public static boolean isLogged(JournalEntry entry) {
         return entry.step() instanceof Voted vote
                 ? vote.logged()
                 : !(entry.step() instanceof Committed commit
                         && commit.decision() == Decision.MEMORY);
-    }
-
-    private boolean losesBuffer(ProcessChanged crash) {
-        return steps.run.trace().aftermath().crashesLoseWrites() || isPowerCut(crash);
-    }
-
-    private boolean isPowerCut(ProcessChanged crash) {
-        FaultChanged strike = steps.story.faults().strike(crash.fault());
-        return strike != null && strike.description().type() == FaultType.POWER_CUT;
     }
 
     private boolean tellRepetition(Operation operation) {
@@ -184,9 +170,7 @@ public record LostCommitStory(TransactionSteps steps) {
         attempt.all(Applied.class).forEach(steps::tell);
         attempt.all(RolledBack.class).forEach(steps::tell);
         if (attempt.all(Applied.class).count() < votes.size()) {
-            Shards shards = steps.run.trace().shards();
-            Function<JournalEntry, Object> place =
-                    entry -> shards.divided() ? shards.of(entry.node()) : entry.node();
+            Function<JournalEntry, Object> place = entry -> steps.lockPlace(entry.node());
             attempt.all(CommitIgnored.class)
                     .filter(entry -> votes.stream().map(place).anyMatch(place.apply(entry)::equals)
                             && attempt.all(Applied.class)

@@ -7,6 +7,7 @@ import dev.anachron.spi.internal.TransactionStep;
 import dev.anachron.spi.internal.TransactionStep.Aborted;
 import dev.anachron.spi.internal.TransactionStep.Applied;
 import dev.anachron.spi.internal.TransactionStep.Committed;
+import dev.anachron.spi.internal.TransactionStep.Compared;
 import dev.anachron.spi.internal.TransactionStep.Executed;
 import dev.anachron.spi.internal.TransactionStep.Ground;
 import dev.anachron.spi.internal.TransactionStep.Guard;
@@ -18,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The steps of one attempt at a transaction, in order. It is equal only to itself. */
+/** The steps of one attempt at a transaction, in order. An attempt is equal only to itself. */
 final class TransactionAttempt {
     final Operation operation;
     final List<JournalEntry> entries = new ArrayList<>();
@@ -35,12 +36,12 @@ final class TransactionAttempt {
         return all(kind).findFirst();
     }
 
-    /** The leader of a shard may crash before it has recorded its decision, which the next one carries out. */
+    /** The decision to commit, or else its first application: the leader of a shard may crash before it has recorded its decision, which the next leader carries out. */
     Optional<JournalEntry> commit() {
         return first(Committed.class).or(() -> first(Applied.class));
     }
 
-    /** A copy of its request can run and commit again under the same name. */
+    /** All commits of the attempt. A copy of its request can run and commit again under the same name. */
     Stream<JournalEntry> commits() {
         return commit().stream()
                 .flatMap(first -> Stream.concat(
@@ -54,14 +55,14 @@ final class TransactionAttempt {
         return commit().isPresent();
     }
 
-    /** The abort of which its client was told. */
+    /** The abort of which the attempt's client was told. */
     Optional<JournalEntry> abort() {
         return all(Aborted.class)
                 .filter(entry -> ((Aborted) entry.step()).ground() != Ground.GIVEN_UP)
                 .findFirst();
     }
 
-    /** The step that ended it without a commit, even if its client had given up by then. */
+    /** The step that ended the attempt without a commit, even if its client had given up by then. */
     Optional<JournalEntry> failure() {
         return first(TransactionStep.Victim.class).or(this::abort).or(() -> first(Aborted.class));
     }
@@ -70,18 +71,29 @@ final class TransactionAttempt {
         return entries.stream().filter(entry -> entry.write().isPresent());
     }
 
+    /** The object of each write, with repetitions. */
+    Stream<String> writtenKeys() {
+        return writes().map(TransactionCycle::key);
+    }
+
+    /** The reads, writes and conditions. */
+    Stream<JournalEntry> statements() {
+        return entries.stream()
+                .filter(entry -> entry.is(Executed.class) || entry.is(Compared.class));
+    }
+
     Optional<JournalEntry> lastWrite(String key) {
         return writes().filter(entry -> entry.write().orElseThrow().key().equals(key))
                 .reduce((_, later) -> later);
     }
 
-    /** The number of its last version of an object; 0 if it made none. */
+    /** The number of the attempt's last version of an object; 0 if it made none. */
     long version(String key) {
-        Stream<Action> told = operation.value() instanceof Value.Actions done && committed()
+        Stream<Action> reported = operation.value() instanceof Value.Actions done && committed()
                 ? done.actions().stream()
                 : Stream.empty();
         return Stream.concat(
-                        told,
+                        reported,
                         all(Applied.class)
                                 .flatMap(entry -> ((Applied) entry.step()).writes().stream()))
                 .filter(write -> write.kind().writes() && write.key().equals(key))

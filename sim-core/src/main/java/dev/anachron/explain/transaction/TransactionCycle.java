@@ -21,7 +21,7 @@ public final class TransactionCycle {
     /** As {@link TransactionClaim.Dependency}, before its transactions have numbers. */
     record Edge(Dependency.Kind kind, JournalEntry from, JournalEntry to) {}
 
-    /** The cycle through all of these in their order; empty if they form none. */
+    /** The cycle through all of these attempts in their order; empty if they form none. */
     static List<Edge> inOrder(List<TransactionAttempt> all) {
         List<Edge> edges = new ArrayList<>();
         for (int i = 0; i < all.size(); i++) {
@@ -41,7 +41,7 @@ public final class TransactionCycle {
     /** The shortest cycle through one of the first transactions, best without real time; empty if there is none. */
     static List<Edge> shortest(List<TransactionAttempt> through, List<TransactionAttempt> among) {
         return through.stream()
-                .map(start -> from(start, among))
+                .map(start -> shortestThrough(start, among))
                 .filter(cycle -> !cycle.isEmpty())
                 .min(Comparator.comparing((List<Edge> cycle) -> cycle.stream()
                                 .anyMatch(edge -> edge.kind() == Dependency.Kind.EARLIER))
@@ -49,7 +49,8 @@ public final class TransactionCycle {
                 .orElse(List.of());
     }
 
-    private static List<Edge> from(TransactionAttempt start, List<TransactionAttempt> among) {
+    private static List<Edge> shortestThrough(
+            TransactionAttempt start, List<TransactionAttempt> among) {
         List<List<TransactionAttempt>> paths = new ArrayList<>(List.of(List.of(start)));
         List<TransactionAttempt> reached = new ArrayList<>(List.of(start));
         for (int i = 0; i < paths.size(); i++) {
@@ -96,7 +97,7 @@ public final class TransactionCycle {
                         .map(later -> new Edge(Dependency.Kind.OVERWRITTEN, write, later)));
     }
 
-    /** A read of an object that the reader also writes says most: it is the read of a lost update. */
+    /** The dependency of a read on a write that it missed. A read of an object that the reader also writes is preferred: it is the read of a lost update. */
     static Optional<Edge> missed(TransactionAttempt reader, TransactionAttempt writer) {
         return lastWrites(writer)
                 .flatMap(write -> reader.all(Executed.class)
@@ -153,8 +154,7 @@ public final class TransactionCycle {
     }
 
     private static Stream<JournalEntry> lastWrites(TransactionAttempt attempt) {
-        return attempt.writes()
-                .map(TransactionCycle::key)
+        return attempt.writtenKeys()
                 .distinct()
                 .filter(key -> attempt.version(key) > 0)
                 .flatMap(key -> attempt.lastWrite(key).stream());

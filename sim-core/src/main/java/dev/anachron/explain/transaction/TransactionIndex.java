@@ -37,9 +37,9 @@ final class TransactionIndex {
             attempt.entries.add(entry);
             entry.write().ifPresent(write -> byWriter.put(write.writer(), attempt));
         }
-        all().forEach(transactionAttempt -> byOperation
-                .computeIfAbsent(transactionAttempt.operation.id(), id -> new ArrayList<>())
-                .add(transactionAttempt));
+        all().forEach(attempt -> byOperation
+                .computeIfAbsent(attempt.operation.id(), _ -> new ArrayList<>())
+                .add(attempt));
         fullNanos = journal.size() < JournalEntry.AT_MOST
                 ? SimTime.NEVER
                 : journal.getLast().atNanos() - 1;
@@ -77,9 +77,10 @@ final class TransactionIndex {
 
     /** The attempts that a step names. */
     Stream<TransactionAttempt> others(JournalEntry entry) {
-        if (entry.step() instanceof Waited waited) {
-            return attempts(waited.blockers());
-        }
-        return entry.step() instanceof Aborted aborted ? writer(aborted.writer()) : Stream.empty();
+        return switch (entry.step()) {
+            case Waited waited -> attempts(waited.blockers());
+            case Aborted aborted -> writer(aborted.writer());
+            default -> Stream.empty();
+        };
     }
 }

@@ -1,5 +1,7 @@
 package dev.anachron.explain.transaction;
 
+import dev.anachron.base.NodeId;
+import dev.anachron.base.Shards;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.txn.TransactionNumbers;
@@ -34,8 +36,9 @@ import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Collects the steps of a story about transactions. Those that only complete the picture are told if there is room. */
+/** Collects the steps of a story about transactions. Steps that only complete the picture are told if there is room. */
 final class TransactionSteps {
+    /** Offered steps are told only while the story has at most this many. */
     private static final int ROOM = 13;
 
     final Dossier run;
@@ -62,6 +65,13 @@ final class TransactionSteps {
         optional.add(entries.toList());
     }
 
+    /** Offers the steps in which some attempts read or wrote one of these objects. */
+    void offerUses(List<String> keys, Stream<TransactionAttempt> attempts) {
+        offer(attempts.flatMap(attempt -> attempt.entries.stream())
+                .filter(entry ->
+                        entry.actions().stream().anyMatch(action -> keys.contains(action.key()))));
+    }
+
     /** Adds a conclusion, given the time of the last step. */
     void conclude(LongFunction<Claim> conclusion) {
         conclusions.add(conclusion);
@@ -84,6 +94,12 @@ final class TransactionSteps {
         return index.attempts(operation).filter(TransactionAttempt::committed).findFirst();
     }
 
+    /** The owner of a node's locks: its shard, or else the node itself. */
+    Object lockPlace(NodeId node) {
+        Shards shards = run.trace().shards();
+        return shards.divided() ? shards.of(node) : node;
+    }
+
     TransactionStepClaim took(JournalEntry entry) {
         return new TransactionStepClaim(
                 named(index.attempt(entry).operation),
@@ -98,11 +114,10 @@ final class TransactionSteps {
     /** The story; empty if no step was told. */
     List<Claim> end() {
         for (List<JournalEntry> more : optional) {
-            if (told.size()
-                            + more.stream()
-                                    .filter(entry -> !told.containsKey(entry.index()))
-                                    .count()
-                    <= ROOM) {
+            long untold = more.stream()
+                    .filter(entry -> !told.containsKey(entry.index()))
+                    .count();
+            if (told.size() + untold <= ROOM) {
                 more.forEach(this::tell);
             }
         }

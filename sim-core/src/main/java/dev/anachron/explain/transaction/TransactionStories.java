@@ -1,5 +1,6 @@
 package dev.anachron.explain.transaction;
 
+import dev.anachron.base.Action;
 import dev.anachron.base.Command;
 import dev.anachron.base.Interval;
 import dev.anachron.base.NodeId;
@@ -38,7 +39,7 @@ public final class TransactionStories {
 
     private TransactionStories() {}
 
-    /** Empty if a general story is better. */
+    /** The story of a violation; empty if a general story is better. */
     public static List<Claim> of(Violation violation, Dossier run) {
         if (run.trace().journal().isEmpty()) {
             return List.of();
@@ -114,7 +115,7 @@ public final class TransactionStories {
                         Stream.concat(attempt.all(Executed.class), attempt.commit().stream())));
         attempts.forEach(attempt -> steps.offer(Stream.of(
                         attempt.all(Snapshot.class),
-                        AbortStory.statements(attempt),
+                        attempt.statements(),
                         attempt.all(CommitWait.class),
                         attempt.commit().stream())
                 .flatMap(some -> some)));
@@ -143,7 +144,7 @@ public final class TransactionStories {
         }
     }
 
-    /** A transfer that is lost as a whole changes no total. */
+    /** Tells of a commit that took effect in part; returns whether there is one. A transfer that is lost as a whole changes no total. */
     private static boolean tellHalfCommit(long beforeNanos, TransactionSteps steps) {
         LostCommitStory losses = new LostCommitStory(steps);
         return steps.run.timeline().stops().stream()
@@ -183,24 +184,23 @@ public final class TransactionStories {
         }
     }
 
-    /** Whether it replaced another version of an object than the one that it had read. */
+    /** Whether an attempt replaced another version of an object than the one that it had read. */
     private static boolean skippedVersion(TransactionAttempt attempt) {
-        return attempt.writes()
-                .map(TransactionCycle::key)
-                .anyMatch(key -> attempt.entries.stream()
-                        .flatMap(entry -> entry.read(key).stream())
-                        .limit(1)
-                        .anyMatch(read -> read.version()
-                                        + attempt.writes()
-                                                .map(TransactionCycle::key)
-                                                .filter(key::equals)
-                                                .count()
-                                < attempt.version(key)));
+        for (String key : attempt.writtenKeys().toList()) {
+            long ownVersions = attempt.writtenKeys().filter(key::equals).count();
+            Optional<Action> read = attempt.entries.stream()
+                    .flatMap(entry -> entry.read(key).stream())
+                    .findFirst();
+            if (read.isPresent() && read.get().version() + ownVersions < attempt.version(key)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Tells what took at least half of a wait, if other transactions or its own statements did. */
     private static void tellWait(NodeId client, Interval wait, TransactionSteps steps) {
-        List<TransactionAttempt> own = steps.index
+        List<TransactionAttempt> clientsAttempts = steps.index
                 .all()
                 .filter(attempt -> attempt.operation.client().owner().equals(client.owner())
                         && attempt.operation.invokedNanos() < wait.toNanos()
@@ -209,16 +209,16 @@ public final class TransactionStories {
         BlockingStory blocking = new BlockingStory(steps);
         // An outage goes on after a late answer, so the transaction that took most of it explains
         // it.
-        long explainedNanos = own.stream()
+        long explainedNanos = clientsAttempts.stream()
                 .mapToLong(attempt -> wait.overlapNanos(
                         attempt.operation.invokedNanos(), attempt.operation.returnedNanos()))
                 .filter(nanos -> 2 * nanos >= wait.nanos())
                 .max()
                 .orElse(wait.nanos());
-        Optional<BlockingStory.Queue> queue = blocking.longest(own.stream())
+        Optional<BlockingStory.Queue> queue = blocking.longest(clientsAttempts.stream())
                 .filter(longest -> 2 * longest.nanos() >= explainedNanos);
         if (!steps.index.covers(wait.toNanos())
-                || tellConflicts(own, wait, explainedNanos, steps)) {
+                || tellConflicts(clientsAttempts, wait, explainedNanos, steps)) {
             return;
         }
         if (queue.isPresent()
@@ -228,8 +228,8 @@ public final class TransactionStories {
                                 .strikes(wait.fromNanos(), wait.toNanos())
                                 .isEmpty())) {
             blocking.tell(queue.get());
-        } else if (!new AbortStory(steps).tellMissingVotes(own, explainedNanos)) {
-            own.stream()
+        } else if (!new AbortStory(steps).tellMissingVotes(clientsAttempts, explainedNanos)) {
+            clientsAttempts.stream()
                     .flatMap(attempt -> attempt.all(Slept.class))
                     .filter(sleep -> 2 * ((Slept) sleep.step()).nanos()
                             >= Math.max(explainedNanos, waitedNanos(sleep, steps)))
@@ -238,9 +238,9 @@ public final class TransactionStories {
         }
     }
 
-    /** The client's attempt may also be the survivor of a deadlock, or time out just after the other one. */
+    /** Tells the conflict that cost a client most, if conflicts took half of its wait; returns whether they did. The client's attempt may also be the survivor of a deadlock, or time out just after the other one. */
     private static boolean tellConflicts(
-            List<TransactionAttempt> own,
+            List<TransactionAttempt> clientsAttempts,
             Interval wait,
             long explainedNanos,
             TransactionSteps steps) {
@@ -249,8 +249,8 @@ public final class TransactionStories {
         boolean undisturbed =
                 steps.story.faults().strikes(wait.fromNanos(), wait.toNanos()).isEmpty();
         Map<TransactionAttempt, Long> lostNanos = new LinkedHashMap<>();
-        for (int i = 0; i < own.size(); i++) {
-            TransactionAttempt current = own.get(i);
+        for (int i = 0; i < clientsAttempts.size(); i++) {
+            TransactionAttempt current = clientsAttempts.get(i);
             Optional<TransactionAttempt> loser = aborts.isConflict(current)
                     ? Optional.of(current)
                     : current.all(Waited.class)
@@ -260,8 +260,8 @@ public final class TransactionStories {
                             .findFirst();
             if (loser.isPresent()) {
 
-                long nextNanos = i + 1 < own.size()
-                        ? own.get(i + 1).entries.getFirst().atNanos()
+                long nextNanos = i + 1 < clientsAttempts.size()
+                        ? clientsAttempts.get(i + 1).entries.getFirst().atNanos()
                         : wait.toNanos();
                 long nanos = undisturbed && !current.committed()
                         ? nextNanos - current.entries.getFirst().atNanos()
@@ -284,7 +284,7 @@ public final class TransactionStories {
         TransactionAttempt sleeper = steps.index.attempt(sleep);
         steps.tell(sleep);
         steps.tellEnd(sleeper.operation);
-        steps.offer(AbortStory.statements(sleeper));
+        steps.offer(sleeper.statements());
         steps.conclude(at -> new OwnWait(at, steps.took(sleep), waitedNanos(sleep, steps)));
         BlockingStory blocking = new BlockingStory(steps);
         blocking.longest(steps.index

@@ -22,7 +22,7 @@ public sealed interface Behaviour {
     String noun();
 
     /** For each traitor, the changes of its messages during the fault. */
-    Function<NodeId, Betrayal> of(Plot plot);
+    Function<NodeId, Betrayal> betrayals(Plot plot);
 
     /** The traitors receive messages, and send none. */
     record Mute() implements Behaviour {
@@ -37,7 +37,7 @@ public sealed interface Behaviour {
         }
 
         @Override
-        public Function<NodeId, Betrayal> of(Plot plot) {
+        public Function<NodeId, Betrayal> betrayals(Plot plot) {
             return traitor -> (to, message, voice) -> voice.count("messagesMuted");
         }
     }
@@ -60,7 +60,7 @@ public sealed interface Behaviour {
         }
 
         @Override
-        public Function<NodeId, Betrayal> of(Plot plot) {
+        public Function<NodeId, Betrayal> betrayals(Plot plot) {
             List<NodeId> deceived = plot.deceived(share);
             return lying(plot, 1, colluding, "equivocations", deceived);
         }
@@ -84,14 +84,14 @@ public sealed interface Behaviour {
         }
 
         @Override
-        public Function<NodeId, Betrayal> of(Plot plot) {
+        public Function<NodeId, Betrayal> betrayals(Plot plot) {
             List<NodeId> deceived = colluding ? plot.strangers() : plot.receivers();
             return lying(plot, share, colluding, "messagesForged", deceived);
         }
     }
 
     /**
-     * After a message, they sometimes repeat one of the last hundred that they sent to the same
+     * After a message, the traitors sometimes repeat one of the last hundred that they sent to the same
      * receiver.
      *
      * @param share the probability for each message
@@ -110,7 +110,7 @@ public sealed interface Behaviour {
         }
 
         @Override
-        public Function<NodeId, Betrayal> of(Plot plot) {
+        public Function<NodeId, Betrayal> betrayals(Plot plot) {
             return traitor -> {
                 Map<NodeId, List<Message>> sent = new LinkedHashMap<>();
                 return (to, message, voice) -> {
@@ -147,7 +147,7 @@ public sealed interface Behaviour {
         }
 
         @Override
-        public Function<NodeId, Betrayal> of(Plot plot) {
+        public Function<NodeId, Betrayal> betrayals(Plot plot) {
             return traitor -> (to, message, voice) -> {
                 voice.say(message, by.sampleNanos(plot.stream(traitor, to)));
                 voice.count("messagesDelayed");

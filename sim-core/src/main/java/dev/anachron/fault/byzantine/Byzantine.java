@@ -7,7 +7,6 @@ import dev.anachron.fault.FaultKind;
 import dev.anachron.fault.FaultWords;
 import dev.anachron.fault.Targets;
 import dev.anachron.fault.World;
-import dev.anachron.spi.FailureMode;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
 import dev.anachron.trace.FaultType;
@@ -69,7 +68,7 @@ public record Byzantine(List<String> targets, List<String> to, Behaviour behavio
                     behaviour(arguments.settings(), arguments.groups().get(0))));
 
     private static Behaviour behaviour(Settings settings, List<String> targets) {
-        String what = check(settings, targets);
+        String what = onlyBehaviour(settings, targets);
         boolean colluding = settings.flag("collude");
         return switch (what) {
             case "equivocate" -> new Behaviour.Equivocate(settings.share(what), colluding);
@@ -80,8 +79,8 @@ public record Byzantine(List<String> targets, List<String> to, Behaviour behavio
         };
     }
 
-    /** The name of the one behaviour in the settings. */
-    private static String check(Settings settings, List<String> targets) {
+    /** The name of the one behaviour in the settings. Throws an exception if the settings do not fit together. */
+    private static String onlyBehaviour(Settings settings, List<String> targets) {
         List<String> given = Stream.concat(
                         settings.flag("mute") ? Stream.of("mute") : Stream.empty(),
                         Stream.of("equivocate", "forge", "replay", "delay").filter(settings::has))
@@ -125,11 +124,6 @@ public record Byzantine(List<String> targets, List<String> to, Behaviour behavio
     }
 
     @Override
-    public List<FailureMode> failureModes() {
-        return List.of(FailureMode.TRAITORS);
-    }
-
-    @Override
     public List<List<String>> sides() {
         return List.of(to);
     }
@@ -139,7 +133,7 @@ public record Byzantine(List<String> targets, List<String> to, Behaviour behavio
         List<List<NodeId>> groups = Targets.resolveGroups(world, List.of(targets, to));
         List<NodeId> traitors = groups.get(0);
         List<NodeId> receivers = to.isEmpty() ? world.parties() : groups.get(1);
-        Function<NodeId, Betrayal> ways = behaviour.of(new Plot(traitors, receivers, world));
+        Function<NodeId, Betrayal> ways = behaviour.betrayals(new Plot(traitors, receivers, world));
         for (NodeId traitor : traitors) {
             world.betray(traitor, towards(receivers, ways.apply(traitor)));
         }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Computes lies from the message and a secret. So the same message becomes the same lie for every
  * receiver, and from every traitor with the same secret.
- * Every message of Raft can be forged.
+ *
  *
  * @param share the probability that a message becomes a lie
  */

@@ -28,12 +28,16 @@ record Plot(List<NodeId> traitors, List<NodeId> receivers, World world) {
         List<NodeId> nodes = world.nodes();
         List<NodeId> strangers = strangers();
         return Stream.concat(
-                        some(strangers.stream().filter(nodes::contains).toList(), share),
-                        some(strangers.stream().filter(s -> !nodes.contains(s)).toList(), share))
+                        drawShare(strangers.stream().filter(nodes::contains).toList(), share),
+                        drawShare(
+                                strangers.stream()
+                                        .filter(party -> !nodes.contains(party))
+                                        .toList(),
+                                share))
                 .toList();
     }
 
-    private Stream<NodeId> some(List<NodeId> hearers, double share) {
+    private Stream<NodeId> drawShare(List<NodeId> hearers, double share) {
         long size = (long) StrictMath.ceil(share * hearers.size());
         RandomStream random = world.random().child("deceived");
         return random.shuffled(hearers).stream().limit(size);

@@ -9,7 +9,6 @@ import dev.anachron.fault.FaultKind;
 import dev.anachron.fault.FaultWords;
 import dev.anachron.fault.Targets;
 import dev.anachron.fault.World;
-import dev.anachron.spi.FailureMode;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
 import dev.anachron.trace.FaultType;
@@ -165,11 +164,6 @@ public record ClockFault(List<String> targets, Trouble trouble, Back back) imple
     }
 
     @Override
-    public List<FailureMode> failureModes() {
-        return List.of(FailureMode.WRONG_CLOCKS);
-    }
-
-    @Override
     public List<List<String>> sides() {
         return List.of(targets);
     }
@@ -179,7 +173,7 @@ public record ClockFault(List<String> targets, Trouble trouble, Back back) imple
         List<NodeId> nodes = Targets.resolve(world, targets);
         List<ClockControl> clocks = nodes.stream().map(world::clock).toList();
         clocks.forEach(begin(world));
-        String what = "clock of " + Targets.text(nodes) + " " + what();
+        String what = "clock of " + Targets.text(nodes) + " " + traceText();
         String clock = (trouble instanceof Drift || trouble instanceof Frozen
                         ? "The clock"
                         : "The wall clock")
@@ -191,6 +185,7 @@ public record ClockFault(List<String> targets, Trouble trouble, Back back) imple
                         clock + " " + began() + ".", clock + " " + ended(nodes.size() > 1) + ".");
     }
 
+    /** The predicate of the sentence for the beginning. */
     private String began() {
         return switch (trouble) {
             case Drift(double share) ->
@@ -206,6 +201,7 @@ public record ClockFault(List<String> targets, Trouble trouble, Back back) imple
         };
     }
 
+    /** The predicate of the sentence for the end, about one clock or many. */
     private String ended(boolean many) {
         if (back.stays()) {
             return trouble instanceof Drift || trouble instanceof Frozen
@@ -217,7 +213,7 @@ public record ClockFault(List<String> targets, Trouble trouble, Back back) imple
                 : "began to return to the true time";
     }
 
-    private String what() {
+    private String traceText() {
         return switch (trouble) {
             case Drift(double share) ->
                 "runs " + Shares.percent(Math.abs(share)) + " " + (share < 0 ? "slow" : "fast");
@@ -249,12 +245,10 @@ public record ClockFault(List<String> targets, Trouble trouble, Back back) imple
         if (trouble instanceof Drift || trouble instanceof Frozen) {
             clock.runAsBefore();
         }
-        if (!back.stays()) {
-            if (back.slewPpb() == 0) {
-                clock.step();
-            } else {
-                clock.slew(back.slewPpb());
-            }
+        if (back.equals(Back.STEP)) {
+            clock.step();
+        } else if (!back.stays()) {
+            clock.slew(back.slewPpb());
         }
     }
 

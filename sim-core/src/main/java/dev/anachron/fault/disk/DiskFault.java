@@ -97,26 +97,20 @@ public record DiskFault(List<String> targets, Trouble trouble) implements Fault 
     public record Rot(double share, boolean detected) implements Trouble {}
 
     private static Trouble trouble(Settings settings) {
-        check(settings);
-        if (settings.has("slow")) {
-            return new Slow(settings.latency("slow"));
-        }
-        if (settings.has("lost")) {
-            return new Lost(settings.share("lost"));
-        }
-        if (settings.has("rollback")) {
-            return new Rollback(settings.duration("rollback"));
-        }
-        if (settings.has("rot")) {
-            return new Rot(settings.share("rot"), !settings.flag("undetected"));
-        }
-        if (settings.flag("stall")) {
-            return new Stall();
-        }
-        return settings.flag("full") ? new Full() : new Torn();
+        String key = onlyTrouble(settings);
+        return switch (key) {
+            case "slow" -> new Slow(settings.latency(key));
+            case "lost" -> new Lost(settings.share(key));
+            case "rollback" -> new Rollback(settings.duration(key));
+            case "rot" -> new Rot(settings.share(key), !settings.flag("undetected"));
+            case "stall" -> new Stall();
+            case "full" -> new Full();
+            default -> new Torn();
+        };
     }
 
-    private static void check(Settings settings) {
+    /** The key of the one kind of error in the settings. Throws an exception if the settings do not fit together. */
+    private static String onlyTrouble(Settings settings) {
         List<String> given = Stream.concat(
                         VALUES.stream().filter(settings::has),
                         FLAGS.stream().filter(settings::flag))
@@ -132,11 +126,12 @@ public record DiskFault(List<String> targets, Trouble trouble) implements Fault 
             throw new IllegalArgumentException(
                     "'undetected' says how disks rot; expected it beside 'rot'");
         }
-        String share = given.getFirst();
-        if (List.of("lost", "rot").contains(share) && settings.share(share) <= 0) {
+        String key = given.getFirst();
+        if (List.of("lost", "rot").contains(key) && settings.share(key) <= 0) {
             throw new IllegalArgumentException(
-                    "'" + share + "' is a probability; expected more than 0%, at most 100%");
+                    "'" + key + "' is a probability; expected more than 0%, at most 100%");
         }
+        return key;
     }
 
     @Override
@@ -151,10 +146,11 @@ public record DiskFault(List<String> targets, Trouble trouble) implements Fault 
 
     @Override
     public List<FailureMode> failureModes() {
-        if (trouble instanceof Slow || trouble instanceof Stall) {
-            return List.of(FailureMode.DELAY);
-        }
-        return List.of(trouble instanceof Full ? FailureMode.CRASH : FailureMode.STORAGE_LOSS);
+        return switch (trouble) {
+            case Slow _, Stall _ -> List.of(FailureMode.DELAY);
+            case Full _ -> List.of(FailureMode.CRASH);
+            case Torn _, Lost _, Rollback _, Rot _ -> List.of(FailureMode.STORAGE_LOSS);
+        };
     }
 
     @Override
@@ -162,10 +158,9 @@ public record DiskFault(List<String> targets, Trouble trouble) implements Fault 
         List<NodeId> nodes = Targets.resolve(world, targets);
         List<DiskControl> disks = nodes.stream().map(world::disk).toList();
         disks.forEach(this::befall);
-        String what = "disk of " + Targets.text(nodes) + " " + what();
-        Strike strike = lasts()
-                ? new Strike(what, nodes, () -> disks.forEach(DiskControl::mend))
-                : Strike.instant(what, nodes);
+        String what = "disk of " + Targets.text(nodes) + " " + traceText();
+        Strike strike =
+                new Strike(what, nodes, lasts() ? () -> disks.forEach(DiskControl::mend) : null);
         String disk = (nodes.size() > 1 ? "The disks of " : "The disk of ") + NodeId.list(nodes);
         Strike narrated = strike.labelled(FaultWords.of("disk", nodes) + " " + state())
                 .withSentences(
@@ -207,7 +202,7 @@ public record DiskFault(List<String> targets, Trouble trouble) implements Fault 
         }
     }
 
-    private String what() {
+    private String traceText() {
         return switch (trouble) {
             case Slow(Latency more) -> "slower by " + more.text();
             case Lost(double share) -> "loses " + Shares.percent(share) + " of its writes";

@@ -4,7 +4,6 @@ import dev.anachron.base.RandomStream;
 import dev.anachron.fault.FaultKind;
 import dev.anachron.network.LinkRule;
 import dev.anachron.network.Throttle;
-import dev.anachron.spi.FailureMode;
 import dev.anachron.spi.Setting;
 import dev.anachron.trace.FaultType;
 
@@ -37,11 +36,6 @@ public record Bandwidth(long bytesPerSecond, long queueBytes) implements LinkEff
     @Override
     public FaultType type() {
         return FaultType.BANDWIDTH;
-    }
-
-    @Override
-    public List<FailureMode> failureModes() {
-        return List.of(FailureMode.DELAY, FailureMode.LOSS);
     }
 
     @Override

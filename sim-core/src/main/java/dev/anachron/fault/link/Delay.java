@@ -6,7 +6,6 @@ import dev.anachron.fault.FaultKind;
 import dev.anachron.fault.FaultWords;
 import dev.anachron.network.DeliveryDecision;
 import dev.anachron.network.LinkRule;
-import dev.anachron.spi.FailureMode;
 import dev.anachron.spi.Setting;
 import dev.anachron.trace.FaultType;
 
@@ -37,11 +36,6 @@ public record Delay(Latency by) implements LinkEffect {
     @Override
     public FaultType type() {
         return FaultType.DELAY;
-    }
-
-    @Override
-    public List<FailureMode> failureModes() {
-        return List.of(FailureMode.DELAY);
     }
 
     @Override

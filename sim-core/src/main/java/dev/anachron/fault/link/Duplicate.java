@@ -6,7 +6,6 @@ import dev.anachron.base.Shares;
 import dev.anachron.fault.FaultKind;
 import dev.anachron.network.DeliveryDecision;
 import dev.anachron.network.LinkRule;
-import dev.anachron.spi.FailureMode;
 import dev.anachron.spi.Setting;
 import dev.anachron.trace.FaultType;
 
@@ -40,11 +39,6 @@ public record Duplicate(double share, Latency by) implements LinkEffect {
     @Override
     public FaultType type() {
         return FaultType.DUPLICATION;
-    }
-
-    @Override
-    public List<FailureMode> failureModes() {
-        return List.of(FailureMode.DUPLICATION);
     }
 
     @Override

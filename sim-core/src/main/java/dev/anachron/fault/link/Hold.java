@@ -7,7 +7,6 @@ import dev.anachron.fault.FaultKind;
 import dev.anachron.network.DeliveryDecision;
 import dev.anachron.network.Envelope;
 import dev.anachron.network.LinkRule;
-import dev.anachron.spi.FailureMode;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
 import dev.anachron.trace.FaultType;
@@ -71,11 +70,6 @@ public record Hold(String name, long atMost) implements LinkEffect {
     @Override
     public FaultType type() {
         return name.equals(JAM.name()) ? FaultType.JAM : FaultType.HOLD;
-    }
-
-    @Override
-    public List<FailureMode> failureModes() {
-        return List.of(FailureMode.DELAY, FailureMode.REORDERING);
     }
 
     @Override

@@ -8,7 +8,6 @@ import dev.anachron.fault.Filter;
 import dev.anachron.fault.World;
 import dev.anachron.network.DeliveryDecision;
 import dev.anachron.network.Envelope;
-import dev.anachron.spi.FailureMode;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Spelling;
 import dev.anachron.trace.FaultType;
@@ -66,11 +65,6 @@ public record Intercept(Filter filter, long nth, Then then) implements Fault {
     @Override
     public FaultType type() {
         return then.like.type();
-    }
-
-    @Override
-    public List<FailureMode> failureModes() {
-        return then.like.failureModes();
     }
 
     @Override

@@ -13,8 +13,10 @@ public interface LinkEffect {
     /** What the effect does. */
     FaultType type();
 
-    /** The failures that it causes. */
-    List<FailureMode> failureModes();
+    /** The failures that the effect causes. */
+    default List<FailureMode> failureModes() {
+        return Fault.usualFailureModes(type());
+    }
 
     /** The notation of this effect in the trace: {@code loss of 10%}. */
     String text();
@@ -27,7 +29,7 @@ public interface LinkEffect {
         return false;
     }
 
-    /** The share of the selected messages that it affects. */
+    /** The share of the selected messages that the effect hits. */
     default double share() {
         return 1;
     }

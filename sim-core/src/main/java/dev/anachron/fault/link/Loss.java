@@ -8,7 +8,6 @@ import dev.anachron.fault.Filter;
 import dev.anachron.network.DeliveryDecision;
 import dev.anachron.network.Envelope;
 import dev.anachron.network.LinkRule;
-import dev.anachron.spi.FailureMode;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
 import dev.anachron.trace.FaultType;
@@ -44,7 +43,7 @@ public record Loss(double share, double burst) implements LinkEffect {
 
     private static LinkEffect effect(Settings settings) {
         if (!settings.flag("connections")) {
-            return of(settings);
+            return ofMessages(settings);
         }
         if (settings.has("burst")) {
             throw new IllegalArgumentException(
@@ -54,11 +53,11 @@ public record Loss(double share, double burst) implements LinkEffect {
     }
 
     /**
-     * Reads the settings.
+     * The loss of single messages, or of bursts, that the settings describe.
      *
      * @throws IllegalArgumentException if bursts of this length cannot give this share
      */
-    private static Loss of(Settings settings) {
+    private static Loss ofMessages(Settings settings) {
         double share = settings.share("share");
         if (!settings.has("burst")) {
             return new Loss(share, 0);
@@ -95,11 +94,11 @@ public record Loss(double share, double burst) implements LinkEffect {
     @Override
     public Fault.Strike narrated(Fault.Strike strike, String messages) {
         String bursts = burst == 0 ? "" : ", in bursts of " + plain(burst) + " on average";
+        String lost =
+                (share >= 1 ? "all" : Shares.percent(share) + " of the") + " messages " + messages;
         return strike.withSentences(
-                "From here on, " + (share >= 1 ? "all" : Shares.percent(share) + " of the")
-                        + " messages " + messages + " were lost" + bursts + ".",
-                "The loss of " + (share >= 1 ? "all" : Shares.percent(share) + " of the")
-                        + " messages " + messages + " ended.");
+                "From here on, " + lost + " were lost" + bursts + ".",
+                "The loss of " + lost + " ended.");
     }
 
     @Override
@@ -115,11 +114,6 @@ public record Loss(double share, double burst) implements LinkEffect {
     @Override
     public FaultType type() {
         return FaultType.LOSS;
-    }
-
-    @Override
-    public List<FailureMode> failureModes() {
-        return List.of(FailureMode.LOSS);
     }
 
     @Override

@@ -6,9 +6,7 @@ import dev.anachron.base.Shares;
 import dev.anachron.network.DeliveryDecision;
 import dev.anachron.network.Envelope;
 import dev.anachron.network.LinkRule;
-import dev.anachron.spi.FailureMode;
 import dev.anachron.trace.FaultType;
-import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -32,11 +30,6 @@ record LostConnections(double probability) implements LinkEffect {
     @Override
     public FaultType type() {
         return FaultType.LOSS;
-    }
-
-    @Override
-    public List<FailureMode> failureModes() {
-        return List.of(FailureMode.LOSS);
     }
 
     @Override

@@ -72,7 +72,9 @@ record Matching(
     String text(World world) {
         String types = String.join(" and ", filter.types());
         String number = filter.number() == null ? "" : "of number " + filter.number() + " ";
-        return number + (types.isEmpty() ? "" : "of " + types + " ") + rest(where(world));
+        return number
+                + (types.isEmpty() ? "" : "of " + types + " ")
+                + withConditions(linksText(world));
     }
 
     /**
@@ -84,7 +86,7 @@ record Matching(
         String number = filter.number() == null ? "" : "with number " + filter.number() + " ";
         return (types.isEmpty() ? "" : "of type " + types + " ")
                 + number
-                + rest(toldWhere(world, Matching::listed));
+                + withConditions(linksInWords(world, Matching::listed));
     }
 
     /** {@code messages of type Append in term 3 to n2}. */
@@ -93,7 +95,7 @@ record Matching(
                 + (filter.types().isEmpty() ? "" : " of type " + Enumerations.all(filter.types()))
                 + (filter.term() == null ? "" : " in term " + filter.term())
                 + (filter.key() == null ? "" : " about " + filter.key())
-                + (isEverywhere(world) ? "" : " " + toldWhere(world, FaultWords::parties))
+                + (isEverywhere(world) ? "" : " " + linksInWords(world, FaultWords::parties))
                 + (filter.except().isEmpty()
                         ? ""
                         : " (with " + Counts.of(filter.except().size(), "exception") + ")");
@@ -103,25 +105,17 @@ record Matching(
         return from.size() == world.parties().size() && to.size() == from.size();
     }
 
-    private String rest(String where) {
-        StringBuilder text = new StringBuilder();
-        if (filter.term() != null) {
-            text.append("with term=").append(filter.term()).append(' ');
-        }
-        if (filter.key() != null) {
-            text.append("about ").append(filter.key()).append(' ');
-        }
-        text.append(where);
-        if (!filter.except().isEmpty()) {
-            text.append(" except number ")
-                    .append(filter.except().stream()
-                            .map(String::valueOf)
-                            .collect(Collectors.joining(", ")));
-        }
-        return text.toString();
+    /** The filter's term and key, then the links, and then the exceptions. */
+    private String withConditions(String links) {
+        String exceptions =
+                filter.except().stream().map(String::valueOf).collect(Collectors.joining(", "));
+        return (filter.term() == null ? "" : "with term=" + filter.term() + " ")
+                + (filter.key() == null ? "" : "about " + filter.key() + " ")
+                + links
+                + (exceptions.isEmpty() ? "" : " except number " + exceptions);
     }
 
-    private String where(World world) {
+    private String linksText(World world) {
         if (isEverywhere(world)) {
             return "on every link";
         }
@@ -130,7 +124,7 @@ record Matching(
                 : "from " + Targets.text(from) + " to " + Targets.text(to);
     }
 
-    private String toldWhere(World world, Function<List<NodeId>, String> names) {
+    private String linksInWords(World world, Function<List<NodeId>, String> names) {
         boolean fromAll = from.size() == world.parties().size();
         boolean toAll = to.size() == world.parties().size();
         if (fromAll && toAll) {

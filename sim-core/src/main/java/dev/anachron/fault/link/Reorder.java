@@ -7,7 +7,6 @@ import dev.anachron.fault.FaultKind;
 import dev.anachron.fault.FaultWords;
 import dev.anachron.network.DeliveryDecision;
 import dev.anachron.network.LinkRule;
-import dev.anachron.spi.FailureMode;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
 import dev.anachron.trace.FaultType;
@@ -51,11 +50,6 @@ public record Reorder(double share, Settings.Range by) implements LinkEffect {
     @Override
     public FaultType type() {
         return FaultType.REORDERING;
-    }
-
-    @Override
-    public List<FailureMode> failureModes() {
-        return List.of(FailureMode.DELAY, FailureMode.REORDERING);
     }
 
     @Override

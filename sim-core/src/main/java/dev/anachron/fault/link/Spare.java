@@ -6,9 +6,7 @@ import dev.anachron.fault.FaultKind;
 import dev.anachron.network.DeliveryDecision;
 import dev.anachron.network.Envelope;
 import dev.anachron.network.LinkRule;
-import dev.anachron.spi.FailureMode;
 import dev.anachron.spi.Setting;
-import dev.anachron.spi.Settings;
 import dev.anachron.trace.FaultType;
 
 import java.util.List;
@@ -27,11 +25,7 @@ public record Spare(long withinNanos) implements LinkEffect {
                     "within",
                     "",
                     "How long they take at most; without it as long as their link takes.")),
-            Spare::of);
-
-    private static Spare of(Settings settings) {
-        return new Spare(settings.duration("within", SimTime.NEVER));
-    }
+            settings -> new Spare(settings.duration("within", SimTime.NEVER)));
 
     @Override
     public String text() {
@@ -46,11 +40,6 @@ public record Spare(long withinNanos) implements LinkEffect {
     @Override
     public FaultType type() {
         return FaultType.SPARING;
-    }
-
-    @Override
-    public List<FailureMode> failureModes() {
-        return List.of(FailureMode.REORDERING);
     }
 
     @Override

@@ -7,11 +7,10 @@ import dev.anachron.fault.FaultWords;
 import dev.anachron.fault.Targets;
 import dev.anachron.fault.World;
 import dev.anachron.spi.Administer;
-import dev.anachron.spi.FailureMode;
 import dev.anachron.trace.FaultType;
 
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** An operator tells the leader to add servers to the cluster, or to remove some, as one change. */
 public record Membership(List<String> add, List<String> remove) implements Fault {
@@ -30,11 +29,6 @@ public record Membership(List<String> add, List<String> remove) implements Fault
     }
 
     @Override
-    public List<FailureMode> failureModes() {
-        return List.of(FailureMode.RECONFIGURATION);
-    }
-
-    @Override
     public Strike inject(World world) {
         List<NodeId> added = Targets.resolve(world, add);
         List<NodeId> removed = Targets.resolve(world, remove);
@@ -42,16 +36,10 @@ public record Membership(List<String> add, List<String> remove) implements Fault
                 world.administer(new Administer.AddServer(node, world.ofSameShard(node, added))));
         removed.forEach(node -> world.administer(
                 new Administer.RemoveServer(node, world.ofSameShard(node, removed))));
-        List<NodeId> concerned = new ArrayList<>(added);
-        concerned.addAll(removed);
-        String what =
-                added.isEmpty() ? "remove " + Targets.text(removed) : "add " + Targets.text(added);
-        return Strike.instant(what, concerned)
-                .labelled("request to " + (added.isEmpty() ? "remove " : "add ")
-                        + FaultWords.parties(concerned))
-                .withSentences(
-                        "The leader was told to " + (added.isEmpty() ? "remove " : "add ")
-                                + NodeId.list(concerned) + ".",
-                        "");
+        List<NodeId> concerned = Stream.concat(added.stream(), removed.stream()).toList();
+        String verb = added.isEmpty() ? "remove " : "add ";
+        return Strike.instant(verb + Targets.text(added.isEmpty() ? removed : added), concerned)
+                .labelled("request to " + verb + FaultWords.parties(concerned))
+                .withSentences("The leader was told to " + verb + NodeId.list(concerned) + ".", "");
     }
 }

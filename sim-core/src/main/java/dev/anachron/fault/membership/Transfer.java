@@ -7,7 +7,6 @@ import dev.anachron.fault.FaultWords;
 import dev.anachron.fault.Targets;
 import dev.anachron.fault.World;
 import dev.anachron.spi.Administer;
-import dev.anachron.spi.FailureMode;
 import dev.anachron.trace.FaultType;
 
 import java.util.List;
@@ -25,11 +24,6 @@ public record Transfer(List<String> targets) implements Fault {
     @Override
     public FaultType type() {
         return FaultType.TRANSFER;
-    }
-
-    @Override
-    public List<FailureMode> failureModes() {
-        return List.of(FailureMode.RECONFIGURATION);
     }
 
     @Override

@@ -4,7 +4,6 @@ import dev.anachron.base.NodeId;
 import dev.anachron.fault.Fault;
 import dev.anachron.fault.World;
 import dev.anachron.network.Topology;
-import dev.anachron.spi.FailureMode;
 import dev.anachron.trace.FaultType;
 
 import java.util.ArrayList;
@@ -19,11 +18,6 @@ public record CutLinks(List<Topology.Link> links) implements Fault {
     @Override
     public FaultType type() {
         return FaultType.PARTITION;
-    }
-
-    @Override
-    public List<FailureMode> failureModes() {
-        return List.of(FailureMode.LOSS);
     }
 
     @Override

@@ -7,7 +7,6 @@ import dev.anachron.fault.FaultWords;
 import dev.anachron.fault.Targets;
 import dev.anachron.fault.World;
 import dev.anachron.network.Topology;
-import dev.anachron.spi.FailureMode;
 import dev.anachron.trace.FaultType;
 
 import java.util.ArrayList;
@@ -48,11 +47,6 @@ public record Partition(List<List<String>> groups, boolean oneWay) implements Fa
     }
 
     @Override
-    public List<FailureMode> failureModes() {
-        return List.of(FailureMode.LOSS);
-    }
-
-    @Override
     public List<List<String>> sides() {
         return groups;
     }
@@ -75,6 +69,7 @@ public record Partition(List<List<String>> groups, boolean oneWay) implements Fa
                 : Cut.ofGroups(strike, Cut.label(apart));
     }
 
+    /** The groups without the parties that an earlier group has. */
     private static List<List<NodeId>> apart(List<List<NodeId>> parties) {
         List<List<NodeId>> apart = new ArrayList<>();
         for (List<NodeId> group : parties) {

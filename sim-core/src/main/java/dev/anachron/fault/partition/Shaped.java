@@ -2,7 +2,6 @@ package dev.anachron.fault.partition;
 
 import dev.anachron.fault.Fault;
 import dev.anachron.fault.World;
-import dev.anachron.spi.FailureMode;
 import dev.anachron.spi.Spelling;
 import dev.anachron.trace.FaultType;
 
@@ -15,10 +14,10 @@ public record Shaped(String shape) implements Fault {
 
     /** The least number of nodes that this shape of partition needs. */
     public static int nodesAtLeast(String shape) {
-        return of(shape).nodesAtLeast();
+        return named(shape).nodesAtLeast();
     }
 
-    private static Shape of(String word) {
+    private static Shape named(String word) {
         return Spelling.constant(Shape.class, word);
     }
 
@@ -29,18 +28,13 @@ public record Shaped(String shape) implements Fault {
 
     @Override
     public boolean splits() {
-        return of(shape) != Shape.MAJORITIES_RING;
-    }
-
-    @Override
-    public List<FailureMode> failureModes() {
-        return List.of(FailureMode.LOSS);
+        return named(shape) != Shape.MAJORITIES_RING;
     }
 
     @Override
     public Strike inject(World world) {
-        Shape.Parts shape = of(this.shape).parts(world.nodes(), world.random());
+        Shape.Parts parts = named(shape).parts(world.nodes(), world.random());
         return Cut.ofGroups(
-                Cut.inject(world, shape.cut(), shape.text(), world.nodes()), shape.label());
+                Cut.inject(world, parts.cut(), parts.text(), world.nodes()), parts.label());
     }
 }

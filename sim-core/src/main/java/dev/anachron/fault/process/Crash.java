@@ -6,7 +6,6 @@ import dev.anachron.fault.FaultKind;
 import dev.anachron.fault.FaultWords;
 import dev.anachron.fault.Targets;
 import dev.anachron.fault.World;
-import dev.anachron.spi.FailureMode;
 import dev.anachron.trace.FaultType;
 
 import java.util.List;
@@ -29,11 +28,6 @@ public record Crash(List<String> targets) implements Fault {
     @Override
     public FaultType type() {
         return FaultType.CRASH;
-    }
-
-    @Override
-    public List<FailureMode> failureModes() {
-        return List.of(FailureMode.CRASH);
     }
 
     @Override

@@ -10,7 +10,6 @@ import dev.anachron.fault.World;
 import dev.anachron.network.DeliveryDecision;
 import dev.anachron.network.Envelope;
 import dev.anachron.network.LinkRule;
-import dev.anachron.spi.FailureMode;
 import dev.anachron.spi.Setting;
 import dev.anachron.trace.FaultType;
 import java.util.List;
@@ -74,11 +73,6 @@ public record Failovers(List<String> targets, int behind, long withinNanos, long
     @Override
     public FaultType type() {
         return FaultType.FAILOVERS;
-    }
-
-    @Override
-    public List<FailureMode> failureModes() {
-        return List.of(FailureMode.LOSS, FailureMode.CRASH);
     }
 
     @Override

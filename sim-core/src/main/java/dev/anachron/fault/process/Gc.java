@@ -11,7 +11,6 @@ import dev.anachron.fault.FaultKind;
 import dev.anachron.fault.FaultWords;
 import dev.anachron.fault.Targets;
 import dev.anachron.fault.World;
-import dev.anachron.spi.FailureMode;
 import dev.anachron.spi.Setting;
 import dev.anachron.trace.FaultType;
 
@@ -24,8 +23,8 @@ import java.util.function.Supplier;
 /**
  * Random garbage collections. Each process has a random stream of its own.
  *
- * @param every the time from the end of one to the next, at least a millisecond
- * @param pause the duration of each
+ * @param every the time from the end of one pause to the next, at least a millisecond
+ * @param pause the duration of each pause
  * @param retargets whether each pause resolves the targets again
  */
 public record Gc(
@@ -70,11 +69,6 @@ public record Gc(
     }
 
     @Override
-    public List<FailureMode> failureModes() {
-        return List.of(FailureMode.DELAY);
-    }
-
-    @Override
     public Strike inject(World world) {
         List<NodeId> nodes = retargets ? world.nodes() : Targets.resolve(world, targets);
         Pauses pauses = new Pauses(this, world, new LinkedHashSet<>());
@@ -112,30 +106,32 @@ public record Gc(
     /** The series of pauses of one strike. */
     private record Pauses(Gc gc, World world, Set<NodeId> paused) {
         /** Separate processes are not synchronised, so each further series begins at a random point of its cycle. */
-        void begin(Supplier<Optional<NodeId>> target, RandomStream own, boolean randomPhase) {
-            long gapNanos = gapNanos(own);
+        void begin(Supplier<Optional<NodeId>> target, RandomStream random, boolean randomPhase) {
+            long gapNanos = gapNanos(random);
             after(
                     randomPhase
-                            ? 1 + own.nextLong(SimTime.plus(gapNanos, gc.pause.sampleNanos(own)))
+                            ? 1
+                                    + random.nextLong(
+                                            SimTime.plus(gapNanos, gc.pause.sampleNanos(random)))
                             : gapNanos,
                     target,
-                    own);
+                    random);
         }
 
-        private void after(long gapNanos, Supplier<Optional<NodeId>> target, RandomStream own) {
+        private void after(long gapNanos, Supplier<Optional<NodeId>> target, RandomStream random) {
             world.after(gapNanos, () -> {
                 Optional<NodeId> node = target.get().filter(paused::add);
                 node.ifPresent(world::pause);
-                world.after(gc.pause.sampleNanos(own), () -> {
+                world.after(gc.pause.sampleNanos(random), () -> {
                     node.filter(paused::remove)
                             .ifPresent(nodeId -> world.resume(nodeId, gc.timersFirst));
-                    after(gapNanos(own), target, own);
+                    after(gapNanos(random), target, random);
                 });
             });
         }
 
-        private long gapNanos(RandomStream own) {
-            return Math.max(SHORTEST_GAP_NANOS, gc.every.sampleNanos(own));
+        private long gapNanos(RandomStream random) {
+            return Math.max(SHORTEST_GAP_NANOS, gc.every.sampleNanos(random));
         }
     }
 }

@@ -6,7 +6,6 @@ import dev.anachron.fault.FaultKind;
 import dev.anachron.fault.FaultWords;
 import dev.anachron.fault.Targets;
 import dev.anachron.fault.World;
-import dev.anachron.spi.FailureMode;
 import dev.anachron.spi.Setting;
 import dev.anachron.trace.FaultType;
 
@@ -46,11 +45,6 @@ public record Pause(List<String> targets, boolean withinHandler, boolean timersF
     @Override
     public FaultType type() {
         return FaultType.PAUSE;
-    }
-
-    @Override
-    public List<FailureMode> failureModes() {
-        return List.of(FailureMode.DELAY);
     }
 
     @Override

@@ -7,7 +7,6 @@ import dev.anachron.fault.FaultKind;
 import dev.anachron.fault.FaultWords;
 import dev.anachron.fault.Targets;
 import dev.anachron.fault.World;
-import dev.anachron.spi.FailureMode;
 import dev.anachron.spi.Setting;
 import dev.anachron.trace.FaultType;
 
@@ -49,11 +48,6 @@ public record RollingRestart(List<String> targets, long downNanos, long everyNan
     @Override
     public FaultType type() {
         return FaultType.ROLLING_RESTART;
-    }
-
-    @Override
-    public List<FailureMode> failureModes() {
-        return List.of(FailureMode.CRASH);
     }
 
     @Override

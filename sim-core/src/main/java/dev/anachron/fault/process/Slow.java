@@ -6,7 +6,6 @@ import dev.anachron.fault.FaultKind;
 import dev.anachron.fault.FaultWords;
 import dev.anachron.fault.Targets;
 import dev.anachron.fault.World;
-import dev.anachron.spi.FailureMode;
 import dev.anachron.spi.Setting;
 import dev.anachron.trace.FaultType;
 
@@ -36,11 +35,6 @@ public record Slow(List<String> targets, double times) implements Fault {
     @Override
     public FaultType type() {
         return FaultType.SLOWNESS;
-    }
-
-    @Override
-    public List<FailureMode> failureModes() {
-        return List.of(FailureMode.DELAY);
     }
 
     @Override

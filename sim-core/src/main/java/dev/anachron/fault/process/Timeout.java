@@ -6,7 +6,6 @@ import dev.anachron.fault.FaultKind;
 import dev.anachron.fault.FaultWords;
 import dev.anachron.fault.Targets;
 import dev.anachron.fault.World;
-import dev.anachron.spi.FailureMode;
 import dev.anachron.spi.Setting;
 import dev.anachron.trace.FaultType;
 
@@ -35,11 +34,6 @@ public record Timeout(List<String> targets, String timer) implements Fault {
     @Override
     public FaultType type() {
         return FaultType.TIMEOUT;
-    }
-
-    @Override
-    public List<FailureMode> failureModes() {
-        return List.of(FailureMode.WRONG_CLOCKS);
     }
 
     @Override

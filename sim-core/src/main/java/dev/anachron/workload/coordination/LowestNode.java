@@ -55,15 +55,15 @@ public final class LowestNode implements Recipe {
 
     private final String parent;
     private final Set<Bug> bugs;
-    /** 0 for a leader, which leads until its session ends. */
+    /** How long the client works under the lock; 0 for a leader, which leads until its session ends. */
     private final long workNanos;
-    /** 0 if it takes the lock only once. */
+    /** How long the client rests before it queues again; 0 if it takes the lock only once. */
     private final long restNanos;
 
     private Phase phase = Phase.CREATING;
-    /** The name of its node; empty before the service has answered. */
-    private String own = "";
-    /** The entry that created its node, which is its fencing token; 0 before the service has answered. */
+    /** The name of the client's node; empty before the service has answered. */
+    private String ownNode = "";
+    /** The entry that created the client's node, which is its fencing token; 0 before the service has answered. */
     private long token;
 
     private enum Phase {
@@ -103,8 +103,7 @@ public final class LowestNode implements Recipe {
             case CREATING -> {
                 if (bugs.contains(Bug.CREATE_AGAIN)) {
                     create(context);
-                } else { // its node may have been proposed, and not yet be in the copy of this
-                    // server
+                } else { // The client's node may be proposed, but not yet in this server's copy.
                     context.askSynced(Verb.CHILDREN, parent);
                 }
             }
@@ -122,7 +121,7 @@ public final class LowestNode implements Recipe {
         }
     }
 
-    /** A leader has lost its office by then, so that it cannot give it back. */
+    /** The end of the session takes the lock or the office away, so the client's release fails. */
     @Override
     public void ended(RecipeContext context) {
         if (phase == Phase.HOLDING) {
@@ -132,7 +131,7 @@ public final class LowestNode implements Recipe {
             context.failed();
             phase = Phase.CREATING;
         }
-        own = "";
+        ownNode = "";
         token = 0;
     }
 
@@ -164,12 +163,12 @@ public final class LowestNode implements Recipe {
 
     private void queued(ZnodeRequest asked, Value answer, Version changed, RecipeContext context) {
         if (asked.verb() == Verb.CREATE_NUMBERED && answer instanceof Value.Word name) {
-            own = name.word();
+            ownNode = name.word();
             token = changed.position();
             list(context);
         } else if (asked.verb() == Verb.CHILDREN) {
             listed(Value.items(answer).stream().map(Value::text).toList(), context);
-        } else if (asked.verb() == Verb.EXISTS && asked.key().equals(path(own))) {
+        } else if (asked.verb() == Verb.EXISTS && asked.key().equals(path(ownNode))) {
             token = changed.position();
             hold(context);
         } else if (asked.verb() == Verb.EXISTS && answer.equals(Value.of(false))) {
@@ -195,8 +194,8 @@ public final class LowestNode implements Recipe {
     private void listed(List<String> names, RecipeContext context) {
         List<String> byNumber =
                 names.stream().sorted(Comparator.comparingLong(Znodes::number)).toList();
-        if (own.isEmpty()) {
-            own = byNumber.stream()
+        if (ownNode.isEmpty()) {
+            ownNode = byNumber.stream()
                     .filter(name -> isOwn(name, context))
                     .findFirst()
                     .orElse("");
@@ -204,16 +203,16 @@ public final class LowestNode implements Recipe {
         // A request that was given up may have created a node after all, for which its owner would
         // wait for ever.
         Optional<String> second = byNumber.stream()
-                .filter(name -> isOwn(name, context) && !name.equals(own))
+                .filter(name -> isOwn(name, context) && !name.equals(ownNode))
                 .findFirst();
         if (second.isPresent() && !leavesNodes()) {
             context.ask(Verb.DELETE, path(second.get()), false);
             list(context);
             return;
         }
-        int place = byNumber.indexOf(own);
+        int place = byNumber.indexOf(ownNode);
         if (place < 0) {
-            own = "";
+            ownNode = "";
             create(context);
             return;
         }
@@ -222,7 +221,7 @@ public final class LowestNode implements Recipe {
             int watched = bugs.contains(Bug.WATCH_FIRST) ? 0 : place - 1;
             context.ask(Verb.EXISTS, path(byNumber.get(watched)), true);
         } else if (token == 0) {
-            context.ask(Verb.EXISTS, path(own), false);
+            context.ask(Verb.EXISTS, path(ownNode), false);
         } else {
             hold(context);
         }
@@ -267,12 +266,12 @@ public final class LowestNode implements Recipe {
     }
 
     private void delete(RecipeContext context) {
-        context.ask(Verb.DELETE, path(own), false);
+        context.ask(Verb.DELETE, path(ownNode), false);
     }
 
     private void released(RecipeContext context) {
         context.done(Value.NIL);
-        own = "";
+        ownNode = "";
         token = 0;
         phase = restNanos > 0 ? Phase.RESTING : Phase.DONE;
         if (restNanos > 0) {

@@ -24,7 +24,7 @@ import java.util.Set;
  * coordination service: an old list is better than none.
  */
 public final class ServerList implements Recipe {
-    /** What all servers offer, as the history names it. */
+    /** The name in the history for what all servers offer. */
     static final String SERVICE = "service";
 
     public static final WorkloadKind KIND = new WorkloadKind(
@@ -47,10 +47,10 @@ public final class ServerList implements Recipe {
     private final Set<WatchBug> bugs;
 
     private List<String> servers = List.of();
-    /** Every call waits for it, so it is made once. */
+    /** What a call waits for. Every call needs this description, so it is made once. */
     private final transient Described callee = to -> to.value(awaited());
 
-    /** Whether the request for its list set a watch. Only stories need this. */
+    /** Whether the last request for the list set a watch. Only stories need this. */
     private transient boolean watched = true;
 
     private boolean calling;

@@ -18,7 +18,7 @@ import java.util.Set;
 
 /**
  * Configuration by watch. The client keeps a copy of one value, which it reads and watches in one request, and again
- * each time it is told of a change. Changes between the event and the next read are one to it: it sees the last value.
+ * each time it is told of a change. Changes between the event and the next read look like one change: the client sees only the last value.
  */
 public final class WatchedValue implements Recipe {
     /** The object that all such clients watch. */

@@ -9,7 +9,7 @@ import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
 import dev.anachron.workload.ActiveKeys;
 import dev.anachron.workload.Answer;
-import dev.anachron.workload.Step;
+import dev.anachron.workload.ClientStep;
 import dev.anachron.workload.Values;
 import dev.anachron.workload.Workload;
 import dev.anachron.workload.WorkloadKind;
@@ -80,7 +80,7 @@ public final class KafkaWorkload implements Workload {
     }
 
     @Override
-    public Step after(Answer answer) {
+    public ClientStep after(Answer answer) {
         if (answer.ok() && answer.command() instanceof LogRequest.ListOffsets list) {
             NavigableMap<String, Long> assigned = new TreeMap<>();
             list.keys().forEach(key -> assigned.put(key, 0L));
@@ -94,10 +94,10 @@ public final class KafkaWorkload implements Workload {
             Entry.of(answer.value())
                     .forEach(entry -> highest.merge(entry.key(), entry.offset(), Math::max));
             if (!highest.isEmpty()) {
-                return new Step.Ask(new LogRequest.CommitOffsets(highest));
+                return new ClientStep.Ask(new LogRequest.CommitOffsets(highest));
             }
         }
-        return Step.REST;
+        return ClientStep.REST;
     }
 
     @Override

@@ -8,7 +8,7 @@ import dev.anachron.spi.NodeState;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
 import dev.anachron.workload.Answer;
-import dev.anachron.workload.Step;
+import dev.anachron.workload.ClientStep;
 import dev.anachron.workload.Workload;
 import dev.anachron.workload.WorkloadKind;
 
@@ -69,24 +69,24 @@ public final class LockWorkload implements Workload {
     }
 
     @Override
-    public Step after(Answer answer) {
+    public ClientStep after(Answer answer) {
         if (answer.value() instanceof Value.Grant grant) {
             token = grant.token();
             // Counted from the request, which was sent before the lease began, and never from the
             // answer.
             leaseEndsNanos = SimTime.plus(answer.askedNanos(), grant.leaseNanos());
             holds = true;
-            return new Step.Ask(new Command.Read(KEY));
+            return new ClientStep.Ask(new Command.Read(KEY));
         }
         if (answer.command() instanceof Command.Read && answer.ok()) {
             long next = number(answer.value()) + 1;
-            return new Step.Busy(workNanos, nowNanos -> check(nowNanos, next));
+            return new ClientStep.Busy(workNanos, nowNanos -> check(nowNanos, next));
         }
         holds = false;
         // After a failure under the lock there is no retry, but the lock is released.
         return answer.command().locks()
-                ? Step.REST
-                : new Step.Ask(new Command.Release(LOCK, token));
+                ? ClientStep.REST
+                : new ClientStep.Ask(new Command.Release(LOCK, token));
     }
 
     @Override
@@ -97,11 +97,12 @@ public final class LockWorkload implements Workload {
                 : List.of();
     }
 
-    private Step check(long nowNanos, long next) {
+    private ClientStep check(long nowNanos, long next) {
         if (checks && nowNanos >= leaseEndsNanos) {
-            return Step.REST;
+            return ClientStep.REST;
         }
-        return new Step.Busy(sendNanos, _ -> new Step.Ask(new Command.Write(KEY, next, token)));
+        return new ClientStep.Busy(
+                sendNanos, _ -> new ClientStep.Ask(new Command.Write(KEY, next, token)));
     }
 
     private static long number(Value value) {

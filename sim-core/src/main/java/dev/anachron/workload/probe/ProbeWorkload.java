@@ -5,7 +5,7 @@ import dev.anachron.base.RandomStream;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
 import dev.anachron.workload.Answer;
-import dev.anachron.workload.Step;
+import dev.anachron.workload.ClientStep;
 import dev.anachron.workload.Workload;
 import dev.anachron.workload.WorkloadKind;
 
@@ -74,11 +74,11 @@ public final class ProbeWorkload implements Workload {
     }
 
     @Override
-    public Step after(Answer answer) {
+    public ClientStep after(Answer answer) {
         boolean written = answer.ok() && !answer.command().readsOnly();
         return written
-                ? new Step.Busy(waitNanos, _ -> new Step.Ask(new Command.Read(key())))
-                : Step.REST;
+                ? new ClientStep.Busy(waitNanos, _ -> new ClientStep.Ask(new Command.Read(key())))
+                : ClientStep.REST;
     }
 
     private String key() {

@@ -8,7 +8,7 @@ import dev.anachron.spi.Requirement;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
 import dev.anachron.workload.Answer;
-import dev.anachron.workload.Step;
+import dev.anachron.workload.ClientStep;
 import dev.anachron.workload.Values;
 import dev.anachron.workload.Workload;
 import dev.anachron.workload.WorkloadKind;
@@ -109,7 +109,7 @@ public final class RegisterWorkload implements Workload {
     }
 
     @Override
-    public Step after(Answer answer) {
+    public ClientStep after(Answer answer) {
         if (casShare > 0 && answer.ok()) {
             Command command = answer.command();
             Value before = seen.getOrDefault(command.key(), Value.NIL);
@@ -118,7 +118,7 @@ public final class RegisterWorkload implements Workload {
                 seen.put(command.key(), now);
             }
         }
-        return Step.REST;
+        return ClientStep.REST;
     }
 
     @Override

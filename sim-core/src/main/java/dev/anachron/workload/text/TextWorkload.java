@@ -22,7 +22,7 @@ public final class TextWorkload implements Workload {
                     Setting.share("reads", "50%", "The share of reads; the rest append a word."),
                     UNTIL),
             false,
-            (settings, client) -> new TextWorkload(settings, client));
+            TextWorkload::new);
 
     /** The name of the text. */
     public static final String KEY = "text";

@@ -7,7 +7,7 @@ import dev.anachron.spi.Requirement;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
 import dev.anachron.workload.Answer;
-import dev.anachron.workload.Step;
+import dev.anachron.workload.ClientStep;
 import dev.anachron.workload.Workload;
 import dev.anachron.workload.WorkloadKind;
 import dev.anachron.workload.register.RegisterWorkload;
@@ -73,14 +73,14 @@ public final class UsernameWorkload implements Workload {
     }
 
     @Override
-    public Step after(Answer answer) {
+    public ClientStep after(Answer answer) {
         if (!answer.ok()
                 || !(answer.command() instanceof Command.Read read)
                 || !answer.value().equals(Value.NIL)) {
-            return Step.REST;
+            return ClientStep.REST;
         }
-        Step.Ask write = new Step.Ask(new Command.Write(read.key(), mark()));
-        return workNanos == 0 ? write : new Step.Busy(workNanos, _ -> write);
+        ClientStep.Ask write = new ClientStep.Ask(new Command.Write(read.key(), mark()));
+        return workNanos == 0 ? write : new ClientStep.Busy(workNanos, _ -> write);
     }
 
     /** A number for the client and its attempt. */

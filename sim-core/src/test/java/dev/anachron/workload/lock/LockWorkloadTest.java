@@ -9,7 +9,7 @@ import dev.anachron.base.Value;
 import dev.anachron.history.Outcome;
 import dev.anachron.spi.Settings;
 import dev.anachron.workload.Answer;
-import dev.anachron.workload.Step;
+import dev.anachron.workload.ClientStep;
 import dev.anachron.workload.Workload;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -28,33 +28,34 @@ class LockWorkloadTest {
         return LockWorkload.KIND.factory().apply(settings, 1);
     }
 
-    private static Step after(Workload workload, Command command, Outcome outcome, Value value) {
+    private static ClientStep after(
+            Workload workload, Command command, Outcome outcome, Value value) {
         return workload.after(new Answer(command, outcome, value, SimTime.millis(100)));
     }
 
     /** Up to the look at the clock: the lock was asked for at 100 ms. */
-    private static Step looksAt(boolean check, long nowNanos) {
+    private static ClientStep looksAt(boolean check, long nowNanos) {
         Workload workload = workload(check);
         assertThat(workload.next(RandomStream.root(1))).isEqualTo(ACQUIRE);
-        assertThat(after(workload, ACQUIRE, Outcome.OK, GRANT)).isEqualTo(new Step.Ask(READ));
-        Step.Busy work = (Step.Busy) after(workload, READ, Outcome.OK, Value.of(7));
+        assertThat(after(workload, ACQUIRE, Outcome.OK, GRANT)).isEqualTo(new ClientStep.Ask(READ));
+        ClientStep.Busy work = (ClientStep.Busy) after(workload, READ, Outcome.OK, Value.of(7));
         assertThat(work.nanos()).isEqualTo(SimTime.millis(20));
         return work.then().apply(nowNanos);
     }
 
     @Test
     void aTurnEndsWithAWriteUnderTheTokenAndARelease() {
-        Step.Busy send = (Step.Busy) looksAt(true, SimTime.millis(130));
+        ClientStep.Busy send = (ClientStep.Busy) looksAt(true, SimTime.millis(130));
         assertThat(send.nanos()).isEqualTo(SimTime.millis(5));
-        assertThat(send.then().apply(SimTime.seconds(9))).isEqualTo(new Step.Ask(WRITE));
+        assertThat(send.then().apply(SimTime.seconds(9))).isEqualTo(new ClientStep.Ask(WRITE));
     }
 
     @Test
     void aLeaseCountsFromTheQuestionAndWhenItIsOverNothingIsWritten() {
         long overNanos = SimTime.millis(1100);
-        assertThat(looksAt(true, overNanos - 1)).isInstanceOf(Step.Busy.class);
-        assertThat(looksAt(true, overNanos)).isEqualTo(Step.REST);
-        assertThat(looksAt(false, overNanos)).isInstanceOf(Step.Busy.class);
+        assertThat(looksAt(true, overNanos - 1)).isInstanceOf(ClientStep.Busy.class);
+        assertThat(looksAt(true, overNanos)).isEqualTo(ClientStep.REST);
+        assertThat(looksAt(false, overNanos)).isInstanceOf(ClientStep.Busy.class);
     }
 
     @Test
@@ -62,17 +63,19 @@ class LockWorkloadTest {
         for (Outcome outcome : Outcome.values()) {
             Workload workload = workload(true);
             after(workload, ACQUIRE, Outcome.OK, GRANT);
-            assertThat(after(workload, WRITE, outcome, Value.NIL)).isEqualTo(new Step.Ask(RELEASE));
-            assertThat(after(workload, RELEASE, outcome, Value.NIL)).isEqualTo(Step.REST);
+            assertThat(after(workload, WRITE, outcome, Value.NIL))
+                    .isEqualTo(new ClientStep.Ask(RELEASE));
+            assertThat(after(workload, RELEASE, outcome, Value.NIL)).isEqualTo(ClientStep.REST);
         }
     }
 
     @Test
     void withoutTheLockThereIsNoTurnAndWithoutAReadNoWrite() {
         Workload workload = workload(true);
-        assertThat(after(workload, ACQUIRE, Outcome.FAIL, Value.NIL)).isEqualTo(Step.REST);
-        assertThat(after(workload, ACQUIRE, Outcome.INFO, Value.NIL)).isEqualTo(Step.REST);
+        assertThat(after(workload, ACQUIRE, Outcome.FAIL, Value.NIL)).isEqualTo(ClientStep.REST);
+        assertThat(after(workload, ACQUIRE, Outcome.INFO, Value.NIL)).isEqualTo(ClientStep.REST);
         after(workload, ACQUIRE, Outcome.OK, GRANT);
-        assertThat(after(workload, READ, Outcome.INFO, Value.NIL)).isEqualTo(new Step.Ask(RELEASE));
+        assertThat(after(workload, READ, Outcome.INFO, Value.NIL))
+                .isEqualTo(new ClientStep.Ask(RELEASE));
     }
 }

@@ -5,15 +5,15 @@ import dev.anachron.base.Command;
 import java.util.function.LongFunction;
 
 /** The next action of a client within a piece of work. */
-public sealed interface Step {
+public sealed interface ClientStep {
     /** The piece of work is done. The client's pace determines when the next one begins. */
-    Step REST = new Rest();
+    ClientStep REST = new Rest();
 
     /** See {@link #REST}. */
-    record Rest() implements Step {}
+    record Rest() implements ClientStep {}
 
     /** Sends a command. */
-    record Ask(Command command) implements Step {}
+    record Ask(Command command) implements ClientStep {}
 
     /**
      * Works for this long by the client's own clock. A pause may strike during the work, which then
@@ -21,5 +21,5 @@ public sealed interface Step {
      *
      * @param then returns the next step, given the time of the client's own clock
      */
-    record Busy(long nanos, LongFunction<Step> then) implements Step {}
+    record Busy(long nanos, LongFunction<ClientStep> then) implements ClientStep {}
 }
