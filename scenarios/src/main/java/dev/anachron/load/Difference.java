@@ -60,12 +60,8 @@ public final class Difference {
         Problems problems = new Problems();
         Tree tree = TreeParser.parse(source, problems);
         InvalidScenarioException.throwIfAny(problems);
-        Mapping mapping = OmittedFaults.unnoted(
-                Tree.mappingOf(tree, new SourcePosition(source.name(), 1, 1)));
-        for (String word : WORDS) {
-            mapping = mapping.without(word);
-        }
-        return mapping;
+        Mapping root = Tree.mappingOf(tree, new SourcePosition(source.name(), 1, 1));
+        return OmittedFaults.unnoted(root).without(WORDS);
     }
 
     private void compare(String path, @Nullable Tree first, @Nullable Tree second) {

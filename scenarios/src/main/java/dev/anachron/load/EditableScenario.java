@@ -7,6 +7,7 @@ import dev.anachron.load.section.FaultsReader;
 import dev.anachron.load.variant.ResolvedYaml;
 import dev.anachron.load.variant.VariantContent;
 import dev.anachron.load.yaml.Changes;
+import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Tree;
@@ -154,14 +155,10 @@ public final class EditableScenario {
     private static Tree without(Tree tree, List<String> path, int index) {
         String key = path.get(index);
         boolean last = index == path.size() - 1;
-        if (tree instanceof Mapping mapping) {
-            Entry entry = mapping.find(key);
-            return entry == null
-                    ? tree
-                    : last
-                            ? mapping.without(key)
-                            : mapping.with(new Entry(
-                                    entry.place(), key, without(entry.value(), path, index + 1)));
+        if (tree instanceof Mapping mapping && mapping.find(key) instanceof Entry entry) {
+            return last
+                    ? mapping.without(key)
+                    : mapping.with(key, without(entry.value(), path, index + 1));
         }
         if (tree instanceof Items items) {
             int place = Integer.parseInt(key) - 1;
@@ -177,9 +174,7 @@ public final class EditableScenario {
 
     /** The keys of the map at the path; empty if there is no map. */
     public List<String> keys(String path) {
-        return at(path) instanceof Mapping mapping
-                ? mapping.entries().stream().map(Entry::key).toList()
-                : List.of();
+        return Tree.keysOf(at(path));
     }
 
     /** The number of items in the list at the path; 0 if there is no list. */
@@ -195,17 +190,7 @@ public final class EditableScenario {
 
     /** The value at the path; null if there is none. */
     public @Nullable Tree at(String path) {
-        Tree found = tree;
-        for (String key : path.split("\\.")) {
-            if (found instanceof Mapping mapping) {
-                found = mapping.value(key);
-            } else if (found instanceof Items items) {
-                found = items.items().get(Integer.parseInt(key) - 1);
-            } else {
-                return null;
-            }
-        }
-        return found;
+        return Changes.valueAt(tree, List.of(path.split("\\.")));
     }
 
     /**
@@ -220,44 +205,33 @@ public final class EditableScenario {
 
     /** The tree without a name; null if nothing remains. */
     private static @Nullable Tree without(Tree tree, String name) {
-        if (tree instanceof Scalar scalar) {
-            return name.equals(scalar.text()) ? null : tree;
-        }
-        if (tree instanceof Items items) {
-            List<Tree> left = new ArrayList<>();
-            for (Tree item : items.items()) {
-                Tree rest = without(item, name);
-                if (rest != null) {
-                    left.add(rest);
-                }
+        return switch (tree) {
+            case Scalar scalar -> name.equals(scalar.text()) ? null : tree;
+            case Items list -> {
+                List<Tree> left = Fields.readEach(list.items(), item -> without(item, name));
+                yield left.isEmpty() && !list.items().isEmpty()
+                        ? null
+                        : new Items(list.place(), left);
             }
-            return left.isEmpty() && !items.items().isEmpty()
-                    ? null
-                    : new Items(items.place(), left);
-        }
-        return without((Mapping) tree, name);
+            case Mapping mapping -> without(mapping, name);
+        };
     }
 
     private static @Nullable Tree without(Mapping mapping, String name) {
+        if (mapping.text("name").equals(name)) {
+            return null;
+        }
         List<Entry> left = new ArrayList<>();
         for (Entry entry : mapping.entries()) {
-            boolean itself = entry.key().equals("name") && name.equals(text(entry.value()));
-            if (itself) {
-                return null;
-            }
             boolean link = Arrays.asList(LINK.split(entry.key())).contains(name);
             Tree rest = link ? null : without(entry.value(), name);
             if (rest != null) {
-                left.add(new Entry(entry.place(), entry.key(), rest));
+                left.add(entry.withValue(rest));
             }
         }
         boolean struckNobody = (mapping.find("at") != null || mapping.find("when") != null)
-                && left.stream().allMatch(e -> FaultsReader.TIMES.contains(e.key()));
+                && left.stream().allMatch(entry -> FaultsReader.TIMES.contains(entry.key()));
         return struckNobody ? null : new Mapping(mapping.place(), left);
-    }
-
-    private static @Nullable String text(Tree tree) {
-        return tree instanceof Scalar scalar ? scalar.text() : null;
     }
 
     /** The scenario up to a moment. */

@@ -27,7 +27,7 @@ public record Heading(String name, String question, String story, List<String> t
     public static Heading of(Source source) throws InvalidScenarioException {
         Problems problems = new Problems();
         Mapping root = ScenarioTree.named(ScenarioTree.parsed(source, problems), source);
-        ScenarioReader head = new ScenarioReader(ScenarioReader.top(root, problems));
+        ScenarioReader head = new ScenarioReader(root, problems);
         Heading heading =
                 new Heading(head.name(), head.questionInOneLine(), head.text("story"), head.tags());
         InvalidScenarioException.throwIfAny(problems);

@@ -10,6 +10,7 @@ import dev.anachron.load.yaml.Tree;
 import dev.anachron.spi.Protocol;
 import dev.anachron.text.SourcePosition;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -23,10 +24,10 @@ final class ProblemTopics {
                         catalogues.protocols().stream().map(Protocol::name),
                         SystemProfile.NAMES.stream())
                 .toList();
-        Tree.Mapping cluster = Tree.mappingOf(root.value("cluster"), root.place());
+        Tree.Mapping cluster = root.section("cluster");
         return new Topics(
                 Stream.of(SystemInPlace.KEY, "protocol")
-                        .map(key -> Tree.textOf(cluster.value(key)))
+                        .map(key -> cluster.text(key))
                         .filter(known::contains)
                         .findFirst()
                         .orElse(""),
@@ -39,13 +40,15 @@ final class ProblemTopics {
     /** Finds the innermost key at this place, since a map begins where its first key does. */
     private static Optional<Topic> inside(Tree tree, List<String> path, SourcePosition place) {
         if (tree instanceof Tree.Items list) {
-            return list.items().stream()
-                    .flatMap(item -> inside(item, path, place)
-                            .or(() -> Optional.of(
-                                            new Topic(path, Tree.textOf(item), Tree.keysOf(item)))
-                                    .filter(topic -> item.place().equals(place)))
-                            .stream())
-                    .findFirst();
+            for (Tree item : list.items()) {
+                Optional<Topic> deeper = inside(item, path, place);
+                if (deeper.isPresent()) {
+                    return deeper;
+                }
+                if (item.place().equals(place)) {
+                    return Optional.of(new Topic(path, Tree.textOf(item), Tree.keysOf(item)));
+                }
+            }
         }
         for (Tree.Entry entry : Tree.entriesOf(tree)) {
             List<String> below = Stream.concat(
@@ -56,13 +59,9 @@ final class ProblemTopics {
                 return deeper;
             }
             if (entry.place().equals(place) || entry.value().place().equals(place)) {
-                return Optional.of(new Topic(
-                        below,
-                        Tree.textOf(entry.value()),
-                        Stream.concat(
-                                        Tree.keysOf(tree).stream(),
-                                        Tree.keysOf(entry.value()).stream())
-                                .toList()));
+                List<String> nearby = new ArrayList<>(Tree.keysOf(tree));
+                nearby.addAll(Tree.keysOf(entry.value()));
+                return Optional.of(new Topic(below, entry.text(), nearby));
             }
         }
         return Optional.empty();

@@ -46,15 +46,12 @@ public final class ScenarioKnobs {
 
     /** Reads the set-ups of all variants, so that the knobs do not depend on which of them run. */
     private List<Setup> setups(Mapping root) {
-        ScenarioReader head = new ScenarioReader(ScenarioReader.top(root, new Problems()));
+        ScenarioReader head = new ScenarioReader(root, new Problems());
         List<Setup> setups = new ArrayList<>();
         for (Plan plan : head.plans()) {
             Problems ignored = new Problems();
-            Setup setup = VariantContent.withoutNotices(
-                            ResolvedYaml.variant(root, plan, ignored),
-                            head.seed(),
-                            catalogues,
-                            ignored)
+            Mapping variant = ResolvedYaml.variant(root, plan, ignored);
+            Setup setup = VariantContent.withoutNotices(variant, head.seed(), catalogues, ignored)
                     .setup();
             if (setup != null) {
                 setups.add(setup);
@@ -71,7 +68,7 @@ public final class ScenarioKnobs {
     /** The problems of the first variant that runs. */
     private Problems problemsOf(Mapping root) {
         Problems problems = new Problems();
-        ScenarioReader head = new ScenarioReader(ScenarioReader.top(root, problems));
+        ScenarioReader head = new ScenarioReader(root, problems);
         Plan plan = head.selected(head.plans(), overrides.variants()).getFirst();
         Mapping tree = ResolvedYaml.variant(root, plan, problems);
         VariantContent.of(

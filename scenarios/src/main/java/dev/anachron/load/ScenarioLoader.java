@@ -23,6 +23,7 @@ import dev.anachron.scenario.Told;
 import dev.anachron.spi.Protocol;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -92,8 +93,8 @@ public final class ScenarioLoader {
     }
 
     private Reading read(Mapping root, Problems problems) throws InvalidScenarioException {
-        Fields top = ScenarioReader.top(root, problems);
-        ScenarioReader head = new ScenarioReader(top);
+        ScenarioReader head = new ScenarioReader(root, problems);
+        Fields top = head.fields();
         List<Plan> plans = head.plans();
         List<Plan> selected = head.selected(plans, overrides.variants());
         String name = head.name();
@@ -168,7 +169,7 @@ public final class ScenarioLoader {
 
     /** The set-ups that the text is about; null if these are the ones that run. */
     private @Nullable WrittenFor writtenFor(Fields top) throws InvalidScenarioException {
-        if (top.find(ScenarioReader.WRITTEN_FOR) != null) {
+        if (top.has(ScenarioReader.WRITTEN_FOR)) {
             return WrittenFor.read(top);
         }
         if ((overrides.sets().isEmpty() && overrides.seed() == null)
@@ -179,13 +180,11 @@ public final class ScenarioLoader {
         Problems ignored = new Problems();
         Mapping file = ScenarioTree.parsed(source, ignored);
         Parameters parameters = Parameters.of(file, ignored);
-        List<Entry> choices = new ArrayList<>();
-        for (String set : overrides.sets()) {
-            Entry change = SetOption.parse(set, ignored);
-            if (change != null && parameters.names(change)) {
-                choices.add(change);
-            }
-        }
+        List<Entry> choices = overrides.sets().stream()
+                .map(set -> SetOption.parse(set, ignored))
+                .filter(Objects::nonNull)
+                .filter(parameters::names)
+                .toList();
         return WrittenFor.of(
                 new MeasuredFiles(source, ignored).inline(parameters.chosen(file, choices)));
     }

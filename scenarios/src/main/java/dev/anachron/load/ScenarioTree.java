@@ -54,7 +54,7 @@ public final class ScenarioTree {
         Problems problems = new Problems();
         Mapping root =
                 new ScenarioTree(source, overrides).changed(parsed(source, problems), problems);
-        ScenarioReader head = new ScenarioReader(ScenarioReader.top(root, problems));
+        ScenarioReader head = new ScenarioReader(root, problems);
         Map<String, Mapping> trees = new LinkedHashMap<>();
         for (Plan plan : head.selected(head.plans(), overrides.variants())) {
             trees.put(plan.name(), ResolvedYaml.variant(root, plan, problems));
@@ -134,10 +134,9 @@ public final class ScenarioTree {
         if (tree instanceof Tree.Items list) {
             return list.items().stream().anyMatch(ScenarioTree::hasText);
         }
-        return tree instanceof Mapping map
-                && map.entries().stream()
-                        .anyMatch(entry -> TEXTS.contains(entry.key())
-                                || entry.key().endsWith(".note")
-                                || hasText(entry.value()));
+        return Tree.entriesOf(tree).stream()
+                .anyMatch(entry -> TEXTS.contains(entry.key())
+                        || entry.key().endsWith(".note")
+                        || hasText(entry.value()));
     }
 }

@@ -1,7 +1,6 @@
 package dev.anachron.load;
 
 import dev.anachron.load.section.ClientsReader;
-import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Malformed;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Trees;
@@ -36,10 +35,9 @@ public final class SingleClients {
             return draft;
         }
         List<Tree> clients = new ArrayList<>();
-        for (Tree item : Fields.items(draft.at("clients"))) {
+        for (Tree item : Tree.itemsOf(draft.at("clients"))) {
             clients.add(item);
-            if (item instanceof Tree.Mapping entry
-                    && Tree.textOf(entry.value("name")).equals(client)) {
+            if (item instanceof Tree.Mapping entry && entry.text("name").equals(client)) {
                 copies.forEach(copy -> clients.add(entry.with(TREES.entry("name", copy))));
             }
         }

@@ -20,8 +20,10 @@ import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.load.yaml.TreeWriter;
+import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Scenario.Variant;
 import dev.anachron.scenario.Setup;
+import dev.anachron.scenario.SetupValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -81,7 +83,7 @@ final class VariantsReader {
     }
 
     /**
-     * Reads the variants. Call it once.
+     * Reads the variants. A reader does this only once.
      *
      * @throws InvalidScenarioException with the problems of the variants and all earlier problems
      */
@@ -111,24 +113,20 @@ final class VariantsReader {
                 noteChanged(plan, tree, story);
             }
             ResolvedNemesis resolved = content.resolved();
-            variants.all()
-                    .add(new Variant(
-                            plan.name(),
-                            changed ? "" : story,
-                            changes(root, plan),
-                            setup,
-                            anotherSeed
-                                    ? AnotherSeed.expectations(content.expectations())
-                                    : content.expectations(),
-                            content.published(),
-                            resolved.drawn(),
-                            changed ? List.of() : content.captions(),
-                            own.isEmpty()
-                                    ? SetupValues.of(
-                                            SystemInPlace.withoutIgnored(tree),
-                                            resolved.tree(),
-                                            setup)
-                                    : List.of()));
+            List<SetupValue> values = own.isEmpty()
+                    ? SetupValues.of(SystemInPlace.withoutIgnored(tree), resolved.tree(), setup)
+                    : List.of();
+            List<Expectation> expected = content.expectations();
+            variants.all.add(new Variant(
+                    plan.name(),
+                    changed ? "" : story,
+                    changes(root, plan),
+                    setup,
+                    anotherSeed ? AnotherSeed.expectations(expected) : expected,
+                    content.published(),
+                    resolved.drawn(),
+                    changed ? List.of() : content.captions(),
+                    values));
             addYamls(
                     plan.name(),
                     tree,
@@ -164,10 +162,9 @@ final class VariantsReader {
     }
 
     private static String story(Plan plan) {
-        Tree story = plan.tree() != null && plan.tree().value() instanceof Mapping mapping
-                ? mapping.value("story")
-                : null;
-        return Tree.textOf(story).strip();
+        return plan.tree() != null && plan.tree().value() instanceof Mapping changes
+                ? changes.text("story").strip()
+                : "";
     }
 
     private static List<String> changes(Mapping root, Plan plan) {
@@ -191,9 +188,7 @@ final class VariantsReader {
     /** A note says what happens, which may be false after a change of the set-up. */
     private static Tree withoutNotes(Tree tree) {
         if (tree instanceof Tree.Items list) {
-            return new Tree.Items(
-                    list.place(),
-                    list.items().stream().map(VariantsReader::withoutNotes).toList());
+            return list.withEach(VariantsReader::withoutNotes);
         }
         return tree instanceof Mapping step && step.find("at") != null
                 ? step.without("note")

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anachron.base.SimTime;
 import dev.anachron.client.ClientSettings;
 import dev.anachron.load.systems.SystemProfile;
-import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.scenario.Setup;
 import dev.anachron.spi.Setting;
@@ -79,7 +78,7 @@ class ProfileTimeoutsTest {
     }
 
     private static boolean names(Tree.Mapping refused, String key, String value) {
-        return Fields.items(Tree.mappingOf(refused.value("if"), refused.place()).value(key))
+        return Tree.itemsOf(Tree.mappingOf(refused.value("if"), refused.place()).value(key))
                 .stream()
                 .anyMatch(name -> Tree.textOf(name).equals(value));
     }

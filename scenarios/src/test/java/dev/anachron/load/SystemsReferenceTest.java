@@ -3,7 +3,6 @@ package dev.anachron.load;
 import dev.anachron.docs.Generated;
 import dev.anachron.load.systems.ConsistencyKeys;
 import dev.anachron.load.systems.SystemProfile;
-import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Mapping;
@@ -96,7 +95,7 @@ class SystemsReferenceTest {
             line("Left out or simplified:");
             line("");
         }
-        for (Tree what : Fields.items(profile.tree().value("left-out"))) {
+        for (Tree what : Tree.itemsOf(profile.tree().value("left-out"))) {
             if (what instanceof Mapping more) {
                 line("- " + Tree.textOf(more.value("is"))
                         + (more.find("source") == null ? "" : " (" + source(more) + ")"));
@@ -116,8 +115,8 @@ class SystemsReferenceTest {
         line("**Measured** against " + Tree.textOf(measured.value("against")) + ". "
                 + Tree.textOf(measured.value("method")));
         table("figure", "real", "simulated", "deviation");
-        for (Tree figure : Fields.items(Objects.requireNonNull(measured.value("figures")))) {
-            line(Fields.items(figure).stream()
+        for (Tree figure : Tree.itemsOf(Objects.requireNonNull(measured.value("figures")))) {
+            line(Tree.itemsOf(figure).stream()
                     .map(Tree::textOf)
                     .collect(Collectors.joining(" | ", "| ", " |")));
         }

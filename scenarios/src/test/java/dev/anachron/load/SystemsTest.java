@@ -8,7 +8,6 @@ import dev.anachron.engine.Simulation;
 import dev.anachron.history.Operation;
 import dev.anachron.load.systems.ConsistencyKeys;
 import dev.anachron.load.systems.SystemProfile;
-import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Mapping;
@@ -144,7 +143,7 @@ class SystemsTest {
                 .allSatisfy(line -> assertThat(Tree.textOf(((Mapping) line).value("source")))
                         .as(TreeWriter.flow(line))
                         .hasSizeGreaterThan(10));
-        assertThat(Fields.items(profile.tree().value("left-out")))
+        assertThat(Tree.itemsOf(profile.tree().value("left-out")))
                 .as("a note has no conditions, since it changes no conclusion")
                 .allSatisfy(
                         note -> assertThat(Tree.keysOf(note)).isSubsetOf("is", "source", "levels"));

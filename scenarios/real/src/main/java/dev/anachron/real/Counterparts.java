@@ -4,7 +4,6 @@ import dev.anachron.base.SimTime;
 import dev.anachron.client.Guarantee;
 import dev.anachron.fault.Cue;
 import dev.anachron.load.section.FaultsReader;
-import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Mapping;
@@ -155,7 +154,7 @@ final class Counterparts {
     }
 
     private static List<Tree> items(@Nullable Tree tree) {
-        return tree == null ? List.of() : Fields.items(tree);
+        return tree == null ? List.of() : Tree.itemsOf(tree);
     }
 
     private static Mapping part(Mapping tree, String key) {

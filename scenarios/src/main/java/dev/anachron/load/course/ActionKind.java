@@ -44,8 +44,7 @@ public enum ActionKind {
             case "acquire", "release" -> LOCK.word();
             case "locked-write", "add", "insert" -> WRITE.word();
             case "intercept" -> {
-                String then =
-                        Tree.textOf(Tree.mappingOf(entry.value(), entry.place()).value("then"));
+                String then = entry.mapping().text("then");
                 yield then.isEmpty() ? LOSE.word() : then;
             }
             default -> entry.key();

@@ -3,8 +3,8 @@ package dev.anachron.load.course;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Source;
 import dev.anachron.load.yaml.Fields;
+import dev.anachron.load.yaml.Format;
 import dev.anachron.load.yaml.Malformed;
-import dev.anachron.load.yaml.Names;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Tree;
@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Reads one exercise of {@code break-it:} in a syllabus. */
@@ -46,14 +45,14 @@ public final class ChallengeReader {
     /** Reads what {@link #text} wrote. */
     public static Challenge read(String text) throws InvalidScenarioException {
         Problems problems = new Problems();
-        Tree tree = new Source("exercise.yaml", text).keys(WHAT, problems);
-        Challenge challenge = read(Objects.requireNonNull(Fields.of(
-                tree, WHAT, Stream.concat(KEYS.stream(), Stream.of("beaten")).toList(), problems)));
+        Tree.Mapping tree = new Source("exercise.yaml", text).keys(WHAT, problems);
+        List<String> keys = Stream.concat(KEYS.stream(), Stream.of("beaten")).toList();
+        Challenge challenge = read(Fields.checked(tree, keys, problems));
         InvalidScenarioException.throwIfAny(problems);
         return challenge;
     }
 
-    /** The parts that decide whether it is solved. */
+    /** The parts that decide whether a challenge is solved. */
     public static String text(Challenge challenge) {
         Trees trees = new Trees(SourcePosition.option(""));
         List<Tree.Entry> settings = new ArrayList<>();
@@ -79,22 +78,18 @@ public final class ChallengeReader {
     static Challenge read(Fields fields) {
         Problems problems = fields.problems();
         Map<String, String> words = new LinkedHashMap<>();
-        Fields.entries(
-                        fields.find("words"),
-                        "'words'",
-                        "pairs such as { local: at once }",
-                        problems)
-                .forEach(entry -> words.put(entry.key(), Tree.textOf(entry.value())));
+        fields.entries("words", "pairs such as { local: at once }")
+                .forEach(entry -> words.put(entry.key(), entry.text()));
         return new Challenge(
-                fields.require("scenario", "dethroned-leader", String::strip, ""),
-                fields.require("title", "A stale read", String::strip, ""),
-                fields.require("task", "Let a client read an old value.", String::strip, ""),
-                fields.read("hint", String::strip, ""),
+                fields.requireText("scenario", "dethroned-leader"),
+                fields.requireText("title", "A stale read"),
+                fields.requireText("task", "Let a client read an old value."),
+                fields.text("hint"),
                 SyllabusReader.changes(fields, "set"),
                 fields.read("from", Quantities::moment, 0L),
                 Fields.scalars(
                         fields.need("actions", "[cut, read, write]"),
-                        Names.oneOf(List.of(ActionKind.values()), ActionKind::word),
+                        Format.oneOf(List.of(ActionKind.values()), ActionKind::word),
                         problems),
                 fields.require("at-most", "4", ChallengeReader::count, 1),
                 SyllabusReader.goal(fields),
@@ -104,7 +99,7 @@ public final class ChallengeReader {
                         .map(line -> (Tree.keysOf(line).contains("client") ? "script" : "faults")
                                 + ".+=" + TreeWriter.flow(line))
                         .toList(),
-                Fields.scalars(fields.mapping().value("beaten"), Integer::valueOf, problems));
+                fields.list("beaten", Integer::valueOf));
     }
 
     private static int count(String text) throws Malformed {
@@ -119,21 +114,17 @@ public final class ChallengeReader {
         String example = "{ cluster.settings.reads: [local, lease] }";
         Map<String, List<String>> settings = new LinkedHashMap<>();
         double combinations = 1;
-        for (Tree.Entry entry : Fields.entries(
-                fields.need("settings", example),
-                "'settings'",
-                "choices such as " + example,
-                fields.problems())) {
+        fields.need("settings", example);
+        for (Tree.Entry entry : fields.entries("settings", "choices such as " + example)) {
             List<String> values = Fields.scalars(entry.value(), String::strip, fields.problems());
             settings.put(entry.key(), values);
             combinations *= values.size();
         }
         if (combinations > COMBINATIONS_AT_MOST || combinations == 0) {
-            fields.problems()
-                    .add(
-                            fields.placeOf("settings"),
-                            (long) combinations + " combinations of values; expected 1 to "
-                                    + COMBINATIONS_AT_MOST);
+            fields.refuse(
+                    "settings",
+                    (long) combinations + " combinations of values; expected 1 to "
+                            + COMBINATIONS_AT_MOST);
         }
         return settings;
     }

@@ -15,7 +15,6 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the file of a lab, and the scenarios beside it. */
@@ -46,8 +45,8 @@ public final class LabReader {
     }
 
     private Lab read() throws InvalidScenarioException {
-        Tree tree = source.keys("a lab, which starts with lab:", problems);
-        Fields lab = Objects.requireNonNull(Fields.of(tree, "a lab", KEYS, problems));
+        Tree.Mapping tree = source.keys("a lab, which starts with lab:", problems);
+        Fields lab = Fields.checked(tree, KEYS, problems);
         String name = lab.require("lab", "a store with one backup", text -> text, "");
         String secret = lab.read("secret", text -> text, Lab.NO_SECRET);
         List<Lab.Task> tasks = new ArrayList<>();
@@ -79,9 +78,9 @@ public final class LabReader {
                     points,
                     (int) seeds,
                     StoredScenario.ifHeaded(source.beside(direct(scenario), "a scenario")),
-                    fields.find("hunt") == null ? null : hunt(fields.section("hunt", HUNT_KEYS)));
+                    !fields.has("hunt") ? null : hunt(fields.section("hunt", HUNT_KEYS)));
         } catch (UnreadableFileException e) {
-            problems.add(fields.placeOf("scenario"), String.valueOf(e.getMessage()));
+            fields.refuse("scenario", String.valueOf(e.getMessage()));
             return null;
         }
     }
@@ -91,12 +90,13 @@ public final class LabReader {
                 RandomFaultKind.OF_HUNT.stream().map(RandomFaultKind::text).toList();
         return new Lab.HuntPlan(
                 fields.require("runs", "200", text -> atLeast(1, text), 1L),
-                Fields.items(fields.find("faults")).stream()
-                        .map(item -> Fields.name(item, "fault of a hunt", names, problems))
-                        .filter(Objects::nonNull)
+                Fields.readEach(
+                                Tree.itemsOf(fields.find("faults")),
+                                item -> Fields.name(item, "fault of a hunt", names, problems))
+                        .stream()
                         .map(name -> RandomFaultKind.OF_HUNT.get(names.indexOf(name)))
                         .toList(),
-                Fields.scalars(fields.find("nodes"), text -> (int) atLeast(1, text), problems));
+                fields.list("nodes", text -> (int) atLeast(1, text)));
     }
 
     private static long atLeast(long least, String text) throws Malformed {

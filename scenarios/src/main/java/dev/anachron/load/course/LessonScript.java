@@ -8,7 +8,7 @@ import dev.anachron.load.Source;
 import dev.anachron.load.section.MessageTypes;
 import dev.anachron.load.stored.StoredScenario;
 import dev.anachron.load.yaml.Fields;
-import dev.anachron.load.yaml.Names;
+import dev.anachron.load.yaml.Format;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Text;
@@ -20,7 +20,6 @@ import dev.anachron.text.UnreadableFileException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 /** A lesson that plays a small scenario step by step. */
 public record LessonScript(
@@ -75,6 +74,16 @@ public record LessonScript(
             String experiment,
             List<String> curves) {}
 
+    /** What a step takes from the step before, unless it says otherwise. */
+    private record Inherited(
+            int variant, long toNanos, Map<String, String> messages, List<String> draws) {
+        static final Inherited AT_START = new Inherited(0, 0, Map.of(), List.of());
+
+        Inherited(Step step) {
+            this(step.variant, step.toNanos, step.messages, step.draws);
+        }
+    }
+
     /** The lesson of this name that comes with Anachron, or else the file beside a syllabus. */
     static Source find(Source syllabus, String name) throws UnreadableFileException {
         String resource = SHIPPED + name + ".yaml";
@@ -85,30 +94,25 @@ public record LessonScript(
 
     public static LessonScript read(Source source) throws InvalidScenarioException {
         Problems problems = new Problems();
-        Fields fields = Fields.of(
-                source.keys(WHAT, problems), WHAT, List.of("title", "scenario", "steps"), problems);
+        List<String> keys = List.of("title", "scenario", "steps");
+        Fields fields = Fields.checked(source.keys(WHAT, problems), keys, problems);
         InvalidScenarioException.throwIfAny(problems);
-        String title =
-                Objects.requireNonNull(fields).require("title", "One server", String::strip, "");
+        String title = fields.requireText("title", "One server");
         fields.need("scenario", "failover.yaml");
         fields.need("steps", "[{ to: 1s, say: The client writes. }]");
         InvalidScenarioException.throwIfAny(problems);
         Scenario scenario = scenario(source, fields);
         List<Step> steps = new ArrayList<>();
-        steps.add(new Step(
-                0, 0, 0, Map.of(), List.of(), "", "", "", List.of(), "", List.of(), List.of(),
-                false, "", List.of()));
-        fields.eachMap(
-                "steps",
-                "a step",
-                STEP_KEYS,
-                field -> steps.add(step(field, steps.getLast(), scenario)));
-        if (steps.size() == 1) {
-            problems.add(fields.placeOf("steps"), "no steps; expected at least one");
+        fields.eachMap("steps", "a step", STEP_KEYS, step -> {
+            Inherited before =
+                    steps.isEmpty() ? Inherited.AT_START : new Inherited(steps.getLast());
+            steps.add(step(step, before, scenario));
+        });
+        if (steps.isEmpty()) {
+            fields.refuse("steps", "no steps; expected at least one");
         }
         InvalidScenarioException.throwIfAny(problems);
-        return new LessonScript(
-                title, scenario, List.copyOf(steps.subList(1, steps.size())), problems.notices());
+        return new LessonScript(title, scenario, List.copyOf(steps), problems.notices());
     }
 
     /** The scenario is written in place, or in a file beside the steps. */
@@ -139,12 +143,12 @@ public record LessonScript(
         }
     }
 
-    private static Step step(Fields fields, Step before, Scenario scenario) {
+    private static Step step(Fields fields, Inherited before, Scenario scenario) {
         Problems problems = fields.problems();
         List<String> names =
                 scenario.variants().stream().map(Scenario.Variant::name).toList();
-        int variant = names.indexOf(fields.read(
-                "variant", Names.oneOf(names, name -> name), names.get(before.variant)));
+        int variant = names.indexOf(
+                fields.read("variant", Format.oneOf(names), names.get(before.variant)));
         long from = fields.read(
                 "from", Quantities::moment, variant == before.variant ? before.toNanos : 0);
         long to = fields.read("to", Quantities::moment, from);
@@ -156,34 +160,28 @@ public record LessonScript(
                             + " to " + SimTime.length(end));
         }
         Map<String, String> messages =
-                fields.find("messages") == null ? before.messages : MessageTypes.labels(fields);
+                fields.has("messages") ? MessageTypes.labels(fields) : before.messages;
         Tree.entriesOf(fields.find("messages"))
                 .forEach(entry -> noticeUnknown(entry, scenario, problems));
-        String ask = fields.read("ask", String::strip, "");
-        List<String> choices = fields.find("choices") == null
-                ? List.of("Yes", "No")
-                : Fields.scalars(fields.find("choices"), String::strip, problems);
+        String ask = fields.text("ask");
+        List<String> choices = fields.has("choices")
+                ? fields.list("choices", String::strip)
+                : List.of("Yes", "No");
         return new Step(
                 variant,
                 from,
                 to,
                 messages,
-                fields.find("draws") == null
-                        ? before.draws
-                        : Fields.scalars(
-                                fields.find("draws"), Names.oneOf(DETAILS, name -> name), problems),
-                fields.read("term", String::strip, ""),
-                fields.require("say", "The client writes.", String::strip, ""),
+                fields.has("draws") ? fields.list("draws", Format.oneOf(DETAILS)) : before.draws,
+                fields.text("term"),
+                fields.requireText("say", "The client writes."),
                 ask,
                 choices,
-                ask.isEmpty()
-                        ? ""
-                        : fields.require("answer", "Yes", Names.oneOf(choices, name -> name), ""),
-                Fields.scalars(fields.find("points"), Quantities::moment, problems),
-                Fields.scalars(fields.find("ladder"), String::strip, problems),
-                fields.optional("chart", Names.oneOf(List.of("where-the-time-went"), name -> name))
-                        != null,
-                fields.read("experiment", String::strip, ""),
-                Fields.scalars(fields.find("curves"), String::strip, problems));
+                ask.isEmpty() ? "" : fields.require("answer", "Yes", Format.oneOf(choices), ""),
+                fields.list("points", Quantities::moment),
+                fields.list("ladder", String::strip),
+                fields.optional("chart", Format.oneOf(List.of("where-the-time-went"))) != null,
+                fields.text("experiment"),
+                fields.list("curves", String::strip));
     }
 }

@@ -12,7 +12,6 @@ import dev.anachron.load.yaml.TreeWriter;
 import dev.anachron.load.yaml.Trees;
 
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * The scenario with which exercises begin: one variant, without the author's expectations and
@@ -35,14 +34,11 @@ public final class StartingPoint {
         String name = loaded.scenario().variants().getFirst().name();
         Tree.Mapping plain = new Source(source.name(), loaded.variantYaml(name))
                 .keys("a scenario", new Problems());
-        for (String key : TOLD) {
-            plain = plain.without(key);
-        }
-        return TreeWriter.write(plain);
+        return TreeWriter.write(plain.without(TOLD));
     }
 
     /**
-     * The first selected variant for a reader who takes it over. It gives the same run, but every fault is a line of its
+     * The first selected variant for a reader who takes it over. The scenario gives the same run, but every fault is a line of its
      * own, and no text remains that an action could make false.
      *
      * @throws InvalidScenarioException when the scenario cannot be loaded
@@ -51,11 +47,7 @@ public final class StartingPoint {
             throws InvalidScenarioException {
         String drawn = ScenarioLoader.load(source, overrides).drawnYaml();
         Tree.Mapping plain = new Source(source.name(), drawn).keys("a scenario", new Problems());
-        for (String key : Stream.concat(
-                        TOLD.stream(), Stream.of("question", "story", "about", "written-for"))
-                .toList()) {
-            plain = plain.without(key);
-        }
+        plain = plain.without(TOLD).without(List.of("question", "story", "about", "written-for"));
         for (String key : List.of("script", "faults")) {
             List<Tree.Mapping> lines =
                     Fields.itemsOnly(plain.value(key), key, new Problems()).stream()

@@ -80,10 +80,9 @@ public final class SyllabusReader {
 
     private Syllabus syllabus(Source source, List<String> scenarios)
             throws InvalidScenarioException {
-        Tree tree = source.keys("a syllabus, which starts with course:", problems);
-        Fields top = Fields.of(tree, "a syllabus", KEYS, problems);
+        Mapping tree = source.keys("a syllabus, which starts with course:", problems);
+        Fields fields = Fields.checked(tree, KEYS, problems);
         InvalidScenarioException.throwIfAny(problems);
-        Fields fields = Objects.requireNonNull(top);
         String title = fields.require("course", "Consistency in {lessons}", text -> text, "");
         List<Lesson> lessons = new ArrayList<>();
         fields.need("lessons", "[{ scenario: monotonic-reads }]");
@@ -119,9 +118,9 @@ public final class SyllabusReader {
                 "exercises", "an exercise", EXERCISE_KEYS, field -> exercises.add(exercise(field)));
         return new Lesson(
                 scenario,
-                fields.read("part", String::strip, ""),
-                fields.read("teaches", String::strip, ""),
-                fields.read("start", String::strip, ""),
+                fields.text("part"),
+                fields.text("teaches"),
+                fields.text("start"),
                 exercises,
                 questions(fields, scenario, scenarios),
                 steps(fields, source));
@@ -133,20 +132,20 @@ public final class SyllabusReader {
             String run = fields.read("run", String::strip, scenario);
             problems.checkName(fields.placeOf("run"), "scenario", run, scenarios);
             questions.add(new Question(
-                    fields.require("ask", "What does R + W > N promise?", String::strip, ""),
-                    fields.require("answer", "That quorums overlap.", String::strip, ""),
+                    fields.requireText("ask", "What does R + W > N promise?"),
+                    fields.requireText("answer", "That quorums overlap."),
                     run,
-                    fields.read("variant", String::strip, "")));
+                    fields.text("variant")));
         });
         return questions;
     }
 
     private Exercise exercise(Fields fields) {
-        String task = fields.require("task", "Make every read fresh.", String::strip, "");
+        String task = fields.requireText("task", "Make every read fresh.");
         return new Exercise(
                 task,
-                fields.read("hint", String::strip, ""),
-                Fields.scalars(fields.find("change"), text -> text, problems),
+                fields.text("hint"),
+                fields.list("change", text -> text),
                 goal(fields),
                 changes(fields, "solution"));
     }
@@ -165,18 +164,16 @@ public final class SyllabusReader {
     }
 
     static List<String> changes(Fields fields, String key) {
-        String expected = "changes such as { cluster.settings.reads: lease }";
-        return Fields.entries(fields.find(key), "'" + key + "'", expected, fields.problems())
-                .stream()
+        return fields.entries(key, "changes such as { cluster.settings.reads: lease }").stream()
                 .map(entry -> entry.key() + "=" + TreeWriter.flow(entry.value()))
                 .toList();
     }
 
     private static Choice choice(Fields fields) {
         return new Choice(
-                fields.require("data", "Likes", String::strip, ""),
-                fields.require("need", "An old number harms no one.", String::strip, ""),
-                fields.require("level", "eventual", String::strip, ""));
+                fields.requireText("data", "Likes"),
+                fields.requireText("need", "An old number harms no one."),
+                fields.requireText("level", "eventual"));
     }
 
     /** {@code first: [..]}: the names by level. */
@@ -201,7 +198,7 @@ public final class SyllabusReader {
         try {
             return name == null ? null : LessonScript.find(syllabus, name);
         } catch (UnreadableFileException e) {
-            problems.add(lesson.placeOf("steps"), String.valueOf(e.getMessage()));
+            lesson.refuse("steps", String.valueOf(e.getMessage()));
             return null;
         }
     }

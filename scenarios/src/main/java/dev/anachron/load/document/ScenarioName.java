@@ -1,6 +1,6 @@
 package dev.anachron.load.document;
 
-import dev.anachron.load.yaml.Names;
+import dev.anachron.load.yaml.NameFormats;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.TreeParser;
@@ -34,7 +34,7 @@ public final class ScenarioName {
 
     /** {@code Uebung-3} for {@code Übung 3}. A safe name stays as it is. */
     public static String safe(String written) {
-        if (Names.isTitle(written)) {
+        if (NameFormats.isTitle(written)) {
             return written;
         }
         StringBuilder spelt = new StringBuilder();
@@ -60,9 +60,8 @@ public final class ScenarioName {
     /** The name in a scenario's text or of its file, if it is the one behind this safe name. */
     public static String asWritten(YamlText source, String safeName) {
         Tree root = TreeParser.parse(source, new Problems());
-        String written = root instanceof Tree.Mapping mapping
-                ? Tree.textOf(mapping.value("name")).strip()
-                : "";
+        String written =
+                root instanceof Tree.Mapping mapping ? mapping.text("name").strip() : "";
         String name = written.isEmpty() ? baseName(source.name()) : written;
         return safe(name).equals(safeName) ? name : safeName;
     }

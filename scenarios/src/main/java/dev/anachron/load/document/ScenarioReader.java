@@ -15,7 +15,7 @@ import dev.anachron.load.section.ToldReader;
 import dev.anachron.load.yaml.Changes;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Key;
-import dev.anachron.load.yaml.Names;
+import dev.anachron.load.yaml.NameFormats;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Syntax;
@@ -28,7 +28,6 @@ import dev.anachron.text.SourcePosition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -72,10 +71,7 @@ public final class ScenarioReader {
                     Syntax.oneOrMore(Syntax.keys(SlidesReader.DECLARED)),
                     "Pictures of chosen requests, elections or moments, written as charts/slide-1.png and so on.",
                     "[{ title: The election, arrows: [election 0s] }]"),
-            new Key(
-                    "tags",
-                    Syntax.oneOrMore(Syntax.single()),
-                    "Words by which 'anachron list' finds the scenario."),
+            new Key("tags", Syntax.words(), "Words by which 'anachron list' finds the scenario."),
             new Key("seed", "A whole number from which all randomness comes. Default: 1."));
 
     /** The keys that variants cannot change. */
@@ -157,10 +153,10 @@ public final class ScenarioReader {
                     Syntax.listOf(Syntax.keys(KnobsReader.DECLARED)),
                     "The settings that readers of the report can change. Default: the length of"
                             + " the first fault, how reads are answered, and the latency."),
-            new Key("run", Syntax.oneOrMore(Syntax.single()), "The variants to run. Default: all."),
+            new Key("run", Syntax.words(), "The variants to run. Default: all."),
             new Key(
                     ANSWER_SURVIVES,
-                    Syntax.oneOrMore(Syntax.single()),
+                    Syntax.words(),
                     "Changes after which the answer is still true."),
             new Key(
                     SOMETIMES_SEED,
@@ -184,19 +180,24 @@ public final class ScenarioReader {
 
     public static final long SEED = 1;
     private static final String BASE = "base";
-    private static final int VARIANTS_AT_MOST = Limit.VARIANTS.most();
 
     private final Fields top;
     private final Problems problems;
 
     /** The top-level keys of a scenario. Unknown ones are reported. */
     public static Fields top(Mapping root, Problems problems) {
-        return Objects.requireNonNull(Fields.of(root, "a scenario", KEYS, problems));
+        return Fields.checked(root, KEYS, problems);
     }
 
-    public ScenarioReader(Fields top) {
-        this.top = top;
-        this.problems = top.problems();
+    /** Prepares the reader, and reports unknown top-level keys. */
+    public ScenarioReader(Mapping root, Problems problems) {
+        this.top = top(root, problems);
+        this.problems = problems;
+    }
+
+    /** The top-level keys, for the readers of other sections. */
+    public Fields fields() {
+        return top;
     }
 
     /**
@@ -220,7 +221,7 @@ public final class ScenarioReader {
     }
 
     public String text(String key) {
-        return top.read(key, String::strip, "");
+        return top.text(key);
     }
 
     /** The question is a title, which pictures, pages and the terminal break where their room ends. */
@@ -242,7 +243,7 @@ public final class ScenarioReader {
     }
 
     public List<String> tags() {
-        return Fields.scalars(top.find("tags"), Names::title, problems);
+        return top.list("tags", NameFormats::title);
     }
 
     public long seed() {
@@ -256,7 +257,7 @@ public final class ScenarioReader {
     /** The scenario as written, followed by its variants. */
     public List<Plan> plans() {
         List<Plan> plans = new ArrayList<>();
-        plans.add(new Plan(top.read("base", Names::title, BASE), null));
+        plans.add(new Plan(top.read("base", NameFormats::title, BASE), null));
         Set<String> names = new TreeSet<>();
         names.add(plans.getFirst().name().toLowerCase(Locale.ROOT));
         Tree tree = top.find("variants");
@@ -266,24 +267,19 @@ public final class ScenarioReader {
                     plans.add(new Plan(entry.key(), entry));
                 }
             }
-            if (mapping.entries().size() > VARIANTS_AT_MOST) {
-                problems.add(
-                        tree.place(),
-                        mapping.entries().size() + " variants; expected at most "
-                                + VARIANTS_AT_MOST);
+            if (mapping.entries().size() > Limit.VARIANTS.most()) {
+                Limit.VARIANTS.check(mapping.entries().size(), tree.place(), problems);
                 return plans.subList(0, 1);
             }
         } else if (tree != null) {
-            problems.wrongKind(
-                    tree,
-                    "'variants'",
-                    "a map such as" + " { lease: { cluster.settings.reads: lease } }");
+            String expected = "a map such as { lease: { cluster.settings.reads: lease } }";
+            problems.wrongKind(tree, "'variants'", expected);
         }
         return plans;
     }
 
     private boolean isVariant(Entry entry, Set<String> names) {
-        if (Fields.key(entry, Names::title, problems) == null) {
+        if (Fields.key(entry, NameFormats::title, problems) == null) {
             return false;
         }
         if (FILES.contains(entry.key().toLowerCase(Locale.ROOT))) {
@@ -347,7 +343,7 @@ public final class ScenarioReader {
     }
 
     /**
-     * Reports a {@code --set} for keys that name or select variants. It may only add a variant, or
+     * Reports a {@code --set} for keys that name or select variants. The option may only add a variant, or
      * change what one says.
      */
     public static boolean settable(Entry change, Problems problems) {

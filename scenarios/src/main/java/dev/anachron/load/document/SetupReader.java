@@ -72,10 +72,10 @@ public final class SetupReader {
         Fields top = ScenarioReader.top(tree, problems);
         long duration = top.require("duration", "10s", Quantities::positiveDuration, SimTime.NEVER);
         ClusterReader clusterReader = ClusterReader.of(top);
-        int before = problems.all().size();
+        int before = problems.count();
         List<String> nodes = clusterReader == null ? new ArrayList<>() : clusterReader.nodes();
         Shards shards = clusterReader == null ? Shards.UNDIVIDED : clusterReader.shards(nodes);
-        boolean nodesCertain = !nodes.isEmpty() && problems.all().size() == before;
+        boolean nodesCertain = !nodes.isEmpty() && problems.count() == before;
         ClientsReader clientsReader = new ClientsReader(top.find("clients"), nodes, problems);
         Parties named = new Parties(
                 nodes,
@@ -85,7 +85,7 @@ public final class SetupReader {
                 new TreeMap<>(),
                 shards);
         NetworkReader networkReader = new NetworkReader(top, named);
-        Parties parties = named.in(networkReader.regions());
+        Parties parties = named.withRegions(networkReader.regions());
         Setup.FinalReads finalReads =
                 FinalReadsReader.read(top.find(FinalReadsReader.KEY), duration, problems);
         Moments moments = new Moments(duration, finalReads.healNanos());
@@ -126,19 +126,16 @@ public final class SetupReader {
                     .forEach((name, version) ->
                             checkOperations(name, cluster.as(version), top, parties, moments));
         }
-        Measuring measuring = MeasureReader.read(
-                top,
-                parties,
-                duration,
-                cluster != null
-                        && Protocols.ALL.stream()
-                                .anyMatch(protocol -> protocol.getClass()
-                                        == cluster.protocol().getClass()));
+        boolean builtIn = cluster != null
+                && Protocols.ALL.stream()
+                        .anyMatch(protocol ->
+                                protocol.getClass() == cluster.protocol().getClass());
+        Measuring measuring = MeasureReader.read(top, parties, duration, builtIn);
         Setup setup = timeouts == null
                 ? null
                 : new Setup(
                         duration,
-                        timeouts.fitted(tree.value("cluster")),
+                        timeouts.fitted(tree.section("cluster")),
                         network,
                         clients,
                         script,
@@ -178,7 +175,7 @@ public final class SetupReader {
         Tree published = tree.value("published");
         return published == null
                 ? List.of()
-                : new PublishedReader(problems, measures(published)).read(published);
+                : PublishedReader.read(published, measures(published), problems);
     }
 
     public List<Expectation> expectations(Mapping tree) {

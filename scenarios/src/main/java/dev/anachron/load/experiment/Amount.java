@@ -3,7 +3,6 @@ package dev.anachron.load.experiment;
 import dev.anachron.base.Digits;
 import dev.anachron.load.yaml.Malformed;
 import dev.anachron.load.yaml.Quantities;
-import dev.anachron.load.yaml.Text;
 
 import java.math.BigDecimal;
 import java.util.regex.Matcher;
@@ -17,8 +16,7 @@ public record Amount(BigDecimal number, String unit) {
     public static Amount read(String text) throws Malformed {
         Matcher form = FORM.matcher(text.strip());
         if (!form.matches()) {
-            throw new Malformed(Text.quoted(text)
-                    + " is not a number; expected for example 3, 10ms, 100/s or 5%");
+            throw new Malformed(text, "is not a number; expected for example 3, 10ms, 100/s or 5%");
         }
         String unit = form.group(2);
         if (unit.startsWith("/")) {

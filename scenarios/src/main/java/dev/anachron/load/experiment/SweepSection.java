@@ -60,7 +60,7 @@ public record SweepSection(
                     "For each path, a list of values or a range. Every combination runs; the first path with numbers is the x axis."),
             new Key(
                     "also",
-                    Syntax.oneOrMore(Syntax.single()),
+                    Syntax.words(),
                     "Measures or promises that get a table and a chart, beside that of 'about'."),
             new Key(
                     "labels",
@@ -76,11 +76,7 @@ public record SweepSection(
                 Fields.ofOptional(tree, "'sweep'", Key.names(DECLARED), problems),
                 Fields.none(problems));
         List<Varied> vary = new ArrayList<>();
-        for (Entry entry : Fields.entries(
-                fields.find("vary"),
-                "'vary'",
-                "a map such as { cluster.nodes: [3, 5] }",
-                problems)) {
+        for (Entry entry : fields.entries("vary", "a map such as { cluster.nodes: [3, 5] }")) {
             if (List.of("seed", "about", "name", "question", KEY)
                     .contains(entry.key().split("\\.", -1)[0])) {
                 problems.add(
@@ -91,19 +87,18 @@ public record SweepSection(
             vary.add(new Varied(entry.place(), entry.key(), values(entry.value(), problems)));
         }
         List<Fields.Word> also = Fields.words(fields.find("also"), problems);
-        also.stream()
-                .filter(word -> Measures.named(word.text()).isEmpty())
-                .forEach(word -> problems.checkName(
-                        word.place(),
-                        "measure or promise",
-                        word.text(),
-                        Stream.concat(
-                                        Measures.ALL.stream().map(Measure::name),
-                                        Checkers.all().stream().map(Checker::name))
-                                .toList()));
+        for (Fields.Word word : also) {
+            if (Measures.named(word.text()).isEmpty()) {
+                List<String> subjects = Stream.concat(
+                                Measures.ALL.stream().map(Measure::name),
+                                Checkers.all().stream().map(Checker::name))
+                        .toList();
+                problems.checkName(word.place(), "measure or promise", word.text(), subjects);
+            }
+        }
         return new SweepSection(
                 tree == null ? null : tree.place(),
-                Tree.textOf(root.value("about")).strip(),
+                root.text("about").strip(),
                 fields.optional("seeds", SweepSection::seeds),
                 vary,
                 also.stream().map(Fields.Word::text).toList(),
@@ -114,11 +109,8 @@ public record SweepSection(
         Problems problems = fields.problems();
         List<String> paths = vary.stream().map(Varied::path).toList();
         Map<String, String> labels = new TreeMap<>();
-        for (Entry entry : Fields.entries(
-                fields.find("labels"),
-                "'labels'",
-                "a map such as { cluster.nodes: cluster size }",
-                problems)) {
+        for (Entry entry :
+                fields.entries("labels", "a map such as { cluster.nodes: cluster size }")) {
             String key = entry.key();
             if (!paths.contains(key)
                     && Measures.named(key).isEmpty()
@@ -142,10 +134,14 @@ public record SweepSection(
         return place != null;
     }
 
+    private static long points(String text) throws Malformed {
+        String expected = "expected 2 to " + Digits.grouped(ValueRange.MOST);
+        return Quantities.whole(text, 2, ValueRange.MOST, () -> text + " points; " + expected);
+    }
+
     private static Span seeds(String text) throws Malformed {
         if (text.matches("\\d+")) {
-            throw new Malformed(Text.quoted(text)
-                    + " is not a range of seeds; expected for example 1.." + text);
+            throw new Malformed(text, "is not a range of seeds; expected for example 1.." + text);
         }
         return Quantities.span(
                 text, Quantities.atLeast(0, "is negative; expected a seed from 0"), "seed");
@@ -162,9 +158,8 @@ public record SweepSection(
         }
         try {
             List<String> values;
-            if (tree instanceof Mapping) {
-                values = range(Objects.requireNonNull(
-                        Fields.of(tree, "a range", Key.names(RANGE), problems)));
+            if (tree instanceof Mapping keys) {
+                values = range(Fields.checked(keys, Key.names(RANGE), problems));
             } else {
                 ValueRange range = ValueRange.read(Tree.textOf(tree));
                 values = range.points(range.usualPoints(), false);
@@ -184,13 +179,7 @@ public record SweepSection(
         Amount from = fields.optional("from", Amount::read);
         Amount to = fields.optional("to", Amount::read);
         Amount step = fields.optional("step", Amount::read);
-        Long points = fields.optional(
-                "points",
-                text -> Quantities.whole(
-                        text,
-                        2,
-                        ValueRange.MOST,
-                        () -> text + " points; expected 2 to " + Digits.grouped(ValueRange.MOST)));
+        Long points = fields.optional("points", SweepSection::points);
         Tree scale = fields.find("scale");
         boolean logarithmic = scale != null
                 && "log".equals(Fields.name(scale, "scale", SCALES, fields.problems()));

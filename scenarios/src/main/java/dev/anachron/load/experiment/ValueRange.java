@@ -2,7 +2,6 @@ package dev.anachron.load.experiment;
 
 import dev.anachron.base.Digits;
 import dev.anachron.load.yaml.Malformed;
-import dev.anachron.load.yaml.Text;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -26,8 +25,8 @@ public record ValueRange(Amount from, Amount to) {
         String[] ends = text.split("\\.\\.", -1);
         if (ends.length != 2) {
             throw new Malformed(
-                    Text.quoted(text)
-                            + " is neither a list nor a range; expected for example [10ms, 20ms, 50ms] or 10ms..50ms");
+                    text,
+                    "is neither a list nor a range; expected for example [10ms, 20ms, 50ms] or 10ms..50ms");
         }
         return of(Amount.read(ends[0]), Amount.read(ends[1]));
     }
@@ -74,17 +73,11 @@ public record ValueRange(Amount from, Amount to) {
         for (int i = 1; i < count - 1; i++) {
             // Rounded to a small part of the step, so that the values are easy to read and still
             // differ.
-            int decimals = DIGITS
-                    - 1
-                    - (int) Math.floor(StrictMath.log10(
-                            Math.max(1e-9, at.applyAsDouble(i + 1) - at.applyAsDouble(i))));
-            values.add(new Amount(
-                            BigDecimal.valueOf(at.applyAsDouble(i))
-                                    .setScale(
-                                            Math.max(0, Math.min(isWhole() ? 0 : 6, decimals)),
-                                            RoundingMode.HALF_UP),
-                            from.unit())
-                    .text());
+            double step = Math.max(1e-9, at.applyAsDouble(i + 1) - at.applyAsDouble(i));
+            int decimals = DIGITS - 1 - (int) Math.floor(StrictMath.log10(step));
+            int scale = Math.clamp(decimals, 0, isWhole() ? 0 : 6);
+            values.add(text(
+                    BigDecimal.valueOf(at.applyAsDouble(i)).setScale(scale, RoundingMode.HALF_UP)));
         }
         values.add(to.text());
         return List.copyOf(values);
@@ -96,7 +89,7 @@ public record ValueRange(Amount from, Amount to) {
                 || step.number().compareTo(width()) > 0) {
             throw new Malformed("the step " + step.text()
                     + " does not fit the range; expected more than zero and at most "
-                    + new Amount(width(), from.unit()).text());
+                    + text(width()));
         }
         BigDecimal steps = width().divideToIntegralValue(step.number());
         if (steps.doubleValue() >= MOST) {
@@ -104,10 +97,13 @@ public record ValueRange(Amount from, Amount to) {
                     + " gives too many values; expected at most " + Digits.grouped(MOST));
         }
         return IntStream.rangeClosed(0, steps.intValue())
-                .mapToObj(i -> new Amount(
-                                from.number().add(step.number().multiply(BigDecimal.valueOf(i))),
-                                from.unit())
-                        .text())
+                .mapToObj(
+                        i -> text(from.number().add(step.number().multiply(BigDecimal.valueOf(i)))))
                 .toList();
+    }
+
+    /** A number with the unit of the range. */
+    private String text(BigDecimal number) {
+        return new Amount(number, from.unit()).text();
     }
 }

@@ -119,10 +119,8 @@ public final class DerivedKnobs {
         return setup.script().stream().anyMatch(step -> step.command().readsOnly())
                 || setup.clients().stream()
                         .filter(client -> client.workload() != null)
-                        .filter(client -> !client.settings()
-                                .levels()
-                                .reads()
-                                .equals(ConsistencyLevel.EVENTUAL))
+                        .filter(client -> !ConsistencyLevel.EVENTUAL.equals(
+                                client.settings().levels().reads()))
                         .map(Setup.ClientPlan::workloadSettings)
                         .anyMatch(
                                 workload -> !workload.has("reads") || workload.share("reads") > 0);
@@ -161,15 +159,11 @@ public final class DerivedKnobs {
     }
 
     private @Nullable Tree at(String path) {
-        Tree found = root;
-        for (String key : path.split("\\.")) {
-            found = found instanceof Mapping mapping ? mapping.value(key) : null;
-        }
-        return found;
+        return Changes.valueAt(root, Changes.split(path));
     }
 
-    private static @Nullable Long nanos(@Nullable Tree of, String key) {
-        return of instanceof Mapping mapping ? nanos(mapping.value(key)) : null;
+    private static @Nullable Long nanos(Tree owner, String key) {
+        return owner instanceof Mapping mapping ? nanos(mapping.value(key)) : null;
     }
 
     /** The duration in nanoseconds; null if this is not a single duration. */

@@ -11,11 +11,12 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Round values in a range such as {@code 250ms..8s}: few enough that a reader can try each of them.
  */
-final class KnobScale {
+record KnobScale(Quantity low, Quantity high) {
     private static final int STEPS_AT_MOST = 32;
     /** Ranges whose ends differ by at least this factor have steps with equal ratios. */
     private static final BigDecimal WIDE = BigDecimal.valueOf(100);
@@ -26,16 +27,13 @@ final class KnobScale {
             Pattern.compile("(-?\\d{1,18}(?:\\.\\d{1,9})?)\\s*(\\D*)");
     private static final String NANOS = "ns";
 
-    private final Quantity low;
-    private final Quantity high;
-
     /** A number with its unit. Durations are in nanoseconds. */
     private record Quantity(BigDecimal number, String unit) {
         static Quantity of(String text) throws Malformed {
             Matcher matcher = QUANTITY.matcher(text.strip());
             if (!matcher.matches()) {
-                throw new Malformed(Text.quoted(text)
-                        + " cannot be read; expected a number with its unit, for example 4s");
+                throw new Malformed(
+                        text, "cannot be read; expected a number with its unit, for example 4s");
             }
             String unit = matcher.group(2).strip();
             return Quantities.unitOf(unit).isEmpty()
@@ -51,27 +49,19 @@ final class KnobScale {
         }
     }
 
-    private KnobScale(Quantity low, Quantity high) {
-        this.low = low;
-        this.high = high;
-    }
-
     /** Reads {@code 250ms..8s}. */
     static KnobScale of(String range) throws Malformed {
         int dots = range.indexOf("..");
         if (dots < 0) {
-            throw new Malformed(
-                    Text.quoted(range) + " is not a range; expected for example 500ms..8s");
+            throw new Malformed(range, "is not a range; expected for example 500ms..8s");
         }
         Quantity low = Quantity.of(range.substring(0, dots));
         Quantity high = Quantity.of(range.substring(dots + 2));
         if (!low.unit().equals(high.unit())) {
-            throw new Malformed(Text.quoted(range)
-                    + " has two kinds of units; expected the same for both ends");
+            throw new Malformed(range, "has two kinds of units; expected the same for both ends");
         }
         if (low.number().compareTo(high.number()) >= 0) {
-            throw new Malformed(
-                    Text.quoted(range) + " runs backwards; expected the smaller end first");
+            throw new Malformed(range, "runs backwards; expected the smaller end first");
         }
         return new KnobScale(low, high);
     }
@@ -183,6 +173,6 @@ final class KnobScale {
     }
 
     private static List<BigDecimal> decimals(String... numbers) {
-        return List.of(numbers).stream().map(BigDecimal::new).toList();
+        return Stream.of(numbers).map(BigDecimal::new).toList();
     }
 }

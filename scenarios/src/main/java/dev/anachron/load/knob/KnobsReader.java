@@ -23,8 +23,13 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Reads {@code knobs:}, and checks that the scenario can be loaded with their values. */
-public final class KnobsReader {
+/**
+ * Reads {@code knobs:}, and checks that the scenario can be loaded with their values.
+ *
+ * @param root the whole scenario
+ * @param trial returns the problems of a scenario
+ */
+public record KnobsReader(Mapping root, Function<Mapping, Problems> trial, Problems problems) {
     public static final String KEY = "knobs";
 
     public static final List<Key> DECLARED = List.of(
@@ -44,41 +49,20 @@ public final class KnobsReader {
     private static final int AT_MOST = Limit.KNOBS.most();
     private static final int CHOICES_AT_MOST = Limit.CHOICES.most();
 
-    private final Mapping root;
-    private final Function<Mapping, Problems> trial;
-    private final Problems problems;
-
-    /**
-     * Prepares the reader.
-     *
-     * @param root the whole scenario
-     * @param trial returns the problems of a scenario
-     */
-    public KnobsReader(Mapping root, Function<Mapping, Problems> trial, Problems problems) {
-        this.root = root;
-        this.trial = trial;
-        this.problems = problems;
-    }
-
     /** The knobs without problems. */
     public List<Knob> read() {
         List<Tree> items = Fields.itemsOnly(root.value(KEY), "'" + KEY + "'", problems);
         if (items.size() > AT_MOST) {
-            problems.add(
-                    items.get(AT_MOST).place(),
-                    items.size() + " knobs; expected at most " + AT_MOST);
+            Limit.KNOBS.check(items.size(), items.get(AT_MOST).place(), problems);
         }
         List<Knob> knobs = new ArrayList<>();
         for (Tree item : items) {
-            int before = problems.all().size();
-            Fields fields = Fields.ofMap(
-                    item,
-                    "a knob",
-                    KEYS,
-                    "such as { path: faults.1.for, label: Length of the cut, range: 500ms..8s }",
-                    problems);
+            int before = problems.count();
+            String example =
+                    "such as { path: faults.1.for, label: Length of the cut, range: 500ms..8s }";
+            Fields fields = Fields.ofMap(item, "a knob", KEYS, example, problems);
             Knob knob = fields == null ? null : knob(fields);
-            if (knob != null && problems.all().size() == before) {
+            if (knob != null && problems.count() == before) {
                 knobs.add(knob);
             }
         }
@@ -89,9 +73,9 @@ public final class KnobsReader {
     public static List<String> exceeded(Mapping root) {
         KnobsReader reader = new KnobsReader(root, _ -> new Problems(), new Problems());
         List<String> paths = new ArrayList<>();
-        for (Tree item : Fields.items(root.value(KEY))) {
+        for (Tree item : Tree.itemsOf(root.value(KEY))) {
             Mapping knob = Tree.mappingOf(item, item.place());
-            String path = Tree.textOf(knob.value("path")).strip();
+            String path = knob.text("path").strip();
             Tree value = reader.valueAt(null, path);
             if (value == null || !offers(knob, TreeWriter.flow(value))) {
                 paths.add(path);
@@ -102,19 +86,19 @@ public final class KnobsReader {
 
     private static boolean offers(Mapping knob, String value) {
         try {
-            return Fields.items(knob.value("choices")).stream()
+            return Tree.itemsOf(knob.value("choices")).stream()
                             .map(TreeWriter::flow)
                             .anyMatch(value::equals)
-                    || KnobScale.of(Tree.textOf(knob.value("range"))).contains(value);
+                    || KnobScale.of(knob.text("range")).contains(value);
         } catch (Malformed notInARange) {
             return false;
         }
     }
 
     private @Nullable Knob knob(Fields fields) {
-        String path = fields.require("path", "faults.1.for", String::strip, "");
-        String label = fields.require("label", "Length of the cut", String::strip, "");
-        String unit = fields.read("unit", String::strip, "");
+        String path = fields.requireText("path", "faults.1.for");
+        String label = fields.requireText("label", "Length of the cut");
+        String unit = fields.text("unit");
         Tree range = fields.find("range");
         Tree choices = fields.find("choices");
         if ((range == null) == (choices == null)) {
@@ -141,8 +125,8 @@ public final class KnobsReader {
             return null;
         }
         if (!scale.isPlain() && !knob.unit().isEmpty()) {
-            problems.add(
-                    fields.placeOf("unit"),
+            fields.refuse(
+                    "unit",
                     "the range has its unit already; expected 'unit' for plain numbers only");
         }
         try {
@@ -179,9 +163,9 @@ public final class KnobsReader {
     /** Whether the scenario can be loaded with both ends of a scale, or with every alternative. */
     private boolean isTaken(Knob knob, @Nullable Tree offer) {
         SourcePosition place = offer == null ? root.place() : offer.place();
-        int last = knob.values().size() - 1;
+
         List<String> tried = knob.scale()
-                ? List.of(knob.values().getFirst(), knob.values().get(last))
+                ? List.of(knob.values().getFirst(), knob.values().getLast())
                 : knob.values();
         for (String value : tried) {
             Problems wrong = new Problems();
@@ -221,19 +205,19 @@ public final class KnobsReader {
 
     private @Nullable Tree singleValueAt(SourcePosition place, String path) {
         Tree found = root;
-        StringBuilder so = new StringBuilder();
+        StringBuilder walked = new StringBuilder();
         for (String key : Changes.split(path)) {
             List<String> there = keys(found);
-            Tree next = below(found, key);
+            Tree next = Changes.child(found, key);
             if (next == null || next.isNothing()) {
                 leaveOut(
                         place,
-                        (so.isEmpty() ? "the scenario" : "'" + so + "'") + " has no "
+                        (walked.isEmpty() ? "the scenario" : "'" + walked + "'") + " has no "
                                 + Text.quoted(key)
                                 + (there.contains(key) ? "" : Nearest.hint(key, there)));
                 return null;
             }
-            so.append(so.isEmpty() ? "" : ".").append(key);
+            walked.append(walked.isEmpty() ? "" : ".").append(key);
             found = next;
         }
         return found;
@@ -253,13 +237,5 @@ public final class KnobsReader {
             keys.addAll(Changes.names(items));
         }
         return keys;
-    }
-
-    private static @Nullable Tree below(Tree tree, String key) {
-        if (tree instanceof Mapping mapping) {
-            return mapping.value(key);
-        }
-        int number = tree instanceof Items items ? Changes.numberOf(items, key) : 0;
-        return number == 0 ? null : ((Items) tree).items().get(number - 1);
     }
 }

@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -112,30 +111,9 @@ final class MeasuredColumn {
             String cell = style.plain(row.cell(column));
             SourcePosition place = row.place(path, column);
             boolean number = NUMBER.matcher(cell).matches();
-            if (!number
-                    && row.cells().size() == 1
-                    && CsvRows.betweenSpaces(cell).size() > 2) {
-                problems.add(
-                        place,
-                        Text.quoted(cell)
-                                + " is no single duration; expected commas, semicolons or tabs between columns,"
-                                + " or spaces and equally many columns in every line");
-                return List.of();
-            }
-            if (DATE.matcher(cell).matches()) {
-                problems.add(
-                        place,
-                        Text.quoted(cell)
-                                + " is a date, which spreadsheets make of numbers such as 1.8;"
-                                + " expected a duration; import the column as text");
-                return List.of();
-            }
-            if (bare && unit.isEmpty()) {
-                problems.add(
-                        place,
-                        Text.quoted(cell) + " has no unit; expected " + cell
-                                + "ms, or a heading with the unit of all values, such as latency (ms),"
-                                + " or in the scenario empirical: { file: …, unit: ms }");
+            String complaint = complaint(cell, row, bare && unit.isEmpty());
+            if (!complaint.isEmpty()) {
+                problems.add(place, Text.quoted(cell) + complaint);
                 return List.of();
             }
             if (row.cells().stream().skip(width).anyMatch(more -> !more.isEmpty())) {
@@ -147,6 +125,25 @@ final class MeasuredColumn {
             values.add(new Scalar(place, number ? plain(cell) + unit : cell));
         }
         return Collections.unmodifiableList(values);
+    }
+
+    /** The end of a message about a cell that is no duration; empty if it may be one. */
+    private static String complaint(String cell, Row row, boolean lacksUnit) {
+        if (!NUMBER.matcher(cell).matches()
+                && row.cells().size() == 1
+                && CsvRows.betweenSpaces(cell).size() > 2) {
+            return " is no single duration; expected commas, semicolons or tabs between columns,"
+                    + " or spaces and equally many columns in every line";
+        }
+        if (DATE.matcher(cell).matches()) {
+            return " is a date, which spreadsheets make of numbers such as 1.8;"
+                    + " expected a duration; import the column as text";
+        }
+        return lacksUnit
+                ? " has no unit; expected " + cell
+                        + "ms, or a heading with the unit of all values, such as latency (ms),"
+                        + " or in the scenario empirical: { file: …, unit: ms }"
+                : "";
     }
 
     /** The first row from this one on that fills the columns in which most rows have a value. */
@@ -274,21 +271,18 @@ final class MeasuredColumn {
                 .filter(i -> isValue(first.cell(i)))
                 .boxed()
                 .toList();
-        List<Integer> ours = heading == null
+        List<Integer> named = heading == null
                 ? List.of()
-                : all.stream()
-                        .filter(i -> OURS.matcher(heading.cell(i)).matches())
-                        .toList();
-        // The first measurement may be missing, and then its row shows only the other columns.
-        int[] named = heading == null
-                ? new int[0]
                 : IntStream.range(0, heading.cells().size())
                         .filter(i -> OURS.matcher(heading.cell(i)).matches())
-                        .toArray();
-        if (named.length == 1
-                && first.cell(named[0]).isEmpty()
-                && rows.stream().anyMatch(row -> isValue(row.cell(named[0])))) {
-            return named[0];
+                        .boxed()
+                        .toList();
+        List<Integer> ours = all.stream().filter(named::contains).toList();
+        // The first measurement may be missing, and then its row shows only the other columns.
+        if (named.size() == 1
+                && first.cell(named.getFirst()).isEmpty()
+                && rows.stream().anyMatch(row -> isValue(row.cell(named.getFirst())))) {
+            return named.getFirst();
         }
         if (all.size() == 1 || ours.size() == 1) {
             return (all.size() == 1 ? all : ours).getFirst();
@@ -354,6 +348,6 @@ final class MeasuredColumn {
         String inBrackets = brackets.find() ? Quantities.unitOf(brackets.group(1)) : "";
         String[] words = heading.split("[^\\p{L}]+|(?<=\\p{Ll})(?=\\p{Lu})");
         String last = words.length == 0 ? "" : words[words.length - 1];
-        return !inBrackets.isEmpty() ? inBrackets : Quantities.unitOf(Objects.requireNonNull(last));
+        return !inBrackets.isEmpty() ? inBrackets : Quantities.unitOf(last);
     }
 }

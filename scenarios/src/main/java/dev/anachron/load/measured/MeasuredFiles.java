@@ -3,8 +3,8 @@ package dev.anachron.load.measured;
 import dev.anachron.base.SimTime;
 import dev.anachron.load.yaml.Changes;
 import dev.anachron.load.yaml.Fields;
+import dev.anachron.load.yaml.Format;
 import dev.anachron.load.yaml.Key;
-import dev.anachron.load.yaml.Names;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Syntax;
@@ -69,11 +69,7 @@ public final class MeasuredFiles {
     }
 
     private Mapping inline(Mapping mapping, boolean ofMessages) {
-        return new Mapping(
-                mapping.place(),
-                mapping.entries().stream()
-                        .map(entry -> inline(entry, ofMessages))
-                        .toList());
+        return mapping.withEach(entry -> inline(entry, ofMessages));
     }
 
     private Entry inline(Entry entry, boolean belowMessages) {
@@ -82,25 +78,18 @@ public final class MeasuredFiles {
         Tree value = entry.value();
         Tree options =
                 isName(Tree.textOf(value)) ? new Trees(value.place()).map("file", value) : value;
-        return new Entry(
-                entry.place(),
-                entry.key(),
+        return entry.withValue(
                 path.getLast().equals(KEY) && options instanceof Mapping keys
                         ? values(keys, ofMessages)
                         : inline(value, ofMessages));
     }
 
     private Tree inline(Tree tree, boolean ofMessages) {
-        if (tree instanceof Mapping mapping) {
-            return inline(mapping, ofMessages);
-        }
-        return tree instanceof Items items
-                ? new Items(
-                        items.place(),
-                        items.items().stream()
-                                .map(item -> inline(item, ofMessages))
-                                .toList())
-                : tree;
+        return switch (tree) {
+            case Mapping mapping -> inline(mapping, ofMessages);
+            case Items list -> list.withEach(item -> inline(item, ofMessages));
+            case Scalar _ -> tree;
+        };
     }
 
     public static boolean isName(String text) {
@@ -108,25 +97,20 @@ public final class MeasuredFiles {
     }
 
     private Tree values(Mapping options, boolean ofMessages) {
-        Fields fields = Fields.of(options, "'" + KEY + "'", Key.names(DECLARED), problems);
-        if (fields == null || !(fields.need("file", "rtt.csv") instanceof Scalar name)) {
+        Fields fields = Fields.checked(options, Key.names(DECLARED), problems);
+        if (!(fields.need("file", "rtt.csv") instanceof Scalar name)) {
             return options;
         }
-        Tree values = values(
-                name,
-                fields.read("unit", Names.oneOf(UNITS), ""),
-                fields.read("column", String::strip, ""));
-        if (ofMessages && values instanceof Items && fields.find(ROUND_TRIPS) == null) {
+        Tree values =
+                values(name, fields.read("unit", Format.oneOf(UNITS), ""), fields.text("column"));
+        if (ofMessages && values instanceof Items && !fields.has(ROUND_TRIPS)) {
             problems.add(
                     options.place(),
                     "a message travels one way, and this file may hold round trips; expected a map with 'file', and with"
                             + " 'round-trips: true' for times such as pings, which are then halved, or else 'round-trips: false'");
         }
-        return fields.read(ROUND_TRIPS, Names.oneOf(List.of("true", "false")), "")
-                                .equals("true")
-                        && values instanceof Items trips
-                ? new Items(
-                        trips.place(), trips.items().stream().map(this::halved).toList())
+        return fields.flag(ROUND_TRIPS, false) && values instanceof Items trips
+                ? trips.withEach(this::halved)
                 : values;
     }
 
@@ -151,7 +135,7 @@ public final class MeasuredFiles {
         }
     }
 
-    /** The values of a file. It is public so that the engine for browsers can leave it out. */
+    /** The values of a file. The method is public so that the engine for browsers can leave it out. */
     public Tree read(Scalar name, String path, String unit, String column)
             throws UnreadableFileException {
         MeasuredColumn.Choice choice = new MeasuredColumn.Choice(unit, column);

@@ -5,7 +5,6 @@ import dev.anachron.base.SimTime;
 import dev.anachron.load.yaml.Malformed;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Span;
-import dev.anachron.load.yaml.Text;
 
 /**
  * A setting of a fault that a nemesis draws from a range.
@@ -59,8 +58,7 @@ public record DrawnSetting(String name, Unit unit, Span usual) {
         private static long units(String text) throws Malformed {
             double share = Quantities.probability(text);
             if (share >= 1) {
-                throw new Malformed(
-                        Text.quoted(text) + " is outside its bounds; expected less than 100%");
+                throw new Malformed(text, "is outside its bounds; expected less than 100%");
             }
             return (long) StrictMath.rint(share * SHARE_UNITS);
         }
@@ -68,8 +66,7 @@ public record DrawnSetting(String name, Unit unit, Span usual) {
         private static long someUnits(String text) throws Malformed {
             long units = units(text);
             if (units == 0) {
-                throw new Malformed(
-                        Text.quoted(text) + " is too small; expected at least " + SHARE.text(1));
+                throw new Malformed(text, "is too small; expected at least " + SHARE.text(1));
             }
             return units;
         }

@@ -7,9 +7,9 @@ import dev.anachron.load.section.ClusterReader;
 import dev.anachron.load.section.LatencyReader;
 import dev.anachron.load.section.Limit;
 import dev.anachron.load.yaml.Fields;
+import dev.anachron.load.yaml.Format;
 import dev.anachron.load.yaml.Key;
 import dev.anachron.load.yaml.Malformed;
-import dev.anachron.load.yaml.Names;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Span;
@@ -32,10 +32,7 @@ public final class NemesisReader {
 
     private static final List<Key> SWARM = List.of(
             new Key("kinds", Syntax.flag(), "Whether each kind is switched on or off at random."),
-            new Key(
-                    "nodes",
-                    Syntax.oneOrMore(Syntax.single()),
-                    "Numbers of nodes to choose from; not with shards."),
+            new Key("nodes", Syntax.words(), "Numbers of nodes to choose from; not with shards."),
             new Key(
                     "latency",
                     Syntax.oneOrMore(Defined.LATENCY),
@@ -83,7 +80,6 @@ public final class NemesisReader {
     private static final Latency EVERY = Latency.exponential(500 * SimTime.MILLI, 0);
     private static final Span LASTS = new Span(100 * SimTime.MILLI, 2 * SimTime.SECOND);
     private static final int AT_ONCE = 2;
-    private static final int AT_ONCE_AT_MOST = Limit.AT_ONCE.most();
 
     private final Fields fields;
     private final Problems problems;
@@ -101,31 +97,31 @@ public final class NemesisReader {
      */
     public static @Nullable Nemesis read(
             Tree tree, long durationNanos, Shards shards, Problems problems) {
-        int before = problems.all().size();
+        int before = problems.count();
         Fields fields = Fields.of(tree, "'nemesis'", KEYS, problems);
         if (fields == null) {
             return null;
         }
         Nemesis nemesis = new NemesisReader(fields).read(durationNanos, shards);
-        return problems.all().size() == before ? nemesis : null;
+        return problems.count() == before ? nemesis : null;
     }
 
     private Nemesis read(long durationNanos, Shards shards) {
         long from = fields.require("from", "1s", Quantities::moment, 0L);
         long havoc = fields.require("havoc", "10s", Quantities::positiveDuration, 1L);
-        Tree every = fields.find("every");
+
         Nemesis.Swarm swarm = swarm();
         Nemesis nemesis = new Nemesis(
                 from,
                 havoc,
                 kinds(fields.read("lasts", DrawnSetting.Unit.DURATION::read, LASTS)),
-                every == null ? EVERY : new LatencyReader(problems).read(every, EVERY),
-                fields.read("at-once", NemesisReader::atOnce, AT_ONCE),
+                LatencyReader.read(fields.find("every"), EVERY, problems),
+                fields.read("at-once", text -> between(text, 1, Limit.AT_ONCE.most()), AT_ONCE),
                 fields.read("survivors", NemesisReader::survivors, Nemesis.MAJORITY),
-                fields.read("heal", Names.oneOf(HEALED), "all").equals("core"),
-                fields.find("converge-within") == null
-                        ? null
-                        : fields.read("converge-within", Quantities::positiveDuration, 1L),
+                fields.read("heal", Format.oneOf(HEALED), "all").equals("core"),
+                fields.has("converge-within")
+                        ? fields.read("converge-within", Quantities::positiveDuration, 1L)
+                        : null,
                 swarm);
         checkTimes(nemesis, durationNanos);
         checkSurvivors(nemesis, shards);
@@ -136,9 +132,8 @@ public final class NemesisReader {
     private SortedMap<String, SortedMap<String, Span>> kinds(Span lasts) {
         SortedMap<String, SortedMap<String, Span>> kinds = new TreeMap<>();
         Tree tree = fields.need("kinds", "[partition, crash]");
-        List<Tree.Entry> entries = tree instanceof Tree.Mapping mapping
-                ? mapping.entries()
-                : tree == null ? List.of() : named(tree);
+        List<Tree.Entry> entries =
+                tree instanceof Tree.Mapping mapping ? mapping.entries() : withoutRanges(tree);
         for (Tree.Entry entry : entries) {
             int index = KINDS.indexOf(entry.key());
             RandomFaultKind kind = index < 0 ? null : RandomFaultKind.OF_NEMESIS.get(index);
@@ -155,13 +150,12 @@ public final class NemesisReader {
         return kinds;
     }
 
-    private List<Tree.Entry> named(Tree tree) {
-        List<Tree.Entry> entries = new ArrayList<>();
-        for (Fields.Word word : Fields.words(tree, problems)) {
-            entries.add(
-                    new Tree.Entry(word.place(), word.text(), new Tree.Scalar(word.place(), null)));
-        }
-        return entries;
+    /** The kinds in a list of names, as if they were the keys of a map. */
+    private List<Tree.Entry> withoutRanges(@Nullable Tree names) {
+        return Fields.words(names, problems).stream()
+                .map(word -> new Tree.Entry(
+                        word.place(), word.text(), new Tree.Scalar(word.place(), null)))
+                .toList();
     }
 
     private SortedMap<String, Span> ranges(RandomFaultKind kind, Tree tree, Span lasts) {
@@ -169,7 +163,7 @@ public final class NemesisReader {
         List<String> keys = Key.names(keys(kind));
         String what = "'" + kind.text() + "'";
         Fields own = tree.isNothing()
-                ? Fields.ofOptional(null, what, keys, problems)
+                ? Fields.none(problems)
                 : Fields.ofMap(tree, what, keys, example(kind, lasts), problems);
         if (own != null) {
             ranges.put(
@@ -220,10 +214,6 @@ public final class NemesisReader {
         }
     }
 
-    private static int atOnce(String text) throws Malformed {
-        return between(text, 1, AT_ONCE_AT_MOST);
-    }
-
     static int between(String text, long low, long high) throws Malformed {
         return (int) Quantities.whole(
                 text,
@@ -236,21 +226,21 @@ public final class NemesisReader {
     private static String survivors(String text) throws Malformed {
         return text.matches("-?\\d.*")
                 ? Integer.toString(between(text, 1, ClusterReader.NODES_AT_MOST))
-                : Names.oneOf(List.of(Nemesis.MAJORITY, Nemesis.ONE)).read(text);
+                : Format.oneOf(List.of(Nemesis.MAJORITY, Nemesis.ONE)).read(text);
     }
 
     private void checkTimes(Nemesis nemesis, long durationNanos) {
         String run = SimTime.span(durationNanos);
         long end = SimTime.plus(nemesis.fromNanos(), nemesis.havocNanos());
         if (end >= durationNanos) {
-            problems.add(
-                    fields.placeOf("havoc"),
+            fields.refuse(
+                    "havoc",
                     "havoc ends at " + SimTime.span(end)
                             + "; expected an end before that of the run, which is at " + run);
         } else if (nemesis.convergeNanos() != null
                 && SimTime.plus(end, nemesis.convergeNanos()) > durationNanos) {
-            problems.add(
-                    fields.placeOf("converge-within"),
+            fields.refuse(
+                    "converge-within",
                     "havoc ends at " + SimTime.span(end) + ", and "
                             + SimTime.span(nemesis.convergeNanos())
                             + " later the run, which ends at " + run
@@ -265,8 +255,8 @@ public final class NemesisReader {
                 .orElse(0);
         int least = nemesis.swarm().nodes().stream().min(Integer::compare).orElse(smallest);
         if (least > 0 && nemesis.survivorsOf(least) > least) {
-            problems.add(
-                    fields.placeOf("survivors"),
+            fields.refuse(
+                    "survivors",
                     nemesis.survivors() + " nodes cannot survive in a "
                             + (shards.divided() ? "shard" : "cluster") + " of " + least
                             + "; expected at most " + least);
@@ -279,31 +269,23 @@ public final class NemesisReader {
                 .map(RandomFaultKind::text)
                 .toList();
         if (nemesis.core() && ways.stream().noneMatch(way -> nemesis.kinds().containsKey(way))) {
-            problems.add(
-                    fields.placeOf("heal"),
+            fields.refuse(
+                    "heal",
                     "who is not in the core stays broken, and none of these kinds breaks a node for"
                             + " good; expected one of " + String.join(", ", ways) + " among them");
         }
     }
 
     private Nemesis.Swarm swarm() {
-        Fields own = Fields.ofOptional(fields.find("swarm"), "'swarm'", Key.names(SWARM), problems);
-        if (own == null) {
-            return Nemesis.Swarm.NONE;
-        }
-        Tree sizes = own.find("nodes");
-        List<Integer> nodes = Fields.scalars(
-                sizes, text -> between(text, 1, ClusterReader.NODES_AT_MOST), problems);
-        refuseNothing(sizes, "size");
-        Tree latencies = own.find("latency");
-        refuseNothing(latencies, "latency");
+        Fields swarm = fields.section("swarm", Key.names(SWARM));
+        List<Integer> nodes =
+                swarm.list("nodes", text -> between(text, 1, ClusterReader.NODES_AT_MOST));
+        refuseNothing(swarm.find("nodes"), "size");
+        refuseNothing(swarm.find("latency"), "latency");
         return new Nemesis.Swarm(
-                own.read("kinds", Names.oneOf(List.of("true", "false")), "false")
-                        .equals("true"),
+                swarm.flag("kinds", false),
                 List.copyOf(nodes),
-                Fields.items(latencies),
-                own.find("reads") == null
-                        ? null
-                        : own.read("reads", DrawnSetting.Unit::anyShare, new Span(0, 0)));
+                Tree.itemsOf(swarm.find("latency")),
+                swarm.optional("reads", DrawnSetting.Unit::anyShare));
     }
 }

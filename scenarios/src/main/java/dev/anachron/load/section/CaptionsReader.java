@@ -31,7 +31,7 @@ public final class CaptionsReader {
     }
 
     private static String text(String written) throws Malformed {
-        String text = written.strip().replaceAll("\\s+", " ");
+        String text = SlidesReader.oneLine(written);
         if (text.length() > LONGEST) {
             throw new Malformed(
                     "a note of " + text.length() + " characters; expected at most " + LONGEST);

@@ -22,21 +22,17 @@ public record Catalogues(
         List<Checker> checkers,
         List<Measure> measures) {
     public static Catalogues standard() {
-        return new Catalogues(
-                Protocols.known(),
-                Workloads.ALL,
-                Faults.ALL,
-                NoStorms.withAllCheckers(),
-                Measures.ALL);
+        return withProtocols(Protocols.known());
     }
 
     /** The catalogues with a protocol of the user, which replaces any other one with its name. */
     public static Catalogues with(Protocol own) {
-        List<Protocol> protocols = Stream.concat(
-                        Protocols.known().stream()
-                                .filter(other -> !other.name().equals(own.name())),
-                        Stream.of(own))
-                .toList();
+        Stream<Protocol> others =
+                Protocols.known().stream().filter(other -> !other.name().equals(own.name()));
+        return withProtocols(Stream.concat(others, Stream.of(own)).toList());
+    }
+
+    private static Catalogues withProtocols(List<Protocol> protocols) {
         return new Catalogues(
                 protocols, Workloads.ALL, Faults.ALL, NoStorms.withAllCheckers(), Measures.ALL);
     }

@@ -10,14 +10,14 @@ import dev.anachron.fault.Targets;
 import dev.anachron.load.systems.SystemInPlace;
 import dev.anachron.load.systems.SystemProfile;
 import dev.anachron.load.yaml.Fields;
+import dev.anachron.load.yaml.Format;
 import dev.anachron.load.yaml.Key;
 import dev.anachron.load.yaml.Malformed;
-import dev.anachron.load.yaml.Names;
+import dev.anachron.load.yaml.NameFormats;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Syntax;
 import dev.anachron.load.yaml.Syntax.Defined;
-import dev.anachron.load.yaml.Text;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.program.ProgramProtocol;
 import dev.anachron.scenario.Setup.ClockError;
@@ -63,7 +63,7 @@ public final class ClusterReader {
                     "The profile of a real system, instead of a protocol."),
             new Key(
                     "nodes",
-                    Syntax.oneOrMore(Syntax.single()),
+                    Syntax.words(),
                     "The number of nodes (3 means n1 to n3), or a list of their names. Required."),
             new Key(
                     "shards",
@@ -136,8 +136,8 @@ public final class ClusterReader {
     public static @Nullable ClusterReader of(Fields top) {
         Tree tree = top.need("cluster", "{ protocol: raft, nodes: 3 }");
         Fields fields = tree == null ? null : Fields.of(tree, "'cluster'", KEYS, top.problems());
-        boolean checksSteps = top.find("expect") instanceof Tree.Mapping expected
-                && expected.entries().stream().anyMatch(entry -> Checkers.isStepRule(entry.key()));
+        boolean checksSteps =
+                Tree.keysOf(top.find("expect")).stream().anyMatch(Checkers::isStepRule);
         return fields == null ? null : new ClusterReader(fields, checksSteps);
     }
 
@@ -146,8 +146,8 @@ public final class ClusterReader {
         List<String> keepers = keepers();
         routers.stream()
                 .filter(keepers::contains)
-                .forEach(router -> problems.add(
-                        fields.placeOf("routers"),
+                .forEach(router -> fields.refuse(
+                        "routers",
                         "the name " + router + " is taken by another node; expected routers beside"
                                 + " those of 'nodes'"));
         routers.removeAll(keepers);
@@ -187,27 +187,24 @@ public final class ClusterReader {
         return names;
     }
 
-    /** Whether the names of objects tell their shards, which only databases with transactions heed. */
-    private boolean placesByName() {
-        return Tree.textOf(fields.find("protocol")).equals("transactions");
-    }
-
     /** The shards; a single one if the section has none or cannot be read. */
     public Shards shards(List<String> nodes) {
         Tree tree = fields.find("shards");
         List<String> keepers =
                 nodes.stream().filter(node -> !routers.contains(node)).toList();
-        int before = problems.all().size();
+        int before = problems.count();
         Shards shards = tree == null || keepers.isEmpty()
                 ? Shards.undivided(Parties.ids(keepers))
                 : new ShardsReader(problems, keepers).read(tree);
-        if (!routers.isEmpty() && !shards.divided() && problems.all().size() == before) {
-            problems.add(
-                    fields.placeOf("routers"),
+        if (!routers.isEmpty() && !shards.divided() && problems.count() == before) {
+            fields.refuse(
+                    "routers",
                     "a router has nothing to find where there is one group of nodes; expected"
                             + " 'shards' beside it, for example shards: 2");
         }
-        return (placesByName() ? shards.prefixed() : shards).behind(Parties.ids(routers));
+        // Only databases with transactions let the names of objects tell their shards.
+        boolean placesByName = Tree.textOf(fields.find("protocol")).equals("transactions");
+        return (placesByName ? shards.prefixed() : shards).behind(Parties.ids(routers));
     }
 
     /** Reads the name of a party, which must not be a word for targets. */
@@ -216,16 +213,17 @@ public final class ClusterReader {
             throw new Malformed("'" + text + "' is a word for targets of faults; expected a name"
                     + " of its own, for example n1");
         }
-        return Names.party(text);
+        return NameFormats.party(text);
     }
 
     private static int count(String text) throws Malformed {
         if (!text.matches("-?[\\d.,_ ]+")) {
             throw new Malformed(
-                    Text.quoted(text) + " is not a number of nodes; expected for example 3"
-                            + (Names.list(text).isEmpty()
+                    text,
+                    "is not a number of nodes; expected for example 3"
+                            + (NameFormats.asList(text).isEmpty()
                                     ? " or [n1, n2, n3]"
-                                    : " or " + Names.list(text)));
+                                    : " or " + NameFormats.asList(text)));
         }
         return (int) Quantities.whole(text, 1, NODES_AT_MOST, () -> wrongSize(text));
     }
@@ -254,16 +252,21 @@ public final class ClusterReader {
         Work work = new Work(
                 handlerTime(),
                 handlerTimes(types),
-                new LatencyReader(problems).read(disk.find("write"), DISK_WRITE),
+                LatencyReader.read(disk.find("write"), DISK_WRITE, problems),
                 disk.read("sync", DiskReader::sync, 0L),
                 DiskReader.buffer(disk),
                 fields.read("queue", ClusterReader::queue, 0L),
-                fields.read(ON_EXCEPTION, Names.oneOf(AFTER_EXCEPTION), "stop").equals("crash"),
+                fields.read(ON_EXCEPTION, Format.oneOf(AFTER_EXCEPTION), "stop").equals("crash"),
                 checksSteps);
         Settings settings = protocol == null ? null : settings(protocol, parties);
         if (protocol == null || settings == null) {
             return null;
         }
+        VersionsReader versions = new VersionsReader(
+                fields.find("settings"),
+                parties,
+                tree -> protocol(tree, protocols, parties.shards()),
+                problems);
         Cluster cluster = new Cluster(
                 protocol,
                 Parties.ids(parties.nodes()),
@@ -272,14 +275,7 @@ public final class ClusterReader {
                 LogsReader.read(fields, protocol, parties).addedTo(settings),
                 clocks,
                 work,
-                new VersionsReader(
-                                fields.find("settings"),
-                                parties,
-                                tree -> protocol(tree, protocols, parties.shards()),
-                                problems)
-                        .read(
-                                fields.section(VERSIONS, Tree.keysOf(fields.find(VERSIONS))),
-                                protocol));
+                versions.read(fields.openSection(VERSIONS), protocol));
         if (parties.certain()) {
             for (Objection objection : objections(cluster)) {
                 problems.add(
@@ -295,7 +291,7 @@ public final class ClusterReader {
     }
 
     private @Nullable Protocol protocol(List<Protocol> protocols, Shards shards) {
-        if (fields.find(SystemInPlace.KEY) != null) {
+        if (fields.has(SystemInPlace.KEY)) {
             return null; // the system is unknown, which was reported
         }
         Tree tree = fields.need("protocol", "raft");
@@ -322,7 +318,7 @@ public final class ClusterReader {
         return protocols.stream()
                 .filter(protocol -> protocol.name().equals(name))
                 .findFirst()
-                .map(found -> fields.find("shards") == null ? found : found.sharded(shards))
+                .map(found -> !fields.has("shards") ? found : found.sharded(shards))
                 .orElse(null);
     }
 
@@ -355,10 +351,8 @@ public final class ClusterReader {
     /** The place of the setting that an objection is about, if a cluster or a version has it. */
     static SourcePosition placeOfSetting(
             Tree owner, Objection objection, SourcePosition otherwise) {
-        Tree.Entry given = owner instanceof Tree.Mapping keys
-                        && keys.value("settings") instanceof Tree.Mapping settings
-                ? settings.find(objection.setting())
-                : null;
+        Tree.Entry given =
+                Tree.mappingOf(owner, otherwise).section("settings").find(objection.setting());
         return given == null ? otherwise : given.place();
     }
 
@@ -366,10 +360,7 @@ public final class ClusterReader {
         SettingsReader reader = SettingsReader.ofShards(protocol.settings(), parties);
         Fields given =
                 Fields.ofOptional(fields.find("settings"), "'settings'", reader.names(), problems);
-        if (given == null) {
-            return null;
-        }
-        return reader.read(given);
+        return given == null ? null : reader.read(given);
     }
 
     private Map<NodeId, ClockError> clocks(Parties parties, Moments moments) {
@@ -420,11 +411,11 @@ public final class ClusterReader {
             return Latency.constant(
                     fields.read("handler-time", Quantities::duration, HANDLER_NANOS));
         }
-        return new LatencyReader(problems).read(tree, Latency.constant(HANDLER_NANOS));
+        return LatencyReader.read(tree, Latency.constant(HANDLER_NANOS), problems);
     }
 
     private SortedMap<String, Latency> handlerTimes(MessageTypes types) {
-        Fields byType = fields.section("handler-times", Tree.keysOf(fields.find("handler-times")));
-        return types.latencies(byType.mapping().entries(), Latency.constant(HANDLER_NANOS));
+        List<Tree.Entry> byType = fields.openSection("handler-times").mapping().entries();
+        return types.latencies(byType, Latency.constant(HANDLER_NANOS));
     }
 }

@@ -6,12 +6,14 @@ import dev.anachron.base.Shards;
 import dev.anachron.client.ClientSettings.Levels;
 import dev.anachron.load.systems.ConsistencyKeys;
 import dev.anachron.load.yaml.Fields;
-import dev.anachron.load.yaml.Names;
+import dev.anachron.load.yaml.Format;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.protocol.quorum.QuorumProtocol;
 import dev.anachron.scenario.Setup.Cluster;
 import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Demand;
+import dev.anachron.spi.Deployment;
+import dev.anachron.spi.Protocol.Objection;
 import dev.anachron.spi.Service;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +37,7 @@ public final class Consistency {
     }
 
     /**
-     * The levels of a client: {@code { reads: one, writes: all }}, or a single one. That is the level of writes, too, only
+     * The levels of a client: {@code { reads: one, writes: all }}, or a single one. A single level also applies to writes only
      * in the quorum store: a leader that acknowledged writes at a weak level would lose them.
      *
      * @param cluster null if it cannot be read
@@ -61,25 +63,25 @@ public final class Consistency {
             return new Levels(level, level);
         }
         if (tree != null && writes.indexOf(level) > 0 && neverReads(client)) {
+            String advice = "write consistency: { writes: " + level.text() + " }";
             client.problems()
                     .notice(
                             tree.place(),
-                            "a single level is that of reads, and this client only writes; write consistency: { writes: "
-                                    + level.text() + " }");
+                            "a single level is that of reads, and this client only writes; "
+                                    + advice);
         }
         return new Levels(level, writes.getFirst());
     }
 
     private static boolean neverReads(Fields client) {
         return Tree.entriesOf(client.find("workload")).stream()
-                .anyMatch(kind -> kind.value() instanceof Tree.Mapping settings
-                        && Tree.textOf(settings.value("reads")).matches("0 ?%?"));
+                .anyMatch(kind -> kind.mapping().text("reads").matches("0 ?%?"));
     }
 
     /** The level of a single operation; null if it has none. */
     static @Nullable ConsistencyLevel level(
             Fields step, Command command, @Nullable Cluster cluster, List<NodeId> asked) {
-        if (cluster == null || step.find(ConsistencyKeys.KEY) == null) {
+        if (cluster == null || !step.has(ConsistencyKeys.KEY)) {
             return null;
         }
         Service service = service(cluster);
@@ -97,19 +99,17 @@ public final class Consistency {
 
     private ConsistencyLevel read(Fields fields, String key, List<ConsistencyLevel> offered) {
         ConsistencyLevel level =
-                fields.read(key, Names.oneOf(offered, ConsistencyLevel::text), offered.getFirst());
-        asked.stream()
-                .flatMap(node -> cluster
-                        .protocol()
-                        .objections(
-                                cluster.deployment(cluster.shards().of(node)),
-                                new Demand.Level(level, node))
-                        .stream())
-                .findFirst()
-                .ifPresent(objection -> fields.problems()
-                        .add(
-                                fields.placeOf(key),
-                                "'" + level.text() + "': " + objection.expected()));
+                fields.read(key, Format.oneOf(offered, ConsistencyLevel::text), offered.getFirst());
+        for (NodeId node : asked) {
+            Deployment deployment = cluster.deployment(cluster.shards().of(node));
+            List<Objection> objections =
+                    cluster.protocol().objections(deployment, new Demand.Level(level, node));
+            if (!objections.isEmpty()) {
+                fields.refuse(
+                        key, "'" + level.text() + "': " + objections.getFirst().expected());
+                break;
+            }
+        }
         return level;
     }
 }

@@ -17,12 +17,12 @@ import dev.anachron.scenario.Setup.Cluster;
 import dev.anachron.scenario.Setup.Version;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
+
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /** Lengthens the default timeouts, which suit one room, so that no node counts as failed because it is far away. */
 public final class DefaultTimeouts {
@@ -125,11 +125,11 @@ public final class DefaultTimeouts {
                 CLIENT_NANOS, 2.0 * tripNanos(group, asked) + (double) rounds * amongNodesNanos);
     }
 
-    /** @param written the cluster as it is written, with the settings of its system */
-    public Cluster fitted(@Nullable Tree written) {
+    /** The cluster with longer timeouts, except those that its section or its system's profile sets. */
+    public Cluster fitted(Tree.Mapping written) {
         SortedMap<String, Version> versions = new TreeMap<>();
         cluster.versions().forEach((name, version) -> {
-            Tree own = part(part(written, "versions"), name);
+            Tree.Mapping own = written.section("versions").section(name);
             Settings settings =
                     fitted(cluster.as(version), key -> isSet(key, written) || isSet(key, own));
             versions.put(name, new Version(version.protocol(), settings, version.nodes()));
@@ -214,11 +214,7 @@ public final class DefaultTimeouts {
         return Math.max(usualNanos, Math.min(SimTime.LAST, Math.round(neededNanos)));
     }
 
-    private static boolean isSet(String key, @Nullable Tree owner) {
-        return part(part(owner, "settings"), key) != null;
-    }
-
-    private static @Nullable Tree part(@Nullable Tree owner, String key) {
-        return owner instanceof Tree.Mapping mapping ? mapping.value(key) : null;
+    private static boolean isSet(String key, Tree.Mapping owner) {
+        return owner.section("settings").value(key) != null;
     }
 }

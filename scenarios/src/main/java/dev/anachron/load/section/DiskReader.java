@@ -1,9 +1,9 @@
 package dev.anachron.load.section;
 
 import dev.anachron.load.yaml.Fields;
+import dev.anachron.load.yaml.Format;
 import dev.anachron.load.yaml.Key;
 import dev.anachron.load.yaml.Malformed;
-import dev.anachron.load.yaml.Names;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Syntax;
 import dev.anachron.load.yaml.Syntax.Defined;
@@ -45,16 +45,17 @@ final class DiskReader {
             return 0;
         }
         if (text.matches("[a-z].*")) {
-            throw new Malformed(Text.quoted(text)
-                    + " is not how often to flush; expected always or a duration, for example"
-                    + " 200ms");
+            throw new Malformed(
+                    text,
+                    "is not how often to flush; expected always or a duration, for example"
+                            + " 200ms");
         }
         return Quantities.positiveDuration(text);
     }
 
     static Buffer buffer(Fields disk) {
         List<String> counts = Tree.keysOf(disk.find(SOONER));
-        Fields rules = disk.section(SOONER, counts);
+        Fields rules = disk.openSection(SOONER);
         List<Buffer.Sooner> sooner = new ArrayList<>();
         for (String count : counts) {
             if (count.matches("[1-9][0-9]{0,8}")) {
@@ -62,11 +63,10 @@ final class DiskReader {
                         Long.parseLong(count),
                         rules.require(count, "5m", Quantities::positiveDuration, 1L)));
             } else {
-                disk.problems()
-                        .add(
-                                rules.placeOf(count),
-                                Text.quoted(count) + " is not a number of writes; expected 1 to"
-                                        + " 999999999, as in { 100: 5m }");
+                rules.refuse(
+                        count,
+                        Text.quoted(count) + " is not a number of writes; expected 1 to"
+                                + " 999999999, as in { 100: 5m }");
             }
         }
         return disk.read("buffer", text -> buffer(text, sooner), new Buffer(false, sooner));
@@ -75,6 +75,6 @@ final class DiskReader {
     private static Buffer buffer(String text, List<Buffer.Sooner> sooner) throws Malformed {
         return text.matches("[0-9].*")
                 ? new Buffer(false, sooner, Quantities.positiveDuration(text))
-                : new Buffer(Names.oneOf(BUFFERS).read(text).equals("process"), sooner);
+                : new Buffer(Format.oneOf(BUFFERS).read(text).equals("process"), sooner);
     }
 }

@@ -23,11 +23,11 @@ public final class DistanceNotices {
         Setup.Cluster cluster = setup.cluster();
         long amongNodes =
                 new DefaultTimeouts(cluster, setup.network().topology()).amongNodesNanos();
-        Mapping given = Tree.mappingOf(written.value("cluster"), written.place());
+        Mapping given = written.section("cluster");
         noticeSmallMessages(given, setup, amongNodes, problems);
         noticeFixedTimeout(given, written.value("expect") != null, cluster, problems);
         int before = problems.notices().size();
-        for (Mapping client : UnusedSettings.maps(written.value("clients"))) {
+        for (Mapping client : written.maps("clients")) {
             Setup.ClientPlan plan = UnusedSettings.plan(client, setup);
             if (plan != null && problems.notices().size() == before) {
                 noticeLateStandIns(
@@ -40,20 +40,18 @@ public final class DistanceNotices {
     private static void noticeLateStandIns(
             Mapping client, long timeoutNanos, Setup setup, long tripNanos, Problems problems) {
         Settings settings = setup.cluster().settings();
-        if (setup.cluster().protocol() instanceof QuorumProtocol
-                && settings.flag("sloppy")
-                && timeoutNanos
-                        <= SimTime.plus(
-                                settings.duration(DefaultTimeouts.REPLICA_TIMEOUT), tripNanos)) {
+        if (!(setup.cluster().protocol() instanceof QuorumProtocol) || !settings.flag("sloppy")) {
+            return;
+        }
+        long askedNanos = settings.duration(DefaultTimeouts.REPLICA_TIMEOUT);
+        if (timeoutNanos <= SimTime.plus(askedNanos, tripNanos)) {
             problems.notice(
                     client.place(),
                     (client.find("timeout") == null ? "the default" : "the") + " 'timeout' of "
                             + SimTime.length(timeoutNanos)
-                            + (timeoutNanos > settings.duration(DefaultTimeouts.REPLICA_TIMEOUT)
-                                    ? " may leave"
-                                    : " leaves")
+                            + (timeoutNanos > askedNanos ? " may leave" : " leaves")
                             + " no time for stand-ins, which are asked after "
-                            + SimTime.length(settings.duration(DefaultTimeouts.REPLICA_TIMEOUT))
+                            + SimTime.length(askedNanos)
                             + "; set a longer one, or a shorter '" + DefaultTimeouts.REPLICA_TIMEOUT
                             + "'");
         }
@@ -63,7 +61,7 @@ public final class DistanceNotices {
     private static void noticeFixedTimeout(
             Mapping given, boolean expects, Setup.Cluster cluster, Problems problems) {
         String key = "election-timeout";
-        Tree value = Tree.mappingOf(given.value("settings"), given.place()).value(key);
+        Tree value = given.section("settings").value(key);
         // A file with expectations may show split votes on purpose.
         if (value != null
                 && (!expects || value.place().line() == 0)
@@ -91,10 +89,10 @@ public final class DistanceNotices {
             return;
         }
         double most = RaftProtocol.ENTRIES_PER_MESSAGE * (double) SimTime.SECOND / tripNanos;
-        if (setup.clients().stream()
-                        .mapToDouble(client -> writesPerSecond(client, setup))
-                        .sum()
-                > most) {
+        double writes = setup.clients().stream()
+                .mapToDouble(client -> writesPerSecond(client, setup))
+                .sum();
+        if (writes > most) {
             problems.notice(
                     cluster.place(),
                     "with the default 'entries-per-message', the farthest follower gets at most "
@@ -104,21 +102,13 @@ public final class DistanceNotices {
     }
 
     private static double writesPerSecond(Setup.ClientPlan client, Setup setup) {
-        Pace pace = client.settings().pace();
-        double perSecond = pace instanceof Pace.Rate rate
-                ? rate.perSecond()
-                : pace instanceof Pace.Think think
-                        ? SimTime.SECOND
-                                / (think.nanos()
-                                        + 4.0
-                                                * setup.network()
-                                                        .topology()
-                                                        .standard()
-                                                        .typicalNanos())
-                        : 0;
-        return perSecond
-                * (RegisterWorkload.KIND.equals(client.workload())
-                        ? 1 - client.workloadSettings().share("reads")
-                        : 1);
+        long latencyNanos = setup.network().topology().standard().typicalNanos();
+        double perSecond = switch (client.settings().pace()) {
+            case Pace.Rate rate -> rate.perSecond();
+            case Pace.Think think -> SimTime.SECOND / (think.nanos() + 4.0 * latencyNanos);
+            case Pace.Scripted _ -> 0;
+        };
+        boolean alsoReads = RegisterWorkload.KIND.equals(client.workload());
+        return perSecond * (alsoReads ? 1 - client.workloadSettings().share("reads") : 1);
     }
 }

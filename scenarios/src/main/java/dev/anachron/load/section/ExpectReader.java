@@ -8,7 +8,6 @@ import dev.anachron.check.words.PromiseNouns;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Format;
 import dev.anachron.load.yaml.Malformed;
-import dev.anachron.load.yaml.Names;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Text;
@@ -26,8 +25,18 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads {@code expect:}. */
-public final class ExpectReader {
+/**
+ * Reads {@code expect:}.
+ *
+ * @param fitting the checkers that apply to clients of this protocol
+ * @param logs whether the clients use logs
+ */
+public record ExpectReader(
+        Problems problems,
+        List<Checker> checkers,
+        List<Checker> fitting,
+        boolean logs,
+        List<Measure> measures) {
     public static final List<String> VERDICTS = List.of("holds", "violated");
 
     private static final Pattern COMPARISON = Pattern.compile("(<=|>=|==|<|>|=)\\s*(.*)");
@@ -37,44 +46,15 @@ public final class ExpectReader {
 
     private static final Pattern NEAR = Pattern.compile("([^±+]*?)\\s*(?:±|\\+-)\\s*(.*)");
 
-    private final Problems problems;
-    private final List<Checker> checkers;
-    private final List<Checker> fitting;
-    private final boolean logs;
-    private final List<Measure> measures;
-
-    /**
-     * Prepares the reader.
-     *
-     * @param fitting the checkers that apply to clients of this protocol
-     * @param logs whether the clients use logs
-     */
-    public ExpectReader(
-            Problems problems,
-            List<Checker> checkers,
-            List<Checker> fitting,
-            boolean logs,
-            List<Measure> measures) {
-        this.problems = problems;
-        this.checkers = checkers;
-        this.fitting = fitting;
-        this.logs = logs;
-        this.measures = measures;
-    }
-
     public List<Expectation> read(@Nullable Tree tree) {
         List<String> names = Stream.concat(
                         checkers.stream().map(Checker::name), measures.stream().map(Measure::name))
                 .toList();
         List<Expectation> expectations = new ArrayList<>();
-        if (tree == null) {
-            return expectations;
-        }
-        if (!(tree instanceof Tree.Mapping mapping)) {
+        if (tree != null && !(tree instanceof Tree.Mapping)) {
             Fields.ofMap(tree, "'expect'", names, "such as { linearizable: holds }", problems);
-            return expectations;
         }
-        for (Entry written : mapping.entries()) {
+        for (Entry written : Tree.entriesOf(tree)) {
             Entry entry =
                     new Entry(written.place(), PromiseNouns.name(written.key()), written.value());
             if (!names.contains(entry.key())) {
@@ -125,15 +105,16 @@ public final class ExpectReader {
                 entry.value(),
                 text -> format.read(SOMETIMES.matcher(text).replaceFirst("")),
                 problems);
-        if (demand == null || !(entry.value() instanceof Tree.Scalar scalar)) {
+        if (demand == null) {
             return null;
         }
-        Sense sense = SOMETIMES.matcher(scalar.text()).find() ? Sense.SOMETIMES : Sense.ALWAYS;
-        return new Expectation(entry.key(), demand, sense, entry.key() + ": " + scalar.text());
+        String written = entry.text();
+        Sense sense = SOMETIMES.matcher(written).find() ? Sense.SOMETIMES : Sense.ALWAYS;
+        return new Expectation(entry.key(), demand, sense, entry.key() + ": " + written);
     }
 
     private static Demand verdict(String text) throws Malformed {
-        String word = Names.oneOf(VERDICTS).read(text);
+        String word = Format.oneOf(VERDICTS).read(text);
         return word.equals("holds") ? new Expectation.Holds() : new Expectation.Violated();
     }
 
@@ -144,8 +125,10 @@ public final class ExpectReader {
         }
         Matcher matcher = COMPARISON.matcher(text.strip());
         if (!matcher.matches()) {
-            throw new Malformed(Text.quoted(text) + " is not a comparison, but " + measure.name()
-                    + " is a number; expected for example \"> 0" + measure.unit() + "\"");
+            throw new Malformed(
+                    text,
+                    "is not a comparison, but " + measure.name()
+                            + " is a number; expected for example \"> 0" + measure.unit() + "\"");
         }
         String sign = matcher.group(1).equals("==") ? "=" : matcher.group(1);
         Relation relation = Stream.of(Relation.values())

@@ -2,7 +2,6 @@ package dev.anachron.load.section;
 
 import dev.anachron.base.Enumerations;
 import dev.anachron.base.SimTime;
-import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Mapping;
@@ -62,7 +61,7 @@ final class FaultValues {
     /** @param planned the faults as they were read: the written ones, then those that a nemesis drew */
     static List<SetupValue> of(Mapping written, List<PlannedFault> planned) {
         FaultValues all = new FaultValues();
-        List<Mapping> faults = UnusedSettings.maps(written.value("faults"));
+        List<Mapping> faults = written.maps("faults");
         IntStream.range(0, Math.min(faults.size(), planned.size()))
                 .boxed()
                 .sorted(Comparator.comparingLong(i -> planned.get(i).atNanos()))
@@ -73,12 +72,7 @@ final class FaultValues {
             Tree kinds = nemesis.value("kinds");
             all.add(
                     Part.DETAILS,
-                    details(
-                            kinds instanceof Mapping
-                                    ? Tree.keysOf(kinds)
-                                    : Fields.items(kinds).stream()
-                                            .map(FaultValues::text)
-                                            .toList()));
+                    details(kinds instanceof Mapping ? Tree.keysOf(kinds) : texts(kinds)));
         }
         return all.values;
     }
@@ -108,7 +102,7 @@ final class FaultValues {
         }
     }
 
-    /** Whether it acts until the run ends. A reader takes a crash or the jump of a clock for an event. */
+    /** Whether a fault acts until the run ends. A reader takes a crash or the jump of a clock for an event. */
     private static boolean goesOn(PlannedFault planned) {
         return planned.forNanos() == SimTime.NEVER
                 && planned.until() == null
@@ -121,11 +115,8 @@ final class FaultValues {
         if (kind.value() instanceof Mapping keys) {
             String ends = targets("from ", keys.value("from")) + targets("to ", keys.value("to"));
             add(Part.TARGETS, (targets(of, keys.value("on")) + ends).strip());
-            add(
-                    Part.DETAILS,
-                    details(keys.without("on").without("from").without("to").entries().stream()
-                            .map(FaultValues::text)
-                            .toList()));
+            List<Entry> settings = keys.without(List.of("on", "from", "to")).entries();
+            add(Part.DETAILS, details(settings.stream().map(FaultValues::text).toList()));
         } else if (kind.key().equals("partition")) {
             add(Part.TARGETS, sides(kind.value()));
         } else {
@@ -136,7 +127,7 @@ final class FaultValues {
     /** A partition is a list of groups, or a shape by its name. */
     private static String sides(Tree partition) {
         List<String> sides =
-                Fields.items(partition).stream().map(FaultValues::names).toList();
+                Tree.itemsOf(partition).stream().map(FaultValues::names).toList();
         if (!(partition instanceof Tree.Items)) {
             return details(sides);
         }
@@ -151,11 +142,14 @@ final class FaultValues {
     }
 
     private static String names(Tree targets) {
-        List<String> names =
-                Fields.items(targets).stream().map(FaultValues::text).toList();
+        List<String> names = texts(targets);
         return names.size() > NAMES_AT_MOST
                 ? Enumerations.first(3, names)
                 : Enumerations.all(names);
+    }
+
+    private static List<String> texts(@Nullable Tree list) {
+        return Tree.itemsOf(list).stream().map(FaultValues::text).toList();
     }
 
     private static String details(List<String> all) {

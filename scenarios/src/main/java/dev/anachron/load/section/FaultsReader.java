@@ -56,7 +56,7 @@ public final class FaultsReader {
             new Key(CaptionsReader.KEY, "A caption for readers."),
             new Key(
                     FaultsReader.OMITTED,
-                    Syntax.oneOrMore(Syntax.single()),
+                    Syntax.words(),
                     "The kinds of the faults that a variant removed before it at the same moment."
                             + " Anachron writes this, so that the fault keeps its random choices."));
 
@@ -66,16 +66,13 @@ public final class FaultsReader {
     private static final List<Key> CONDITIONS = List.of(
             new Key("from", TargetsReader.syntax(), "Only messages of these senders."),
             new Key("to", TargetsReader.syntax(), "Only messages to these receivers."),
-            new Key("type", Syntax.oneOrMore(Syntax.single()), "Only messages of these types."),
+            new Key("type", Syntax.words(), "Only messages of these types."),
             new Key("term", "Only messages with this term or epoch."),
             new Key("key", "Only messages that read or write this object."),
             new Key(
                     "number",
                     "Only the message with this id in the trace. Until then the run is the same."),
-            new Key(
-                    "except",
-                    Syntax.oneOrMore(Syntax.single()),
-                    "All messages but those with these ids."));
+            new Key("except", Syntax.words(), "All messages but those with these ids."));
 
     public static final List<String> FILTER = Key.names(CONDITIONS);
 
@@ -153,12 +150,10 @@ public final class FaultsReader {
                 continue; // the item was removed by its number, and the others keep theirs
             }
             Fields fields = Fields.of(explained(item, kinds, keys), "a fault", keys, problems);
-            if (fields != null) {
-                PlannedFault fault = fault(fields, kinds, names);
-                if (fault != null) {
-                    captions.read(fields, fault.atNanos(), Caption.NO_STEP);
-                    faults.add(fault);
-                }
+            PlannedFault fault = fields == null ? null : fault(fields, kinds, names);
+            if (fields != null && fault != null) {
+                captions.read(fields, fault.atNanos(), Caption.NO_STEP);
+                faults.add(fault);
             }
         }
         return faults;
@@ -200,7 +195,7 @@ public final class FaultsReader {
             if (keys.contains(key)) {
                 continue;
             }
-            String value = Tree.textOf(entry.value());
+            String value = entry.text();
             FieldTerms.Hint hint = FieldTerms.forKey(new FieldTerms.Guess("faults", key, value, ""))
                     .orElse(null);
             // A time after 'from' or 'to' is no end of a link.
@@ -224,23 +219,25 @@ public final class FaultsReader {
     private static @Nullable String owner(Tree.Mapping fault, String key, List<FaultKind> kinds) {
         for (FaultKind kind : kinds) {
             Tree given = fault.value(kind.name());
-            boolean own = kind.settings().stream().anyMatch(s -> s.name().equals(key))
-                    || (kind.shape() == FaultKind.Shape.LINKS && FILTER.contains(key));
+            boolean own =
+                    kind.settings().stream().anyMatch(setting -> setting.name().equals(key))
+                            || (kind.shape() == FaultKind.Shape.LINKS && FILTER.contains(key));
             if (given != null && own) {
                 boolean onTargets =
                         kind.shape() != FaultKind.Shape.LINKS && !(given instanceof Tree.Mapping);
                 String whom = onTargets ? ON + ": " + TreeWriter.flow(given) + ", " : "";
                 Tree value = Objects.requireNonNull(fault.value(key));
-                return "'" + kind.name() + "'; expected " + kind.name() + ": { " + whom + key + ": "
-                        + TreeWriter.flow(value) + " }";
+                String setting = key + ": " + TreeWriter.flow(value);
+                return "'" + kind.name() + "'; expected " + kind.name() + ": { " + whom + setting
+                        + " }";
             }
         }
         return null;
     }
 
     private @Nullable PlannedFault fault(Fields fields, List<FaultKind> kinds, List<String> names) {
-        boolean waits = fields.find(WHEN) != null;
-        long at = waits && fields.find("at") == null ? 0 : moments.at(fields);
+        boolean waits = fields.has(WHEN);
+        long at = waits && !fields.has("at") ? 0 : moments.at(fields);
         long length = length(fields, at);
         long every = every(fields, length);
         Trigger when = triggers.read(fields, WHEN, new TargetsReader(problems, parties, false));
@@ -255,9 +252,9 @@ public final class FaultsReader {
         if (!kind.lasting()) {
             refuseLength(fields, "'" + kind.name() + "'");
         }
-        int before = problems.all().size();
+        int before = problems.count();
         Arguments arguments = arguments(kind, given.value());
-        if (arguments == null || problems.all().size() > before) {
+        if (arguments == null || problems.count() > before) {
             return null;
         }
         Fault fault = made(kind, arguments, fields.placeOf(kind.name()));
@@ -276,8 +273,8 @@ public final class FaultsReader {
                 && every < length
                 && UNBROKEN.contains(kind.name())
                 && !drawsAgain(arguments)) {
-            problems.add(
-                    fields.placeOf("every"),
+            fields.refuse(
+                    "every",
                     "'every' leaves no gap: the fault would heal and at once strike the same targets again; expected no 'every', or for gaps "
                             + (List.of("pause", "gc").contains(kind.name())
                                     ? "gc: { on: …, pause: …, every: … }"
@@ -309,25 +306,22 @@ public final class FaultsReader {
     }
 
     private void refuseFixedTimes(Fields fields) {
-        boolean waits = fields.find(WHEN) != null;
-        if (fields.find("every") != null && (waits || fields.find(UNTIL) != null)) {
-            problems.add(
-                    fields.placeOf("every"),
-                    "a fault that waits for an event strikes once; expected no 'every'");
+        boolean waits = fields.has(WHEN);
+        if (fields.has("every") && (waits || fields.has(UNTIL))) {
+            fields.refuse(
+                    "every", "a fault that waits for an event strikes once; expected no 'every'");
         }
-        if (fields.find(CaptionsReader.KEY) != null && waits) {
-            problems.add(
-                    fields.placeOf(CaptionsReader.KEY),
+        if (fields.has(CaptionsReader.KEY) && waits) {
+            fields.refuse(
+                    CaptionsReader.KEY,
                     "a note needs a fixed moment; expected it in a fault without 'when', or in the script");
         }
     }
 
     private void refuseLength(Fields fields, String what) {
         for (String lasting : List.of("for", "every", UNTIL)) {
-            if (fields.find(lasting) != null) {
-                problems.add(
-                        fields.placeOf(lasting),
-                        what + " does not last; expected no '" + lasting + "'");
+            if (fields.has(lasting)) {
+                fields.refuse(lasting, what + " does not last; expected no '" + lasting + "'");
             }
         }
     }
@@ -344,15 +338,15 @@ public final class FaultsReader {
     private long every(Fields fields, long length) {
         long every = fields.read("every", Quantities::positiveDuration, SimTime.NEVER);
         if (every < SHORTEST_INTERVAL) {
-            problems.add(
-                    fields.placeOf("every"),
+            fields.refuse(
+                    "every",
                     "a fault cannot strike so often; expected every "
                             + SimTime.span(SHORTEST_INTERVAL) + " or less often");
         } else if (every != SimTime.NEVER && every >= length) {
-            problems.add(
-                    fields.placeOf("every"),
+            fields.refuse(
+                    "every",
                     "this fault never strikes a second time, since 'for' is the length of the whole series; expected "
-                            + (fields.find("pause") != null || fields.find("gc") != null
+                            + (fields.has("pause") || fields.has("gc")
                                     ? "for repeated pauses gc: { on: leader, retarget: true, pause: "
                                             + Quantities.durationText(length) + ", every: "
                                             + Quantities.durationText(every) + " }"
@@ -391,8 +385,8 @@ public final class FaultsReader {
     /** Reads a fault on parties. The short form has only the targets. */
     private @Nullable Arguments parties(FaultKind kind, Tree tree) {
         if (tree instanceof Tree.Mapping mapping) {
-            if (mapping.value("timer") instanceof Tree.Scalar timer && timer.text() != null) {
-                messageTypes.checkTimer(timer.place(), timer.text());
+            if (mapping.value("timer") instanceof Tree.Scalar timer) {
+                messageTypes.checkTimer(timer.place(), Tree.textOf(timer));
             }
             return settings(kind, tree, targets::parties);
         }
@@ -404,11 +398,10 @@ public final class FaultsReader {
         if (fields == null) {
             return null;
         }
-        List<List<String>> groups = new ArrayList<>();
-        for (String word : ADD_OR_REMOVE) {
-            groups.add(targets.nodes(fields.find(word)));
-        }
-        if ((fields.find("add") == null) == (fields.find("remove") == null)) {
+        List<List<String>> groups = ADD_OR_REMOVE.stream()
+                .map(word -> targets.nodes(fields.find(word)))
+                .toList();
+        if (fields.has("add") == fields.has("remove")) {
             fields.missing(
                     tree.place(),
                     "'" + kind.name() + "' does one thing; expected either 'add' or 'remove'");
@@ -420,22 +413,17 @@ public final class FaultsReader {
             FaultKind kind, Tree tree, Function<Tree, List<String>> reading) {
         SettingsReader reader = reader(kind);
         Fields fields = fields(kind, tree, List.of(ON), reader);
-        Tree on = fields == null ? null : fields.need(ON, "leader");
-        if (fields != null
-                && kind.equals(Upgrade.KIND)
-                && fields.find(Upgrade.VERSION) instanceof Tree.Scalar version
-                && version.text() != null
-                && !versions.contains(version.text())) {
-            problems.unknown(
-                    version.place(),
-                    "version",
-                    version.text(),
-                    versions,
-                    "; expected a name in 'versions' of the cluster");
+        if (fields == null) {
+            return null;
         }
-        return fields == null || on == null
-                ? null
-                : Arguments.on(reading.apply(on), reader.read(fields));
+        Tree on = fields.need(ON, "leader");
+        if (kind.equals(Upgrade.KIND)
+                && fields.find(Upgrade.VERSION) instanceof Tree.Scalar version
+                && !versions.contains(Tree.textOf(version))) {
+            String hint = "; expected a name in 'versions' of the cluster";
+            problems.unknown(version.place(), "version", Tree.textOf(version), versions, hint);
+        }
+        return on == null ? null : Arguments.on(reading.apply(on), reader.read(fields));
     }
 
     private @Nullable Arguments settingsAndTo(FaultKind kind, Tree tree) {
@@ -473,9 +461,9 @@ public final class FaultsReader {
                 fields.optional("term", TERM),
                 fields.optional("key", String::strip),
                 fields.optional("number", NUMBER),
-                Fields.scalars(fields.find("except"), NUMBER, problems));
+                fields.list("except", NUMBER));
         Settings settings = reader.read(fields);
-        if (kind.equals(Loss.KIND) && fields.find("share") == null) {
+        if (kind.equals(Loss.KIND) && !fields.has("share")) {
             problems.notice(
                     tree.place(),
                     "without 'share', only " + Shares.percent(settings.share("share"))
@@ -490,7 +478,7 @@ public final class FaultsReader {
             return parties.all();
         }
         boolean anyNode = opposite == null
-                || Fields.items(opposite).stream()
+                || Tree.itemsOf(opposite).stream()
                         .anyMatch(word -> Tree.textOf(word).equals(TargetsReader.ALL));
         return targets.parties(own).stream()
                 .map(word -> anyNode && word.equals(Targets.OTHERS) ? TargetsReader.ALL : word)
@@ -525,7 +513,7 @@ public final class FaultsReader {
 
     private List<String> types(Tree tree) {
         List<String> types = new ArrayList<>();
-        if (Fields.items(tree).isEmpty()) {
+        if (Tree.itemsOf(tree).isEmpty()) {
             problems.add(tree.place(), "no type of message is named here; expected at least one");
         }
         for (Fields.Word word : Fields.words(tree, problems)) {

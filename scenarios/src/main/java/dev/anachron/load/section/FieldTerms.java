@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The words of textbooks and other tools, and what a scenario writes for them. They give hints, and stay refused. */
+/** The words of textbooks and other tools, and what a scenario writes for them. Such words get a hint, and stay refused. */
 public final class FieldTerms {
     private static final String PAUSED_HOLDER =
             "to pause a holder between its check of the lease and its write, use a script and"
@@ -57,60 +57,48 @@ public final class FieldTerms {
             setting("r|read-consistency|quorum-reads?", "read-quorum").of(QUORUMS),
             setting("w|write-consistency|write-concern|quorum-writes?", "write-quorum")
                     .of(QUORUMS),
-            advice(
-                            SETTINGS,
+            settingAdvice(
                             "w|write-quorum|write-concern|min-insync-replicas",
                             "'acks' under 'cluster.settings' counts only backups, so write one less, with replication: semi-sync")
                     .of("primary-backup"),
-            advice(
-                            SETTINGS,
+            settingAdvice(
                             "quorums?|quorum-size",
                             "write 'read-quorum' and 'write-quorum' under 'cluster.settings'")
                     .of(QUORUMS),
-            advice(
-                            SETTINGS,
+            settingAdvice(
                             "r|w|quorums?|quorum-size|(read|write)-quorum",
                             "this protocol always needs a majority; protocol 'quorum' lets you choose")
                     .of("raft|paxos|zab"),
             setting(COPIES, "replicas").of("quorum"),
             key(SETTINGS, COPIES, "cluster.nodes").of(FULLY_REPLICATED),
             key("cluster", "size|servers|node-count", "cluster.nodes"),
-            advice(SETTINGS, "hinted-hand-?offs?", "write hints: true under 'cluster.settings'")
+            settingAdvice("hinted-hand-?offs?", "write hints: true under 'cluster.settings'")
                     .of("quorum"),
             setting("sloppy-quorums?", "sloppy").of("quorum"),
-            advice(
-                            SETTINGS,
+            settingAdvice(
                             "conflicts?|conflict-resolution|lww|vector-clocks?|siblings",
                             "write versions: last-write-wins, vector-clock or dotted under 'cluster.settings'; order: clock takes timestamps from the clock")
                     .of("quorum"),
-            advice(
-                            SETTINGS,
+            settingAdvice(
                             "timestamps?",
                             "'order' under 'cluster.settings' chooses them: clock, read-first or own-count")
                     .of("quorum"),
             setting("conflict-resolution|lww", "conflicts").of("multi-primary"),
-            advice(
-                            SETTINGS,
+            settingAdvice(
                             "conflicts?|conflict-resolution|lww|vector-clocks?|siblings",
                             "this protocol has no such choice; 'versions' of the protocol quorum and 'conflicts' of multi-primary offer it")
                     .of("gossip"),
-            advice(
-                            SETTINGS,
+            settingAdvice(
                             "sync",
                             "it belongs under 'cluster.disk', as the interval between flushes")
                     .when(A_DURATION),
-            advice(
-                            SETTINGS,
+            settingAdvice(
                             "(initial-)?leader|primary",
                             "write preferred: 1 under 'cluster.settings', for the first node")
                     .of("raft"),
-            advice(
-                            SETTINGS,
-                            "(initial-)?leader|primary",
-                            "the first of 'nodes' begins as the primary")
+            settingAdvice("(initial-)?leader|primary", "the first of 'nodes' begins as the primary")
                     .of("primary-backup"),
-            advice(
-                            SETTINGS,
+            settingAdvice(
                             "a?sync|a?synchronous|semi-sync|mode|replication-mode",
                             "write replication: sync, semi-sync or async under 'cluster.settings'")
                     .of("primary-backup"),
@@ -118,22 +106,15 @@ public final class FieldTerms {
                     SETTINGS + "|cluster.disk",
                     "fsync|sync|flush|durable|durability",
                     "with disk: { sync: 1s } under 'cluster', a node flushes once a second and acknowledges before that, so the fault 'power-cut' loses writes; 'disk.write' is the time of a write"),
-            advice(
-                            SETTINGS,
+            settingAdvice(
                             "(replication-|replica-)?(lag|delay)",
                             "a 'delay' fault makes backups lag; to lose writes, put a 'partition' before the crash")
                     .of("primary-backup"),
-            advice(
-                    SETTINGS,
+            settingAdvice(
                     "(replication|replica)-(lag|delay)",
                     "a fault makes replicas lag, for example delay: { by: 200ms, to: n2 }"),
             advice(
-                            SETTINGS,
-                            DEDUPLICATION,
-                            "Raft executes a repeated request once, unless 'cluster.settings' has deduplicate: false")
-                    .of("raft"),
-            advice(
-                            CLIENT,
+                            SETTINGS + "|" + CLIENT,
                             DEDUPLICATION,
                             "Raft executes a repeated request once, unless 'cluster.settings' has deduplicate: false")
                     .of("raft"),
@@ -151,9 +132,8 @@ public final class FieldTerms {
                             "reads|read-from|follower-reads|stale-reads",
                             WEAK_READS)
                     .of("primary-backup"),
-            advice(SETTINGS, "follower-reads|read-from", WEAK_READS).of("raft"),
-            advice(
-                    SETTINGS,
+            settingAdvice("follower-reads|read-from", WEAK_READS).of("raft"),
+            settingAdvice(
                     "consistency-level|level|cl",
                     "each client has its own level, under the key 'consistency'"),
             key(
@@ -285,34 +265,22 @@ public final class FieldTerms {
             value("reads", "followers?|any|replicas?|stale|eventual", WEAK_READS)
                     .of("raft"),
             value("exchange|conflicts", GUARANTEES, NO_GUARANTEES).of("multi-primary"),
-            advice(
-                            LEVEL,
-                            "consistency|reads",
-                            "a client demands this with guarantee: VALUE, beside its level")
-                    .when(GUARANTEES)
+            level(GUARANTEES, "a client demands this with guarantee: VALUE, beside its level")
                     .of(WITH_GUARANTEES),
-            advice(
-                            LEVEL,
-                            "consistency|reads",
+            level(
+                            "monotonic",
                             "a client demands this with guarantee: monotonic-reads, beside its level")
-                    .when("monotonic")
                     .of(WITH_GUARANTEES),
-            advice(
-                            LEVEL,
-                            "consistency|reads",
+            level(
+                            SESSIONS,
                             "a client demands this with guarantee: read-your-writes, beside its level")
-                    .when(SESSIONS)
                     .of("paxos|zab|primary-backup|lab-store"),
             // Raft has the level session, and refuses it only for writes.
-            advice(
-                            LEVEL,
-                            "consistency|reads",
+            level(
+                            OWN_WRITES,
                             "a client demands this with guarantee: read-your-writes, beside its level")
-                    .when(OWN_WRITES)
                     .of("raft"),
-            advice(LEVEL, "consistency|reads", NO_GUARANTEES)
-                    .when(SESSIONS + "|" + GUARANTEES)
-                    .of(WITHOUT_GUARANTEES),
+            level(SESSIONS + "|" + GUARANTEES, NO_GUARANTEES).of(WITHOUT_GUARANTEES),
             advice(CLIENT, "routing|sees", ROAMING).when(AT_RANDOM),
             advice(FAULT + "|faults.pause", "pause|on", PAUSED_HOLDER)
                     .when("((lock|lease)-?)?(holder|owner)")
@@ -409,6 +377,15 @@ public final class FieldTerms {
 
     private static Term setting(String words, String name) {
         return key(SETTINGS, words, "cluster.settings." + name);
+    }
+
+    private static Term settingAdvice(String words, String text) {
+        return advice(SETTINGS, words, text);
+    }
+
+    /** Advice for words that are written as a level of consistency. */
+    private static Term level(String values, String text) {
+        return advice(LEVEL, "consistency|reads", text).when(values);
     }
 
     private static Term fault(String words, String name) {

@@ -64,8 +64,7 @@ public final class LatencyReader {
                     "A duration, or never, for each message of a link in turn. The last one repeats."),
             new Key(
                     MeasuredFiles.KEY,
-                    Syntax.either(
-                            Syntax.oneOrMore(Syntax.single()), Syntax.keys(MeasuredFiles.DECLARED)),
+                    Syntax.either(Syntax.words(), Syntax.keys(MeasuredFiles.DECLARED)),
                     "Equally likely durations: a list, or a CSV file with one per line. Its"
                             + " heading identifies the column, and may name the unit of plain numbers:"
                             + " latency (ms). A list holds one-way times."));
@@ -77,15 +76,20 @@ public final class LatencyReader {
 
     private final Problems problems;
 
-    public LatencyReader(Problems problems) {
+    /** Stands in for a latency that is missing or cannot be read. */
+    private final Latency stopgap;
+
+    private LatencyReader(Latency stopgap, Problems problems) {
+        this.stopgap = stopgap;
         this.problems = problems;
     }
 
-    /** The latency; the stopgap if there is none, or if it cannot be read, which is reported. */
-    public Latency read(@Nullable Tree tree, Latency stopgap) {
-        if (tree == null) {
-            return stopgap;
-        }
+    /** The latency; the fallback if there is none, or if it cannot be read, which is reported. */
+    public static Latency read(@Nullable Tree tree, Latency fallback, Problems problems) {
+        return tree == null ? fallback : new LatencyReader(fallback, problems).read(tree);
+    }
+
+    private Latency read(Tree tree) {
         String text = Tree.textOf(tree);
         if (MeasuredFiles.isName(text)) {
             problems.add(
@@ -95,7 +99,7 @@ public final class LatencyReader {
             return stopgap;
         }
         if (text.contains("..")) {
-            return uniform(tree, stopgap);
+            return uniform(tree);
         }
         if (tree instanceof Tree.Scalar) {
             Long nanos = Fields.scalar(tree, Quantities::positiveDuration, problems);
@@ -104,26 +108,26 @@ public final class LatencyReader {
         Fields fields = Fields.of(tree, "a latency", FORMS, problems);
         Tree.Entry given =
                 fields == null ? null : fields.exactlyOne(FORMS, "a latency has one form");
-        return given == null ? stopgap : form(given.key(), given.value(), stopgap);
+        return given == null ? stopgap : form(given.key(), given.value());
     }
 
-    private Latency form(String form, Tree value, Latency stopgap) {
+    private Latency form(String form, Tree value) {
         return switch (form) {
-            case "constant" -> constant(value, stopgap);
-            case "uniform" -> uniform(value, stopgap);
-            case "exponential" -> exponential(value, stopgap);
-            case "normal" -> normal(value, stopgap);
-            case "lognormal" -> lognormal(value, stopgap);
-            case "pareto" -> pareto(value, stopgap);
-            case "mixture" -> mixture(value, stopgap);
-            case "sum" -> sum(value, stopgap);
-            case "fit" -> fit(value, stopgap);
-            case "in-turn" -> inTurn(value, stopgap);
-            default -> empirical(value, stopgap);
+            case "constant" -> constant(value);
+            case "uniform" -> uniform(value);
+            case "exponential" -> exponential(value);
+            case "normal" -> normal(value);
+            case "lognormal" -> lognormal(value);
+            case "pareto" -> pareto(value);
+            case "mixture" -> mixture(value);
+            case "sum" -> sum(value);
+            case "fit" -> fit(value);
+            case "in-turn" -> inTurn(value);
+            default -> empirical(value);
         };
     }
 
-    private Latency constant(Tree value, Latency stopgap) {
+    private Latency constant(Tree value) {
         String text = Tree.textOf(value);
         if (text.contains("..")) {
             problems.add(
@@ -132,10 +136,10 @@ public final class LatencyReader {
                             + " }");
             return stopgap;
         }
-        return read(value, stopgap);
+        return read(value);
     }
 
-    private Latency uniform(Tree value, Latency stopgap) {
+    private Latency uniform(Tree value) {
         Settings.Range range = Fields.scalar(value, LatencyReader::positive, problems);
         return range == null ? stopgap : Latency.uniform(range.lowNanos(), range.highNanos());
     }
@@ -143,12 +147,12 @@ public final class LatencyReader {
     private static Settings.Range positive(String text) throws Malformed {
         Settings.Range range = Quantities.range(text);
         if (range.lowNanos() < 1_000) {
-            throw new Malformed(Text.quoted(text) + " is too short; expected at least 1us");
+            throw new Malformed(text, "is too short; expected at least 1us");
         }
         return range;
     }
 
-    private Latency exponential(Tree value, Latency stopgap) {
+    private Latency exponential(Tree value) {
         Fields fields = Fields.of(value, "exponential", Key.names(EXPONENTIAL), problems);
         return fields == null
                 ? stopgap
@@ -157,7 +161,7 @@ public final class LatencyReader {
                         fields.read("floor", Quantities::duration, 0L));
     }
 
-    private Latency normal(Tree value, Latency stopgap) {
+    private Latency normal(Tree value) {
         Fields fields = Fields.of(value, "normal", Key.names(NORMAL), problems);
         return fields == null
                 ? stopgap
@@ -166,22 +170,21 @@ public final class LatencyReader {
                         fields.require("deviation", "500us", Quantities::duration, 1_000L));
     }
 
-    private Latency lognormal(Tree value, Latency stopgap) {
+    private Latency lognormal(Tree value) {
         Fields fields = Fields.of(value, "lognormal", Key.names(LOGNORMAL), problems);
         if (fields == null) {
             return stopgap;
         }
-        int before = problems.all().size();
+        int before = problems.count();
         long median = required(fields, "median", "2ms");
         long p99 = required(fields, "p99", "9ms");
-        if (p99 < median && problems.all().size() == before) {
-            problems.add(
-                    fields.placeOf("p99"), "p99 is below the median; expected it above or equal");
+        if (p99 < median && problems.count() == before) {
+            fields.refuse("p99", "p99 is below the median; expected it above or equal");
         }
         return Latency.lognormal(median, p99);
     }
 
-    private Latency pareto(Tree value, Latency stopgap) {
+    private Latency pareto(Tree value) {
         Fields fields = Fields.of(value, "pareto", Key.names(PARETO), problems);
         return fields == null
                 ? stopgap
@@ -190,8 +193,8 @@ public final class LatencyReader {
                         fields.require("alpha", "1.5", LatencyReader::alpha, 1.5));
     }
 
-    private Latency mixture(Tree value, Latency stopgap) {
-        int before = problems.all().size();
+    private Latency mixture(Tree value) {
+        int before = problems.count();
         List<Latency.Part> parts = new ArrayList<>();
         double sum = 0;
         for (Tree item : Fields.itemsOnly(value, "'mixture'", problems)) {
@@ -201,10 +204,10 @@ public final class LatencyReader {
                 fields.need("share", "95%");
                 double share = fields.share("share", Quantities::probability, 0.0);
                 sum += share;
-                parts.add(new Latency.Part(share, read(latency, stopgap)));
+                parts.add(new Latency.Part(share, read(latency)));
             }
         }
-        if (problems.all().size() > before) {
+        if (problems.count() > before) {
             return stopgap;
         }
         if (Math.abs(sum - 1) > SUM_TOLERANCE) {
@@ -217,22 +220,21 @@ public final class LatencyReader {
         return Latency.mixture(parts);
     }
 
-    private Latency sum(Tree value, Latency stopgap) {
-        List<Latency> parts = Fields.itemsOnly(value, "'sum'", problems).stream()
-                .map(part -> read(part, stopgap))
-                .toList();
+    private Latency sum(Tree value) {
+        List<Latency> parts =
+                Fields.readEach(Fields.itemsOnly(value, "'sum'", problems), this::read);
         if (parts.isEmpty() && value instanceof Tree.Items) {
             problems.add(value.place(), "a sum of nothing; expected at least one latency");
         }
         return parts.isEmpty() ? stopgap : Latency.sum(parts);
     }
 
-    private Latency fit(Tree value, Latency stopgap) {
+    private Latency fit(Tree value) {
         String name = Fields.name(value, "fit", Fits.NAMES, problems);
         return name == null ? stopgap : Fits.named(name);
     }
 
-    private Latency inTurn(Tree value, Latency stopgap) {
+    private Latency inTurn(Tree value) {
         List<Long> nanos = new ArrayList<>();
         for (Tree item : Fields.itemsOnly(value, "'in-turn'", problems)) {
             Long each = Fields.scalar(item, LatencyReader::perhapsNever, problems);
@@ -248,7 +250,7 @@ public final class LatencyReader {
         return text.equals("never") ? SimTime.NEVER : Quantities.positiveDuration(text);
     }
 
-    private Latency empirical(Tree value, Latency stopgap) {
+    private Latency empirical(Tree value) {
         if (!(value instanceof Tree.Items items)) {
             problems.wrongKind(
                     value, "'empirical'", "a list of durations or a .csv file beside the scenario");
@@ -268,7 +270,7 @@ public final class LatencyReader {
     private static double alpha(String text) throws Malformed {
         double alpha = Quantities.decimal(text);
         if (alpha < 0.1 || alpha > 1000) {
-            throw new Malformed(Text.quoted(text) + " is outside its bounds; expected 0.1 to 1000");
+            throw new Malformed(text, "is outside its bounds; expected 0.1 to 1000");
         }
         return alpha;
     }

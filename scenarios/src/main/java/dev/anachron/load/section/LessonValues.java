@@ -1,29 +1,34 @@
 package dev.anachron.load.section;
 
+import dev.anachron.load.yaml.Changes;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;
-
-import java.util.stream.Stream;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Points out values that mislead the readers of a lesson. Another default would change the hashes of stored runs. */
 public final class LessonValues {
     private LessonValues() {}
 
     public static void notice(Tree.Mapping scenario, Problems problems) {
-        Fields.items(scenario.value("questions") == null ? null : scenario.value("clients"))
-                .stream()
-                .flatMap(client ->
-                        Stream.ofNullable(Tree.mappingOf(client, client.place()).value("workload")))
-                .filter(workload -> Tree.textOf(workload).equals("register")
-                        || Tree.entriesOf(workload).stream()
-                                .anyMatch(entry -> entry.key().equals("register")
-                                        && !Tree.keysOf(entry.value()).contains("values")))
-                .skip(1)
-                .findFirst()
-                .ifPresent(
-                        second -> problems.notice(
-                                second.place(),
-                                "with several clients, a newer value can be the smaller one; for 1, 2, 3 give each { register: { values: counted } }"));
+        List<Tree> uncounted = Fields.readEach(
+                Tree.itemsOf(scenario.value("clients")), LessonValues::uncountedRegister);
+        if (scenario.value("questions") != null && uncounted.size() > 1) {
+            problems.notice(
+                    uncounted.get(1).place(),
+                    "with several clients, a newer value can be the smaller one; for 1, 2, 3 give each { register: { values: counted } }");
+        }
+    }
+
+    /** The workload of a client if it is {@code register} without {@code values}; otherwise null. */
+    private static @Nullable Tree uncountedRegister(Tree client) {
+        Tree workload = Changes.child(client, "workload");
+        Tree.Entry kind = Tree.choiceOf(workload);
+        return kind != null
+                        && kind.key().equals("register")
+                        && !Tree.keysOf(kind.value()).contains("values")
+                ? workload
+                : null;
     }
 }

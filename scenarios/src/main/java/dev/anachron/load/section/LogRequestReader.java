@@ -2,7 +2,7 @@ package dev.anachron.load.section;
 
 import dev.anachron.base.LogRequest;
 import dev.anachron.load.yaml.Fields;
-import dev.anachron.load.yaml.Names;
+import dev.anachron.load.yaml.NameFormats;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Tree;
@@ -20,7 +20,7 @@ final class LogRequestReader {
 
     static @Nullable LogRequest read(String function, Tree argument, Problems problems) {
         if (function.equals(LIST)) {
-            return new LogRequest.ListOffsets(Fields.scalars(argument, Names::key, problems));
+            return new LogRequest.ListOffsets(Fields.scalars(argument, NameFormats::key, problems));
         }
         if (!(argument instanceof Tree.Mapping mapping)) {
             problems.wrongKind(
@@ -31,7 +31,7 @@ final class LogRequestReader {
         }
         SortedMap<String, Long> offsets = new TreeMap<>();
         for (Tree.Entry entry : mapping.entries()) {
-            String key = Fields.key(entry, Names::key, problems);
+            String key = Fields.key(entry, NameFormats::key, problems);
             Long offset = Fields.scalar(entry.value(), Quantities::whole, problems);
             if (key != null && offset != null) {
                 offsets.put(key, offset);

@@ -5,7 +5,6 @@ import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Malformed;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
-import dev.anachron.load.yaml.Text;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.protocol.raft.RaftProtocol;
 import dev.anachron.spi.InitialLogs;
@@ -15,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** Reads {@code cluster.logs}, and refuses logs that Raft cannot have. */
 final class LogsReader {
@@ -36,10 +34,9 @@ final class LogsReader {
         if (tree == null) {
             return InitialLogs.NONE;
         } else if (!(protocol instanceof RaftProtocol) || parties.shards().divided()) {
-            cluster.problems()
-                    .add(
-                            cluster.placeOf(KEY),
-                            "only a single group of Raft nodes starts from given logs; expected 'protocol: raft' without 'shards'");
+            cluster.refuse(
+                    KEY,
+                    "only a single group of Raft nodes starts from given logs; expected 'protocol: raft' without 'shards'");
             return InitialLogs.NONE;
         }
         LogsReader reader = new LogsReader(cluster.problems());
@@ -51,7 +48,7 @@ final class LogsReader {
     }
 
     private void add(Tree.Entry log) {
-        int before = problems.all().size();
+        int before = problems.count();
         List<Tree> items = Fields.itemsOnly(log.value(), "the log of " + log.key(), problems);
         if (items.size() > ENTRIES_AT_MOST) {
             problems.add(
@@ -60,10 +57,9 @@ final class LogsReader {
                             + " entries; expected at most " + ENTRIES_AT_MOST);
             return;
         }
-        List<Long> terms = items.stream()
-                .flatMap(item -> Stream.ofNullable(Fields.scalar(item, LogsReader::term, problems)))
-                .toList();
-        for (int i = 1; i < terms.size() && problems.all().size() == before; i++) {
+        List<Long> terms =
+                Fields.readEach(items, item -> Fields.scalar(item, LogsReader::term, problems));
+        for (int i = 1; i < terms.size() && problems.count() == before; i++) {
             if (terms.get(i) < terms.get(i - 1)) {
                 problems.add(
                         items.get(i).place(),
@@ -73,11 +69,11 @@ final class LogsReader {
             }
         }
         for (Map.Entry<NodeId, List<Long>> other : logs.entrySet()) {
-            if (problems.all().size() == before) {
+            if (problems.count() == before) {
                 checkMatching(log.key(), items, terms, other.getKey(), other.getValue());
             }
         }
-        if (problems.all().size() == before) {
+        if (problems.count() == before) {
             logs.put(new NodeId(log.key()), terms);
         }
     }
@@ -105,8 +101,8 @@ final class LogsReader {
     private static long term(String text) throws Malformed {
         if (!text.matches("\\d+")) {
             throw new Malformed(
-                    Text.quoted(text)
-                            + " is not a term; expected whole numbers between commas, for example [1, 1, 4]");
+                    text,
+                    "is not a term; expected whole numbers between commas, for example [1, 1, 4]");
         }
         return Quantities.whole(
                 text,

@@ -36,48 +36,44 @@ public final class MeasureReader {
     private MeasureReader() {}
 
     public static Measuring read(Fields top, Parties parties, long durationNanos, boolean builtIn) {
+        Problems problems = top.problems();
         Fields fields = top.section(KEY, Key.names(DECLARED));
         Interval window = new Interval(
                 fields.read("from", Quantities::moment, 0L),
                 fields.read("until", Quantities::laterMoment, SimTime.NEVER));
         if (window.nanos() <= 0) {
-            top.problems()
-                    .add(
-                            fields.placeOf("until"),
-                            "the window ends before it begins; expected more than its 'from'");
+            fields.refuse(
+                    "until", "the window ends before it begins; expected more than its 'from'");
         } else if (window.fromNanos() >= durationNanos) {
             // No refusal, since 'shrink' and 'hunt' shorten runs.
-            top.problems()
-                    .notice(
-                            fields.placeOf("from"),
-                            "the run ends at " + SimTime.span(durationNanos)
-                                    + ", so nothing is measured");
+            problems.notice(
+                    fields.placeOf("from"),
+                    "the run ends at " + SimTime.span(durationNanos) + ", so nothing is measured");
         }
         Set<String> clients = new LinkedHashSet<>(parties.clients());
         SortedMap<String, List<NodeId>> groups = new TreeMap<>();
-        parties.regions()
-                .forEach((region, members) -> groups.put(
-                        region,
-                        Parties.ids(members.stream().filter(clients::contains).toList())));
-        groups.entrySet()
-                .removeIf(
-                        region -> region.getValue().isEmpty() || clients.contains(region.getKey()));
+        parties.regions().forEach((region, members) -> {
+            List<String> here = members.stream().filter(clients::contains).toList();
+            if (!here.isEmpty() && !clients.contains(region)) {
+                groups.put(region, Parties.ids(here));
+            }
+        });
         parties.groups().forEach((group, members) -> groups.put(group, Parties.ids(members)));
         String about = Tree.textOf(top.find(ToldReader.ABOUT)).strip();
         if (parties.certain()) {
             List<String> known =
                     Stream.concat(groups.keySet().stream(), clients.stream()).toList();
-            check(about, top.placeOf(ToldReader.ABOUT), known, top.problems());
+            check(about, top.placeOf(ToldReader.ABOUT), known, problems);
             Stream.of("expect", "published")
                     .flatMap(key -> Tree.entriesOf(top.find(key)).stream())
-                    .forEach(entry -> check(entry.key(), entry.place(), known, top.problems()));
+                    .forEach(entry -> check(entry.key(), entry.place(), known, problems));
         }
         return new Measuring(
                 window,
                 fields.read("deadline", Quantities::positiveDuration, 0L),
                 groups,
                 about,
-                builtIn && fields.find("from") == null);
+                builtIn && !fields.has("from"));
     }
 
     private static void check(

@@ -41,7 +41,7 @@ public final class MessageTypes {
     /** The known types; empty if the protocol is unknown or declares none. */
     private final List<String> known;
 
-    /** Checks the name of a timer. */
+    /** The known timers; empty if the protocol is unknown or declares none. */
     private final List<String> timers;
 
     private MessageTypes(Problems problems, List<String> known, List<String> timers) {
@@ -90,9 +90,9 @@ public final class MessageTypes {
     /** The labels under the key {@code messages} of a lesson's step or a slide. */
     public static SortedMap<String, String> labels(Fields fields) {
         SortedMap<String, String> labels = new TreeMap<>();
-        String expected = "labels such as { Replicate: copy }";
-        Fields.entries(fields.find("messages"), "'messages'", expected, fields.problems())
-                .forEach(entry -> labels.put(entry.key(), Tree.textOf(entry.value())));
+
+        fields.entries("messages", "labels such as { Replicate: copy }")
+                .forEach(entry -> labels.put(entry.key(), entry.text()));
         return labels;
     }
 
@@ -116,7 +116,7 @@ public final class MessageTypes {
         SortedMap<String, Latency> latencies = new TreeMap<>();
         for (Tree.Entry entry : byType) {
             check(entry.place(), entry.key());
-            latencies.put(entry.key(), new LatencyReader(problems).read(entry.value(), stopgap));
+            latencies.put(entry.key(), LatencyReader.read(entry.value(), stopgap, problems));
         }
         return latencies;
     }

@@ -45,18 +45,18 @@ final class MixedTypes {
         }
     }
 
-    private record Step(Type type, String function, SourcePosition place) {}
+    private record TypedStep(Type type, String function, SourcePosition place) {}
 
     /** The type of an object, and the part of the scenario that decides it. */
     private record Decision(Type type, String by) {}
 
-    private final Map<String, List<Step>> steps = new LinkedHashMap<>();
+    private final Map<String, List<TypedStep>> steps = new LinkedHashMap<>();
 
     /** @param place where the object's key is written */
     void add(Command command, SourcePosition place) {
         Type.of(command.getClass())
                 .ifPresent(type -> steps.computeIfAbsent(command.key(), key -> new ArrayList<>())
-                        .add(new Step(type, command.function(), place)));
+                        .add(new TypedStep(type, command.function(), place)));
     }
 
     void refuse(Cluster cluster, List<ClientPlan> clients, Problems problems) {
@@ -70,15 +70,16 @@ final class MixedTypes {
                     .flatMap(client -> byWorkload(client, key).stream())
                     .findFirst()
                     .orElseGet(() -> byScript(all));
-            for (Step step : all) {
+            for (TypedStep step : all) {
                 if (step.type != first.type) {
+                    String type = Spelling.of(first.type);
+                    String conflict = "'" + step.function + "' needs a " + Spelling.of(step.type)
+                            + ", but " + first.by + " makes '" + key + "' a " + type;
                     problems.add(
                             step.place,
-                            "'" + step.function + "' needs a " + Spelling.of(step.type) + ", but "
-                                    + first.by + " makes '" + key + "' a "
-                                    + Spelling.of(first.type) + ", and " + objection
-                                    + "; expected another key, or a command for a "
-                                    + Spelling.of(first.type) + ", such as 'delete'");
+                            conflict + ", and " + objection
+                                    + "; expected another key, or a command for a " + type
+                                    + ", such as 'delete'");
                 }
             }
         });
@@ -97,8 +98,9 @@ final class MixedTypes {
                 : Optional.empty();
     }
 
-    private static Decision byScript(List<Step> steps) {
-        Step step = steps.stream().min(Comparator.comparing(Step::type)).orElseThrow();
+    private static Decision byScript(List<TypedStep> steps) {
+        TypedStep step =
+                steps.stream().min(Comparator.comparing(TypedStep::type)).orElseThrow();
         return new Decision(
                 step.type,
                 "the '" + step.function + "'"

@@ -32,24 +32,21 @@ public record Moments(long durationNanos, long healNanos) {
     long at(Fields fields) {
         long at = withinRun(fields);
         if (at >= healNanos && at < durationNanos) {
-            fields.problems()
-                    .add(
-                            fields.placeOf("at"),
-                            "this is in the quiet time before the final reads; expected less than their 'heal' of "
-                                    + SimTime.span(healNanos));
+            fields.refuse(
+                    "at",
+                    "this is in the quiet time before the final reads; expected less than their 'heal' of "
+                            + SimTime.span(healNanos));
         }
         return at;
     }
 
     long withinRun(Fields fields) {
         Tree tree = fields.need("at", "2s");
-        long at = tree == null ? 0 : fields.read("at", Quantities::moment, 0L);
+        long at = fields.read("at", Quantities::moment, 0L);
         if (tree != null && at >= durationNanos) {
+            String expected = "less than its duration of " + SimTime.span(durationNanos);
             fields.problems()
-                    .add(
-                            tree.place(),
-                            "this is after the end of the run; expected less than its duration of "
-                                    + SimTime.span(durationNanos));
+                    .add(tree.place(), "this is after the end of the run; expected " + expected);
         }
         return at;
     }

@@ -52,7 +52,7 @@ public final class NetworkReader {
             new Key("clients", Defined.LATENCY, "Another latency between clients and nodes."),
             new Key(
                     "regions",
-                    Syntax.mapOf(Syntax.oneOrMore(Syntax.single())),
+                    Syntax.mapOf(Syntax.words()),
                     "The nodes and clients of each region: { eu: [n1, c1], us: [n2] }. With 'between'"
                             + " or 'remote', each needs one.",
                     "{ eu: [n1, c], us: [n2, n3] }"),
@@ -104,7 +104,7 @@ public final class NetworkReader {
         this.regions = new RegionsReader(problems, parties, fields.find("regions"));
     }
 
-    /** The parties in each region. They are needed before the rest of the section is read. */
+    /** The parties in each region. The regions are needed before the rest of the section is read. */
     public SortedMap<String, List<String>> regions() {
         return regions.regions();
     }
@@ -115,13 +115,13 @@ public final class NetworkReader {
      * @param inOrder whether links keep the order of messages by default
      */
     public Links read(MessageTypes messageTypes, boolean inOrder) {
-        Latency standard = new LatencyReader(problems).read(fields.find("latency"), STANDARD);
+        Latency standard = LatencyReader.read(fields.find("latency"), STANDARD, problems);
         double loss = fields.share("loss", Quantities::probability, 0.0);
-        Single single = new Single(loss, messageTypes, types(fields, messageTypes));
+        SingleLinks single = new SingleLinks(loss, messageTypes, types(fields, messageTypes));
         single.latencies.putAll(regions.between(fields.find("between")));
         clients(fields.find("clients"), single);
-        links(fields.find("links"), single);
-        boolean fifo = fields.read("fifo", SettingsReader::flag, inOrder);
+        links(single);
+        boolean fifo = fields.flag("fifo", inOrder);
         Topology topology = regions.remote(
                 fields.find("remote"),
                 new Topology(standard, single.latencies, fifo, single.standardTypes, single.types));
@@ -137,8 +137,7 @@ public final class NetworkReader {
 
     /** A party that has no region and no link of its own would be close to every region at once. */
     private void refuseUnplaced(Topology topology) {
-        if (regions().isEmpty()
-                || (fields.find("between") == null && fields.find("remote") == null)) {
+        if (regions().isEmpty() || (!fields.has("between") && !fields.has("remote"))) {
             return;
         }
         Set<String> placed = new HashSet<>();
@@ -150,8 +149,8 @@ public final class NetworkReader {
         List<String> rest =
                 parties.all().stream().filter(party -> !placed.contains(party)).toList();
         if (!rest.isEmpty()) {
-            problems.add(
-                    fields.placeOf("regions"),
+            fields.refuse(
+                    "regions",
                     FaultWords.parties(Parties.ids(rest)) + (rest.size() == 1 ? " is" : " are")
                             + " in no region, and so would be "
                             + SimTime.length(topology.standard().typicalNanos())
@@ -160,7 +159,7 @@ public final class NetworkReader {
     }
 
     /** The settings of single links. */
-    private static final class Single {
+    private static final class SingleLinks {
         final double loss;
         final MessageTypes messageTypes;
         final Map<String, Latency> standardTypes;
@@ -168,14 +167,14 @@ public final class NetworkReader {
         final Map<Topology.Link, Map<String, Latency>> types = new LinkedHashMap<>();
         final Map<Topology.Link, Quality> qualities = new LinkedHashMap<>();
 
-        Single(double loss, MessageTypes messageTypes, Map<String, Latency> standardTypes) {
+        SingleLinks(double loss, MessageTypes messageTypes, Map<String, Latency> standardTypes) {
             this.loss = loss;
             this.messageTypes = messageTypes;
             this.standardTypes = standardTypes;
         }
     }
 
-    private void clients(@Nullable Tree tree, Single single) {
+    private void clients(@Nullable Tree tree, SingleLinks single) {
         if (tree == null) {
             return;
         }
@@ -186,7 +185,7 @@ public final class NetworkReader {
                             + CLIENT_LINKS_AT_MOST);
             return;
         }
-        Latency latency = new LatencyReader(problems).read(tree, STANDARD);
+        Latency latency = LatencyReader.read(tree, STANDARD, problems);
         for (Topology.Link link :
                 Topology.links(Parties.ids(parties.clients()), Parties.ids(parties.nodes()))) {
             single.latencies.put(link, latency);
@@ -194,19 +193,17 @@ public final class NetworkReader {
         }
     }
 
-    private void links(@Nullable Tree tree, Single single) {
+    private void links(SingleLinks single) {
         LinkNames names = new LinkNames(problems, "party", parties.all(), parties.certain());
-        for (Entry entry :
-                Fields.entries(tree, "'links'", "a map such as { n1->n2: 20ms }", problems)) {
+        for (Entry entry : fields.entries("links", "a map such as { n1->n2: 20ms }")) {
             Tree value = entry.value();
             Fields link = value instanceof Tree.Mapping && !isLatency(value)
                     ? Fields.of(value, "a link", LINK_KEYS, problems)
                     : null;
-            Latency latency = link == null
-                    ? new LatencyReader(problems).read(value, STANDARD)
-                    : latency(link);
+            Tree written = link == null ? value : link.find("latency");
+            Latency latency = LatencyReader.read(written, STANDARD, problems);
             names.eachLink(entry.place(), entry.key(), name -> {
-                if (latency != null) {
+                if (written != null) {
                     single.latencies.put(name, latency);
                 }
                 if (link != null) {
@@ -221,24 +218,18 @@ public final class NetworkReader {
         return Tree.keysOf(value).stream().anyMatch(LatencyReader.FORMS::contains);
     }
 
-    private @Nullable Latency latency(Fields link) {
-        Tree latency = link.find("latency");
-        return latency == null ? null : new LatencyReader(problems).read(latency, STANDARD);
-    }
-
-    private void describe(Topology.Link name, Fields link, Single single) {
-        if (link.find("types") != null) {
+    private void describe(Topology.Link name, Fields link, SingleLinks single) {
+        if (link.has("types")) {
             Map<String, Latency> types = new TreeMap<>(single.standardTypes);
             types.putAll(types(link, single.messageTypes));
             single.types.put(name, types);
         }
-        boolean limited = link.find("bandwidth") != null;
-        if (link.find("queue") != null && !limited) {
-            problems.add(
-                    link.placeOf("queue"),
-                    "a queue needs a bandwidth; expected for example bandwidth: 1MB/s");
+        boolean limited = link.has("bandwidth");
+        if (link.has("queue") && !limited) {
+            link.refuse(
+                    "queue", "a queue needs a bandwidth; expected for example bandwidth: 1MB/s");
         }
-        if (limited || link.find("loss") != null) {
+        if (limited || link.has("loss")) {
             Quality quality = new Quality(
                     link.share("loss", Quantities::probability, single.loss),
                     limited ? link.read("bandwidth", Quantities::bandwidth, 1L) : 0,
@@ -247,9 +238,8 @@ public final class NetworkReader {
         }
     }
 
-    private Map<String, Latency> types(Fields of, MessageTypes messageTypes) {
-        List<Entry> byType = Fields.entries(
-                of.find("types"), "'types'", "a map such as { AppendEntries: 5ms }", problems);
+    private static Map<String, Latency> types(Fields owner, MessageTypes messageTypes) {
+        List<Entry> byType = owner.entries("types", "a map such as { AppendEntries: 5ms }");
         return messageTypes.latencies(byType, STANDARD);
     }
 }

@@ -5,6 +5,7 @@ import dev.anachron.base.Shards;
 import dev.anachron.spi.Regions;
 
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -27,13 +28,20 @@ public record Parties(
         SortedMap<String, List<String>> regions,
         Shards shards) {
     /** A copy that knows the regions of the parties. */
-    public Parties in(SortedMap<String, List<String>> places) {
+    public Parties withRegions(SortedMap<String, List<String>> places) {
         return new Parties(nodes, clients, groups, certain, places, shards);
     }
 
     /** The number of nodes; the greatest permitted number if it is not known. */
     int nodesAtMost() {
         return certain ? nodes.size() : ClusterReader.NODES_AT_MOST;
+    }
+
+    /** The region of each party that has one. */
+    Map<String, String> regionByParty() {
+        Map<String, String> byParty = new TreeMap<>();
+        regions.forEach((region, members) -> members.forEach(party -> byParty.put(party, region)));
+        return byParty;
     }
 
     /** The nodes in each region. */
@@ -65,7 +73,7 @@ public record Parties(
                 .orElse(nodesAtMost());
     }
 
-    /** The members of a group; of any other name, itself. */
+    /** The members of the group with this name; the name alone if it is no group. */
     List<String> members(String name) {
         return groups.getOrDefault(name, List.of(name));
     }

@@ -17,7 +17,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the value of {@code partition:}. */
-final class PartitionReader {
+record PartitionReader(Problems problems, Parties parties, TargetsReader targets) {
     private static final List<Key> DIRECTION = List.of(
             new Key(
                     "from",
@@ -26,34 +26,25 @@ final class PartitionReader {
             new Key("to", TargetsReader.syntax(), "The receivers."));
     private static final String LINKS = "links";
 
-    private final Problems problems;
-    private final Parties parties;
-    private final TargetsReader targets;
-
-    PartitionReader(Problems problems, Parties parties, TargetsReader targets) {
-        this.problems = problems;
-        this.parties = parties;
-        this.targets = targets;
-    }
-
     /** {@code halves}, {@code [[n1], [n2, n3]]}, {@code from: n1, to: n2}, {@code links: [n1-n3]}. */
     @Nullable
     Arguments read(Tree tree) {
-        if (tree instanceof Tree.Scalar) {
-            return shape(tree);
-        }
-        if (tree instanceof Tree.Mapping mapping) {
-            return mapping.find(LINKS) == null ? direction(tree) : links(tree);
-        }
-        List<Tree> groups = tree instanceof Tree.Items items ? items.items() : List.of();
-        if (groups.size() < 2) {
+        return switch (tree) {
+            case Tree.Scalar name -> shape(name);
+            case Tree.Mapping keys -> keys.find(LINKS) == null ? direction(keys) : links(keys);
+            case Tree.Items list -> sides(list);
+        };
+    }
+
+    private @Nullable Arguments sides(Tree.Items tree) {
+        if (tree.items().size() < 2) {
             problems.add(
                     tree.place(),
                     "a partition needs two groups or more; expected for example"
                             + " [[leader], [others]]");
             return null;
         }
-        return groups(groups, false);
+        return groups(tree.items(), false);
     }
 
     private @Nullable Arguments shape(Tree tree) {
@@ -81,16 +72,15 @@ final class PartitionReader {
         return Arguments.shape(shape);
     }
 
-    private @Nullable Arguments direction(Tree tree) {
-        Fields fields = Fields.of(tree, "a partition", Key.names(DIRECTION), problems);
-        Tree from = fields == null ? null : fields.need("from", "leader");
-        Tree to = fields == null ? null : fields.need("to", "others");
+    private @Nullable Arguments direction(Tree.Mapping keys) {
+        Fields fields = Fields.checked(keys, Key.names(DIRECTION), problems);
+        Tree from = fields.need("from", "leader");
+        Tree to = fields.need("to", "others");
         return from == null || to == null ? null : groups(List.of(from, to), true);
     }
 
-    private @Nullable Arguments links(Tree tree) {
-        Fields fields = Fields.of(tree, "a partition", List.of(LINKS), problems);
-        Tree given = fields == null ? null : fields.need(LINKS, "[n1-n3, n2->n4]");
+    private @Nullable Arguments links(Tree.Mapping keys) {
+        Tree given = Fields.checked(keys, List.of(LINKS), problems).need(LINKS, "[n1-n3, n2->n4]");
         if (given == null) {
             return null;
         }
@@ -125,8 +115,7 @@ final class PartitionReader {
 
     /** The forms of a partition, for the schema. */
     static Syntax syntax() {
-        Key links =
-                new Key(LINKS, Syntax.oneOrMore(Syntax.single()), "Single links: [n1-n3, n2->n4].");
+        Key links = new Key(LINKS, Syntax.words(), "Single links: [n1-n3, n2->n4].");
         return Syntax.either(
                 Syntax.oneOf(Shaped.SHAPES),
                 Syntax.listOf(TargetsReader.syntax()),

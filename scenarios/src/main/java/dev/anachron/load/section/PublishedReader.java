@@ -7,10 +7,10 @@ import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.scenario.Scenario.Published;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads {@code published:}: numbers from the literature with their source, by the names of
@@ -19,35 +19,29 @@ import org.jspecify.annotations.Nullable;
 public final class PublishedReader {
     public static final String SOURCE = "source";
 
-    private final Problems problems;
-    private final List<Measure> measures;
+    private PublishedReader() {}
 
-    public PublishedReader(Problems problems, List<Measure> measures) {
-        this.problems = problems;
-        this.measures = measures;
-    }
-
-    public List<Published> read(@Nullable Tree tree) {
+    public static List<Published> read(Tree tree, List<Measure> measures, Problems problems) {
         List<Published> published = new ArrayList<>();
         List<String> keys = Stream.concat(Stream.of(SOURCE), measures.stream().map(Measure::name))
                 .toList();
-        Fields fields = tree == null ? null : Fields.of(tree, "'published'", keys, problems);
+        Fields fields = Fields.of(tree, "'published'", keys, problems);
         if (fields == null) {
             return published;
         }
-        String source = fields.require(SOURCE, "the paper and its figure", String::strip, "");
+        String source = fields.requireText(SOURCE, "the paper and its figure");
         for (Entry entry : fields.mapping().entries()) {
-            measures.stream()
-                    .filter(measure -> measure.name().equals(entry.key()))
-                    .forEach(measure -> {
-                        Double value = Fields.scalar(
-                                entry.value(),
-                                text -> Quantities.inUnit(text, measure.unit()),
-                                problems);
-                        if (value != null) {
-                            published.add(new Published(measure.name(), value, source));
-                        }
-                    });
+            for (Measure measure : measures) {
+                if (measure.name().equals(entry.key())) {
+                    Double value = Fields.scalar(
+                            entry.value(),
+                            text -> Quantities.inUnit(text, measure.unit()),
+                            problems);
+                    if (value != null) {
+                        published.add(new Published(measure.name(), value, source));
+                    }
+                }
+            }
         }
         return published;
     }

@@ -4,7 +4,7 @@ import dev.anachron.base.Latency;
 import dev.anachron.base.NodeId;
 import dev.anachron.load.measured.RoundTrips;
 import dev.anachron.load.yaml.Fields;
-import dev.anachron.load.yaml.Names;
+import dev.anachron.load.yaml.NameFormats;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
@@ -51,7 +51,7 @@ final class RegionsReader {
         List<Entry> entries = Fields.entries(
                 tree, "'regions'", "a map such as { eu: [n1, n2], us: [n3] }", problems);
         for (Entry entry : entries) {
-            Fields.key(entry, Names::title, problems);
+            Fields.key(entry, NameFormats::title, problems);
             List<String> here = new ArrayList<>();
             for (Fields.Word word : Fields.words(entry.value(), problems)) {
                 List<String> members = parties.members(word.text());
@@ -65,7 +65,7 @@ final class RegionsReader {
                     problems.add(word.place(), "'" + word.text() + "' is in a region already");
                 }
             }
-            if (Fields.items(entry.value()).isEmpty() || entry.value().isNothing()) {
+            if (Tree.itemsOf(entry.value()).isEmpty() || entry.value().isNothing()) {
                 problems.add(
                         entry.place(),
                         "the region '" + entry.key()
@@ -93,10 +93,10 @@ final class RegionsReader {
         if (given == null || !haveRegions("remote", given)) {
             return topology;
         }
-        Latency longer = new LatencyReader(problems).read(given, STOPGAP);
+        Latency longer = LatencyReader.read(given, STOPGAP, problems);
         Map<Topology.Link, Latency> links = new LinkedHashMap<>(topology.links());
         Map<Topology.Link, Map<String, Latency>> types = new LinkedHashMap<>(topology.linkTypes());
-        for (Topology.Link link : leavingARegion()) {
+        for (Topology.Link link : allWays().flatMap(way -> links(way).stream()).toList()) {
             links.put(link, Latency.sum(List.of(longer, topology.latency(link))));
             Map<String, Latency> here = new TreeMap<>();
             topology.types(link)
@@ -104,10 +104,6 @@ final class RegionsReader {
             types.put(link, here);
         }
         return new Topology(topology.standard(), links, topology.fifo(), topology.types(), types);
-    }
-
-    private List<Topology.Link> leavingARegion() {
-        return allWays().flatMap(way -> links(way).stream()).toList();
     }
 
     private Stream<Way> allWays() {
@@ -118,7 +114,7 @@ final class RegionsReader {
     }
 
     private List<Topology.Link> links(Way way) {
-        return Topology.links(there(way.from()), there(way.to()));
+        return Topology.links(members(way.from()), members(way.to()));
     }
 
     private boolean haveRegions(String key, Tree given) {
@@ -131,7 +127,7 @@ final class RegionsReader {
         return !regions.isEmpty();
     }
 
-    private List<NodeId> there(String region) {
+    private List<NodeId> members(String region) {
         return Parties.ids(regions.getOrDefault(region, List.of()));
     }
 
@@ -139,9 +135,9 @@ final class RegionsReader {
         List<String> names = List.copyOf(regions.keySet());
         LinkNames reader = new LinkNames(problems, "region", names, true);
         Map<Way, Latency> ways = new LinkedHashMap<>();
-        int before = problems.all().size();
+        int before = problems.count();
         for (Entry entry : given.entries()) {
-            Latency latency = new LatencyReader(problems).read(entry.value(), STOPGAP);
+            Latency latency = LatencyReader.read(entry.value(), STOPGAP, problems);
             for (LinkNames.Ends ends : reader.read(entry.place(), entry.key())) {
                 put(ways, new Way(ends.from(), ends.to()), latency, entry.place());
                 if (ends.bothWays()) {
@@ -149,7 +145,7 @@ final class RegionsReader {
                 }
             }
         }
-        if (problems.all().size() == before) {
+        if (problems.count() == before) {
             allWays()
                     .filter(way -> !ways.containsKey(way))
                     .findFirst()
@@ -176,18 +172,14 @@ final class RegionsReader {
         }
         RoundTrips measured = RoundTrips.named(name);
         Map<Way, Latency> ways = new LinkedHashMap<>();
-        for (String from : regions.keySet()) {
-            if (!problems.checkName(placeOf(from), "region of " + name, from, measured.regions())) {
-                continue;
-            }
-            for (String to : regions.keySet()) {
-                if (!to.equals(from) && measured.regions().contains(to)) {
-                    long nanos = measured.oneWayNanos(from, to);
-                    ways.put(new Way(from, to), Latency.constant(nanos));
-                }
-            }
+        for (String region : regions.keySet()) {
+            problems.checkName(placeOf(region), "region of " + name, region, measured.regions());
         }
-        return Collections.unmodifiableMap(ways);
+        allWays()
+                .filter(way -> measured.regions().containsAll(List.of(way.from(), way.to())))
+                .forEach(way -> ways.put(
+                        way, Latency.constant(measured.oneWayNanos(way.from(), way.to()))));
+        return ways;
     }
 
     private SourcePosition placeOf(String region) {

@@ -10,7 +10,7 @@ import dev.anachron.load.systems.ConsistencyKeys;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Key;
 import dev.anachron.load.yaml.Malformed;
-import dev.anachron.load.yaml.Names;
+import dev.anachron.load.yaml.NameFormats;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Syntax;
@@ -21,10 +21,12 @@ import dev.anachron.scenario.Caption;
 import dev.anachron.scenario.Setup.ClientPlan;
 import dev.anachron.scenario.Setup.Cluster;
 import dev.anachron.scenario.Setup.ScriptStep;
+import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Demand;
 import dev.anachron.text.Nearest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,53 +40,32 @@ public final class ScriptReader {
 
     private static final List<Key> OPERATIONS = List.of(
             new Key("read", "Reads an object: read: x."),
-            new Key("write", Syntax.mapOf(Syntax.any()), "Writes a value: { x: 1 }."),
-            new Key("add", Syntax.mapOf(Syntax.any()), "Adds to a counter: { likes: 1 }."),
-            new Key(
-                    "cas",
-                    Syntax.mapOf(Syntax.any()),
-                    "Compares and sets: { x: [1, 2] } sets 2 if it is 1."),
-            new Key(
-                    "put-if-absent",
-                    Syntax.mapOf(Syntax.any()),
-                    "Writes a value if there is none: { x: 1 }."),
+            onObjects("write", "Writes a value: { x: 1 }."),
+            onObjects("add", "Adds to a counter: { likes: 1 }."),
+            onObjects("cas", "Compares and sets: { x: [1, 2] } sets 2 if it is 1."),
+            onObjects("put-if-absent", "Writes a value if there is none: { x: 1 }."),
             new Key("delete", "Deletes an object: delete: x."),
-            new Key(
-                    "insert",
-                    Syntax.mapOf(Syntax.any()),
-                    "Puts an item into a set: { cart: milk }."),
-            new Key(
-                    "remove",
-                    Syntax.mapOf(Syntax.any()),
-                    "Takes an item out of a set: { cart: milk }."),
+            onObjects("insert", "Puts an item into a set: { cart: milk }."),
+            onObjects("remove", "Takes an item out of a set: { cart: milk }."),
             new Key("acquire", "Asks for a lock: acquire: lock."),
-            new Key(
+            onObjects(
                     UNDER_LOCK,
-                    Syntax.mapOf(Syntax.any()),
                     "Writes with the lock's token if the lease has not expired by the client's"
                             + " clock: { x: 1 }."),
             new Key("release", "Gives a lock back: release: lock."),
             new Key("generate", "Asks a program for a unique id: generate: id."),
-            new Key(
-                    "send",
-                    Syntax.mapOf(Syntax.any()),
-                    "Appends a message to a program's log: { x: 7 }."),
-            new Key(
+            onObjects("send", "Appends a message to a program's log: { x: 7 }."),
+            onObjects(
                     LogRequestReader.POLL,
-                    Syntax.mapOf(Syntax.any()),
                     "Reads a program's logs from these offsets on: { x: 0, y: 2 }."),
-            new Key(
+            onObjects(
                     LogRequestReader.COMMIT,
-                    Syntax.mapOf(Syntax.any()),
                     "Tells a program how far the client has read: { x: 1 }."),
             new Key(
                     LogRequestReader.LIST,
-                    Syntax.oneOrMore(Syntax.single()),
+                    Syntax.words(),
                     "Asks a program for committed offsets: [x, y]."),
-            new Key(
-                    TRANSACTION,
-                    Syntax.oneOrMore(Syntax.single()),
-                    "Statements, for example [read a, write b=5]."));
+            new Key(TRANSACTION, Syntax.words(), "Statements, for example [read a, write b=5]."));
 
     private static final List<String> COMMANDS = Key.names(OPERATIONS);
     private static final String ASKS = "asks";
@@ -112,11 +93,7 @@ public final class ScriptReader {
     private final StatementReader statements;
     private final MixedTypes types = new MixedTypes();
 
-    /**
-     * Prepares the reader.
-     *
-     * @param cluster the cluster that the clients use; null if it cannot be read
-     */
+    /** @param cluster the cluster that the clients use; null if it cannot be read */
     public ScriptReader(
             Problems problems,
             Parties parties,
@@ -131,6 +108,11 @@ public final class ScriptReader {
         this.statements = new StatementReader(problems);
     }
 
+    /** The key of a command whose value is a map of objects. */
+    private static Key onObjects(String command, String meaning) {
+        return new Key(command, Syntax.mapOf(Syntax.any()), meaning);
+    }
+
     public List<ScriptStep> read(@Nullable Tree tree, List<ClientPlan> clients) {
         List<ScriptStep> steps = new ArrayList<>();
         for (Tree item : Fields.itemsOnly(tree, "'script'", problems)) {
@@ -141,36 +123,7 @@ public final class ScriptReader {
             if (fields != null && isMoment(fields)) {
                 captions.read(fields, moments.withinRun(fields), Caption.NO_STEP);
             } else if (fields != null) {
-                Command command = command(fields);
-                long at = moments.at(fields);
-                String client = client(fields);
-                if (command != null) {
-                    if (cluster != null
-                            && !cluster.protocol()
-                                    .serves(
-                                            command instanceof LogRequest
-                                                    ? LogRequest.class
-                                                    : command.getClass())) {
-                        problems.add(
-                                fields.place(),
-                                "'" + command.function() + "'"
-                                        + WorkloadSupport.notServed(cluster));
-                    }
-                    refuseConditional(fields, command);
-                    refuseLocks(fields, command);
-                    refuseTransactions(fields, command);
-                    refuseSessions(fields, client, clients);
-                    Tree.entriesOf(fields.find(command.function()))
-                            .forEach(object -> types.add(command, object.place()));
-                    captions.read(fields, at, steps.size());
-                    List<NodeId> sees = sees(client, clients);
-                    steps.add(new ScriptStep(
-                            at,
-                            new NodeId(client),
-                            command,
-                            Consistency.level(fields, command, cluster, sees),
-                            asks(fields, client, command, sees)));
-                }
+                addStep(fields, clients, steps);
             }
         }
         if (cluster != null) {
@@ -179,12 +132,34 @@ public final class ScriptReader {
         return steps;
     }
 
+    /** Adds the step, unless its command cannot be read. */
+    private void addStep(Fields step, List<ClientPlan> clients, List<ScriptStep> steps) {
+        Command command = command(step);
+        long at = moments.at(step);
+        String client = client(step);
+        if (command == null) {
+            return;
+        }
+        if (cluster != null) {
+            refuseUnserved(step, command, cluster);
+            refuseConditional(step, command, cluster);
+            refuseLocks(step, command, cluster);
+            refuseTransactions(step, command, cluster);
+        }
+        refuseSessions(step, client, clients);
+        Tree.entriesOf(step.find(command.function()))
+                .forEach(object -> types.add(command, object.place()));
+        captions.read(step, at, steps.size());
+        List<NodeId> sees = sees(client, clients);
+        ConsistencyLevel level = Consistency.level(step, command, cluster, sees);
+        steps.add(new ScriptStep(
+                at, new NodeId(client), command, level, asks(step, client, command, sees)));
+    }
+
     /** Whether the step has a note and nothing to do. */
     private static boolean isMoment(Fields step) {
-        return step.find(CaptionsReader.KEY) != null
-                && step.mapping().entries().stream()
-                        .allMatch(entry ->
-                                entry.key().equals("at") || entry.key().equals(CaptionsReader.KEY));
+        return step.has(CaptionsReader.KEY)
+                && List.of("at", CaptionsReader.KEY).containsAll(Tree.keysOf(step.mapping()));
     }
 
     /** The node that the client asks first; null if the client chooses it. */
@@ -210,26 +185,33 @@ public final class ScriptReader {
         return new NodeId(name);
     }
 
+    private void refuseUnserved(Fields step, Command command, Cluster cluster) {
+        if (!cluster.protocol()
+                .serves(command instanceof LogRequest ? LogRequest.class : command.getClass())) {
+            problems.add(
+                    step.place(),
+                    "'" + command.function() + "'" + WorkloadSupport.notServed(cluster));
+        }
+    }
+
     /** Reports a conditional command if the protocol has no order of all commands. */
-    private void refuseConditional(Fields step, Command command) {
-        String objection = command.conditional() && cluster != null
+    private static void refuseConditional(Fields step, Command command, Cluster cluster) {
+        String objection = command.conditional()
                 ? WorkloadSupport.objection(cluster, new Demand.Conditions())
                 : "";
         if (!objection.isEmpty()) {
-            problems.add(
-                    step.placeOf(command.function()),
+            step.refuse(
+                    command.function(),
                     "'" + command.function() + "' has a condition: " + objection);
         }
     }
 
-    private void refuseLocks(Fields step, Command command) {
+    private static void refuseLocks(Fields step, Command command, Cluster cluster) {
         boolean locked = command instanceof Command.Write write && write.fenced();
-        if ((command.locks() || locked)
-                && cluster != null
-                && !Consistency.service(cluster).keepsLocks()) {
+        if ((command.locks() || locked) && !Consistency.service(cluster).keepsLocks()) {
             String name = locked ? UNDER_LOCK : command.function();
-            problems.add(
-                    step.placeOf(name),
+            step.refuse(
+                    name,
                     "'" + name + "' is about a lock, and the protocol '"
                             + cluster.protocol().name() + "' has none; expected protocol: lock");
         }
@@ -239,9 +221,9 @@ public final class ScriptReader {
      * Reports a transaction if the protocol has none, and any other command if it has only
      * transactions.
      */
-    private void refuseTransactions(Fields step, Command command) {
+    private void refuseTransactions(Fields step, Command command, Cluster cluster) {
         boolean wanted = command instanceof Command.Transaction;
-        if (cluster != null && cluster.transactions() != wanted) {
+        if (cluster.transactions() != wanted) {
             String name = cluster.protocol().name();
             problems.add(
                     step.place(),
@@ -261,8 +243,8 @@ public final class ScriptReader {
                 .filter(plan -> plan.settings().id().name().equals(client))
                 .anyMatch(ClientPlan::hasSession);
         if (reacts) {
-            problems.add(
-                    step.placeOf("client"),
+            step.refuse(
+                    "client",
                     client + " has a session, and does only what its workload says;"
                             + " expected another client");
         }
@@ -308,8 +290,7 @@ public final class ScriptReader {
     }
 
     private @Nullable Command command(Fields fields) {
-        List<String> given =
-                COMMANDS.stream().filter(name -> fields.find(name) != null).toList();
+        List<String> given = COMMANDS.stream().filter(name -> fields.has(name)).toList();
         if (given.size() != 1) {
             String text = "a step has one command, not " + given.size() + "; expected "
                     + Nearest.oneOf(COMMANDS);
@@ -321,12 +302,9 @@ public final class ScriptReader {
             return null;
         }
         String function = given.getFirst();
-        Tree argument = fields.find(function);
-        if (argument == null) {
-            return null;
-        }
+        Tree argument = Objects.requireNonNull(fields.find(function));
         if (BARE.contains(function)) {
-            String key = Fields.scalar(argument, Names::key, problems);
+            String key = Fields.scalar(argument, NameFormats::key, problems);
             return key == null ? null : bare(function, key);
         }
         return switch (function) {
@@ -361,17 +339,13 @@ public final class ScriptReader {
             return null;
         }
         Tree.Entry entry = map.entries().get(0);
-        String key = Fields.key(entry, Names::key, problems);
+        String key = Fields.key(entry, NameFormats::key, problems);
         if (function.equals("add")) {
             Long delta = Fields.scalar(entry.value(), Quantities::whole, problems);
-            return key == null || delta == null
-                    ? null
-                    : new Command.Add(
-                            key,
-                            delta,
-                            cluster == null
-                                    || (cluster.protocol().answersSums()
-                                            && Consistency.service(cluster).sums()));
+            boolean sums = cluster == null
+                    || (cluster.protocol().answersSums()
+                            && Consistency.service(cluster).sums());
+            return key == null || delta == null ? null : new Command.Add(key, delta, sums);
         }
         List<Value> values = values(entry.value(), function.equals("cas") ? 2 : 1, example);
         if (key == null || values == null) {
@@ -390,18 +364,14 @@ public final class ScriptReader {
     }
 
     private @Nullable List<Value> values(Tree tree, int count, String example) {
-        if (tree instanceof Tree.Items != count > 1 || Fields.items(tree).size() != count) {
+        if (tree instanceof Tree.Items != count > 1 || Tree.itemsOf(tree).size() != count) {
             problems.wrongKind(tree, "this", "for example " + example);
             return null;
         }
-        List<Value> values = new ArrayList<>();
-        for (Tree item : Fields.items(tree)) {
+        List<Value> values = Fields.readEach(Tree.itemsOf(tree), item -> {
             boolean quoted = item instanceof Tree.Scalar scalar && scalar.quotedNumber();
-            Value value = Fields.scalar(item, text -> value(text, quoted), problems);
-            if (value != null) {
-                values.add(value);
-            }
-        }
+            return Fields.scalar(item, text -> value(text, quoted), problems);
+        });
         return values.size() == count ? values : null;
     }
 
@@ -415,8 +385,10 @@ public final class ScriptReader {
             }
         }
         if (written.length() > LONGEST_TEXT || !written.codePoints().allMatch(Unicode::printable)) {
-            throw new Malformed(Text.quoted(written) + " is no value; expected a whole number, or a"
-                    + " text on one line with at most " + LONGEST_TEXT + " characters");
+            throw new Malformed(
+                    written,
+                    "is no value; expected a whole number, or a" + " text on one line with at most "
+                            + LONGEST_TEXT + " characters");
         }
         return new Value.Text(written);
     }

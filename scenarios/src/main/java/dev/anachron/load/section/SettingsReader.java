@@ -2,9 +2,9 @@ package dev.anachron.load.section;
 
 import dev.anachron.base.Latency;
 import dev.anachron.load.yaml.Fields;
+import dev.anachron.load.yaml.Format;
 import dev.anachron.load.yaml.Key;
 import dev.anachron.load.yaml.Malformed;
-import dev.anachron.load.yaml.Names;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Syntax;
@@ -54,18 +54,16 @@ public final class SettingsReader {
 
     /** The settings as keys of the schema. */
     public static List<Key> keys(List<Setting> settings) {
-        return settings.stream()
-                .map(setting -> new Key(
-                        setting.name(),
-                        syntax(setting),
-                        setting.meaning()
-                                + (setting.fallback().isEmpty()
-                                        ? ""
-                                        : " Default: " + setting.fallback() + "."),
-                        setting.fallback().contains(",")
-                                ? "[" + setting.fallback() + "]"
-                                : setting.fallback()))
-                .toList();
+        return settings.stream().map(SettingsReader::key).toList();
+    }
+
+    private static Key key(Setting setting) {
+        String usual = setting.fallback();
+        return new Key(
+                setting.name(),
+                syntax(setting),
+                setting.meaning() + (usual.isEmpty() ? "" : " Default: " + usual + "."),
+                usual.contains(",") ? "[" + usual + "]" : usual);
     }
 
     private static Syntax syntax(Setting setting) {
@@ -74,7 +72,7 @@ public final class SettingsReader {
             case NAMES -> Syntax.oneOrMore(Syntax.oneOf(setting.choices()));
             case FLAG -> Syntax.flag();
             case LATENCY -> Defined.LATENCY;
-            case DURATIONS -> Syntax.oneOrMore(Syntax.single());
+            case DURATIONS -> Syntax.words();
             default -> Syntax.single();
         };
     }
@@ -96,34 +94,33 @@ public final class SettingsReader {
         if (tree == null) {
             return fallback;
         }
-        if (setting.kind() == Setting.Kind.NAMES) {
-            return names(tree, setting, fields.problems());
-        }
-        if (setting.kind() == Setting.Kind.DURATIONS) {
-            return Fields.scalars(tree, Quantities::duration, fields.problems()).stream()
-                    .distinct()
-                    .toList();
-        }
-        if (setting.kind() == Setting.Kind.LATENCY) {
-            Latency stopgap = fallback instanceof Latency latency ? latency : Latency.constant(1);
-            return new LatencyReader(fields.problems()).read(tree, stopgap);
-        }
+        Problems problems = fields.problems();
         if (setting.kind() == Setting.Kind.SHARE) {
-            Quantities.noticeBareOne(tree.place(), Tree.textOf(tree), fields.problems());
+            Quantities.noticeBareOne(tree.place(), Tree.textOf(tree), problems);
         }
-        Object value =
-                Fields.scalar(tree, text -> parse(text, setting, fallback), fields.problems());
+        Object value = switch (setting.kind()) {
+            case NAMES -> names(tree, setting, problems);
+            case DURATIONS ->
+                Fields.scalars(tree, Quantities::duration, problems).stream()
+                        .distinct()
+                        .toList();
+            case LATENCY ->
+                LatencyReader.read(
+                        tree,
+                        fallback instanceof Latency usual ? usual : Latency.constant(1),
+                        problems);
+            default -> Fields.scalar(tree, text -> parse(text, setting, fallback), problems);
+        };
         return value == null ? fallback : value;
     }
 
     private static List<String> names(Tree tree, Setting setting, Problems problems) {
-        List<String> names = new ArrayList<>();
-        for (Fields.Word word : Fields.words(tree, problems)) {
-            if (problems.checkName(word.place(), "value", word.text(), setting.choices())) {
-                names.add(word.text());
-            }
-        }
-        return names.stream().distinct().toList();
+        return Fields.words(tree, problems).stream()
+                .filter(word ->
+                        problems.checkName(word.place(), "value", word.text(), setting.choices()))
+                .map(Fields.Word::text)
+                .distinct()
+                .toList();
     }
 
     private @Nullable Object fallback(Setting setting) {
@@ -153,7 +150,7 @@ public final class SettingsReader {
     }
 
     /**
-     * Reads a value. It may be 0 or negative only if the default is, since no timer fires every 0
+     * Reads a value, which may be 0 or negative only if the default is, since no timer fires every 0
      * ms, and no probability is negative.
      */
     private Object parse(String text, Setting setting, @Nullable Object fallback) throws Malformed {
@@ -168,7 +165,7 @@ public final class SettingsReader {
         }
         long least = least(value);
         if (least < 0 || (least == 0 && least(fallback) != 0)) {
-            throw new Malformed(Text.quoted(text) + " is too small; expected more than zero");
+            throw new Malformed(text, "is too small; expected more than zero");
         }
         return value;
     }
@@ -188,8 +185,8 @@ public final class SettingsReader {
             case BANDWIDTH -> Quantities.bandwidth(text);
             case LATENCY -> Latency.constant(Quantities.duration(text));
             case DURATION_RANGE -> Quantities.range(text);
-            case CHOICE -> Names.oneOf(setting.choices()).read(text);
-            case FLAG -> flag(text);
+            case CHOICE -> Format.oneOf(setting.choices()).read(text);
+            case FLAG -> Format.flag(text);
             case NUMBER -> atMost(text, NUMBER_AT_MOST, "");
             case NODES ->
                 atMost(
@@ -221,10 +218,5 @@ public final class SettingsReader {
                 Long.MIN_VALUE,
                 most,
                 () -> Text.quoted(text) + " is too large; expected at most " + most + why);
-    }
-
-    /** Reads one of the two words of YAML 1.2, true and false. */
-    public static boolean flag(String text) throws Malformed {
-        return Names.oneOf(List.of("true", "false")).read(text).equals("true");
     }
 }

@@ -5,7 +5,6 @@ import dev.anachron.base.Counts;
 import dev.anachron.base.Enumerations;
 import dev.anachron.base.SimTime;
 import dev.anachron.client.ClientSettings;
-import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
@@ -21,6 +20,7 @@ import dev.anachron.spi.ConsistencyLevel;
 import dev.anachron.spi.Deployment;
 import dev.anachron.spi.Setting;
 import dev.anachron.spi.Spelling;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -31,7 +31,6 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Lists the values that describe a set-up to a reader, without those that have no effect. */
 public final class SetupValues {
@@ -97,33 +96,31 @@ public final class SetupValues {
 
     /** @param resolved the written tree with a system's profile in place of its name */
     public static List<SetupValue> of(Mapping written, Mapping resolved, Setup setup) {
-        Mapping cluster = part(written, "cluster");
+        Mapping cluster = written.section("cluster");
         SetupValues all = new SetupValues(setup, cluster.value("system") != null);
         UnusedSettings.find(written.without("faults"), setup, all.effects);
-        Mapping whole = part(resolved, "cluster");
-        all.names(Tree.textOf(cluster.value("system")));
-        List<Entry> versions = part(cluster, "versions").entries().stream()
+        Mapping whole = resolved.section("cluster");
+        all.names(cluster.text("system"));
+        List<Entry> versions = cluster.section("versions").entries().stream()
                 .filter(all.effects::mayHaveEffect)
                 .toList();
-        all.settings(part(cluster, "settings"), part(whole, "settings"), versions);
+        all.settings(cluster.section("settings"), whole.section("settings"), versions);
         versions.forEach(all::version);
-        part(cluster, "disk").entries().forEach(entry -> all.add(Rank.STATED, "", "disk ", entry));
-        part(whole, "disk").entries().forEach(entry -> all.add(Rank.DEFAULT, "", "disk ", entry));
+        cluster.section("disk")
+                .entries()
+                .forEach(entry -> all.add(Rank.STATED, "", "disk ", entry));
+        whole.section("disk").entries().forEach(entry -> all.add(Rank.DEFAULT, "", "disk ", entry));
         all.add(Rank.DEFAULT, "", "disk sync", "always");
-        for (Entry field : part(cluster, "clocks").entries()) {
+        for (Entry field : cluster.section("clocks").entries()) {
             String node = field.key().equals("all") ? "all nodes" : field.key();
-            all.add(Rank.STATED, node, "clock", all.text(field.value(), false));
+            all.add(Rank.STATED, node, "clock", all.text(field.value()));
         }
         all.others("", cluster);
-        all.others("", part(written, "network"));
-        List<Mapping> clients = UnusedSettings.maps(written.value("clients"));
+        all.others("", written.section("network"));
+        List<Mapping> clients = written.maps("clients");
         clients.forEach(all::client);
         all.values.addAll(FaultValues.of(written, setup.faults()));
         return all.values;
-    }
-
-    private static Mapping part(Mapping of, String key) {
-        return Tree.mappingOf(of.value(key), of.place());
     }
 
     private void names(String system) {
@@ -221,15 +218,12 @@ public final class SetupValues {
         List<Setting> acting =
                 declared.stream().filter(UnusedSettings.acting(setup)).toList();
         String main = protocol.equals("raft") ? "reads" : "replication";
-        acting.stream()
-                .filter(setting ->
-                        setting.name().equals(main) && setting.kind() == Setting.Kind.CHOICE)
-                .filter(setting -> written.value(main) != null || !readsOtherwise())
-                .forEach(setting -> add(
-                        Rank.MAIN,
-                        "",
-                        main,
-                        atStart(own -> Stream.of(own.settings().choice(main)))));
+        boolean chooses = acting.stream()
+                .anyMatch(setting ->
+                        setting.name().equals(main) && setting.kind() == Setting.Kind.CHOICE);
+        if (chooses && (written.value(main) != null || !readsOtherwise())) {
+            add(Rank.MAIN, "", main, atStart(own -> Stream.of(own.settings().choice(main))));
+        }
         List<String> idle = declared.stream()
                 .filter(setting -> !acting.contains(setting))
                 .map(Setting::name)
@@ -243,7 +237,7 @@ public final class SetupValues {
         }
         resolved.entries().stream()
                 .filter(entry -> !idle.contains(entry.key()) && effects.mayHaveEffect(entry))
-                .forEach(entry -> addDefault(entry.key(), text(entry.value(), false)));
+                .forEach(entry -> addDefault(entry.key(), text(entry.value())));
         for (Setting setting : acting) {
             addDefault(
                     setting.name(),
@@ -261,16 +255,15 @@ public final class SetupValues {
     /** A setting that a version replaces is not true of the whole cluster. */
     private void addWritten(Entry setting, List<Entry> versions) {
         List<String> replacing = versions.stream()
-                .filter(entry -> part(Tree.mappingOf(entry.value(), entry.place()), "settings")
-                                .value(setting.key())
-                        != null)
+                .filter(version ->
+                        version.mapping().section("settings").value(setting.key()) != null)
                 .map(Entry::key)
                 .toList();
         String where = replacing.isEmpty() ? "" : " outside version " + Enumerations.all(replacing);
         if (effects.mayHaveEffect(setting)) {
             boolean silent = isInQuorums(setting) || (where.isEmpty() && isUsualTiming(setting));
-            String text = ZeroCodes.effective(
-                    setup.cluster(), setting.key(), text(setting.value(), false));
+            String text =
+                    ZeroCodes.effective(setup.cluster(), setting.key(), text(setting.value()));
             add(silent ? Rank.DEFAULT : Rank.STATED, "", setting.key(), text + where);
         }
     }
@@ -281,7 +274,7 @@ public final class SetupValues {
                 && topic("", setting.key()) == Topic.TIMING
                 && setup.cluster().protocol().settings().stream()
                         .anyMatch(candidate -> candidate.name().equals(setting.key())
-                                && candidate.fallback().equals(Tree.textOf(setting.value())))
+                                && candidate.fallback().equals(setting.text()))
                 && new DefaultTimeouts(setup.cluster(), setup.network().topology())
                                 .amongNodesNanos()
                         <= ONE_ROOM_NANOS;
@@ -291,23 +284,23 @@ public final class SetupValues {
     private boolean skipsJointConsensus(Entry setting) {
         return protocol.equals("raft")
                 && setting.key().equals("membership-change")
-                && Tree.textOf(setting.value()).equals("joint")
+                && setting.text().equals("joint")
                 && setup.cluster().settings().names("bugs").contains("skip-joint-consensus");
     }
 
     /** Each key is a value of its own, so that variants differ only in the one that they change. */
     private void version(Entry version) {
-        Mapping keys = Tree.mappingOf(version.value(), version.place());
+        Mapping keys = version.mapping();
         Setup.Version read = setup.cluster().versions().get(version.key());
         Setup.Cluster own = read == null ? setup.cluster() : setup.cluster().as(read);
-        Stream.of(keys.without("settings"), part(keys, "settings"))
+        Stream.of(keys.without("settings"), keys.section("settings"))
                 .flatMap(some -> some.entries().stream())
                 .filter(effects::mayHaveEffect)
                 .forEach(entry -> add(
                         Rank.STATED,
                         "",
                         entry.key() + " in version " + version.key(),
-                        ZeroCodes.effective(own, entry.key(), text(entry.value(), false))));
+                        ZeroCodes.effective(own, entry.key(), text(entry.value()))));
     }
 
     /**
@@ -315,7 +308,7 @@ public final class SetupValues {
      * binds the read before an addition, or a blocking read repair.
      */
     private boolean isInQuorums(Entry setting) {
-        String written = Tree.textOf(setting.value());
+        String written = setting.text();
         return hasQuorums()
                 && switch (setting.key()) {
                     case "replicas" -> replicas().equals(written);
@@ -345,7 +338,7 @@ public final class SetupValues {
     }
 
     private void client(Mapping written) {
-        String name = Tree.textOf(written.value("name"));
+        String name = written.text("name");
         ClientPlan plan = UnusedSettings.plan(written, setup);
         if (plan == null) {
             return;
@@ -367,7 +360,7 @@ public final class SetupValues {
         if (level != null
                 && (plan.workload() != null
                         || steps.stream().anyMatch(step -> step.level() == null))) {
-            add(readsByLevel ? ofLevel : Rank.STATED, name, "consistency", text(level, false));
+            add(readsByLevel ? ofLevel : Rank.STATED, name, "consistency", text(level));
         } else if (readsByLevel && !hasQuorums()) {
             // R says how a quorum store reads. With R=1, the name of the level 'strong' would
             // mislead.
@@ -395,7 +388,7 @@ public final class SetupValues {
 
     private void add(Rank rank, String party, String prefix, Entry entry) {
         if (effects.mayHaveEffect(entry)) {
-            add(rank, party, prefix + entry.key(), text(entry.value(), false));
+            add(rank, party, prefix + entry.key(), text(entry.value()));
         }
     }
 
@@ -420,19 +413,24 @@ public final class SetupValues {
         return timing ? Topic.TIMING : Topic.OTHER;
     }
 
-    private String text(@Nullable Tree tree, boolean inner) {
+    private String text(Tree tree) {
+        return text(tree, false);
+    }
+
+    /** @param inner whether the tree is a part of a larger value, so that several parts need brackets */
+    private String text(Tree tree, boolean inner) {
         if (tree instanceof Tree.Scalar) {
             return Tree.textOf(tree).replace("..", "–");
         }
-        List<String> parts = Stream.concat(
-                        Tree.entriesOf(tree).stream()
-                                .map(entry ->
-                                        (entry.key() + " " + text(entry.value(), true)).strip()),
-                        Fields.items(tree instanceof Tree.Items ? tree : null).stream()
-                                .filter(item -> effects.mayHaveEffect(
-                                        new Entry(item.place(), Tree.textOf(item), item)))
-                                .map(item -> text(item, true)))
-                .toList();
+        List<String> parts = tree instanceof Tree.Items list
+                ? list.items().stream()
+                        .filter(item -> effects.mayHaveEffect(
+                                new Entry(item.place(), Tree.textOf(item), item)))
+                        .map(item -> text(item, true))
+                        .toList()
+                : Tree.entriesOf(tree).stream()
+                        .map(entry -> (entry.key() + " " + text(entry.value(), true)).strip())
+                        .toList();
         if (tree instanceof Tree.Items list && (inner ? parts : list.items()).isEmpty()) {
             return "none";
         }

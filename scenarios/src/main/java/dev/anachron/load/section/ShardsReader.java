@@ -5,7 +5,7 @@ import dev.anachron.base.Shards;
 import dev.anachron.base.Shards.Shard;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Malformed;
-import dev.anachron.load.yaml.Names;
+import dev.anachron.load.yaml.NameFormats;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Tree;
@@ -18,20 +18,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Reads {@code shards:} of a cluster: their number, or the nodes of each. */
-final class ShardsReader {
+record ShardsReader(Problems problems, List<String> nodes) {
     private static final String EXAMPLE = "2, or { a: [n1, n2, n3], b: [n4, n5, n6] }";
-
-    private final Problems problems;
-    private final List<String> nodes;
-
-    ShardsReader(Problems problems, List<String> nodes) {
-        this.problems = problems;
-        this.nodes = nodes;
-    }
 
     /** The shards; a single one with all nodes if the section cannot be read. */
     Shards read(Tree tree) {
-        int before = problems.all().size();
+        int before = problems.count();
         List<Shard> shards = List.of();
         if (tree instanceof Mapping mapping) {
             shards = named(mapping);
@@ -40,7 +32,7 @@ final class ShardsReader {
         } else {
             problems.wrongKind(tree, "'shards'", EXAMPLE);
         }
-        return shards.isEmpty() || problems.all().size() > before
+        return shards.isEmpty() || problems.count() > before
                 ? Shards.undivided(Parties.ids(nodes))
                 : Shards.of(shards);
     }
@@ -63,9 +55,9 @@ final class ShardsReader {
         List<Shard> shards = new ArrayList<>();
         Set<String> placed = new TreeSet<>();
         for (Entry entry : mapping.entries()) {
-            Fields.key(entry, Names::party, problems);
+            Fields.key(entry, NameFormats::party, problems);
             List<NodeId> members = Parties.ids(members(entry, placed));
-            if (Fields.items(entry.value()).isEmpty()) {
+            if (Tree.itemsOf(entry.value()).isEmpty()) {
                 problems.add(
                         entry.place(),
                         "the shard '" + entry.key() + "' has no node; expected at least one");

@@ -4,7 +4,7 @@ import dev.anachron.base.Command;
 import dev.anachron.base.Statement;
 import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Malformed;
-import dev.anachron.load.yaml.Names;
+import dev.anachron.load.yaml.NameFormats;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Text;
@@ -129,8 +129,9 @@ final class StatementReader {
         return switch (words[0]) {
             case "read" ->
                 rest.endsWith("*")
-                        ? new Statement.ReadAll(Names.key(rest.substring(0, rest.length() - 1)))
-                        : new Statement.Read(Names.key(rest));
+                        ? new Statement.ReadAll(
+                                NameFormats.key(rest.substring(0, rest.length() - 1)))
+                        : new Statement.Read(NameFormats.key(rest));
             case "write" -> write(assignment(text, rest, "write b=5"));
             case "add" -> {
                 Assignment add = assignment(text, rest, "add b=5");
@@ -143,8 +144,7 @@ final class StatementReader {
             case "wait" -> new Statement.Wait(Quantities.positiveDuration(rest));
             case "only" -> condition(text);
             default ->
-                throw new Malformed(Text.quoted(text) + " is no statement"
-                        + Nearest.expectation(words[0], WORDS));
+                throw new Malformed(text, "is no statement" + Nearest.expectation(words[0], WORDS));
         };
     }
 
@@ -162,10 +162,9 @@ final class StatementReader {
             throw new Malformed(operator);
         }
         if (key.isEmpty() || value.isEmpty()) {
-            throw new Malformed(
-                    Text.quoted(text) + " has no value; expected for example " + example);
+            throw new Malformed(text, "has no value; expected for example " + example);
         }
-        return new Assignment(Names.key(key), value);
+        return new Assignment(NameFormats.key(key), value);
     }
 
     /** The message for a statement with an operator of another language; empty if it has none. */
@@ -206,13 +205,16 @@ final class StatementReader {
         }
         if (OTHER_SUM.matcher(write.value).matches()) {
             throw new Malformed(
-                    Text.quoted(write.value) + " is computed from another object; expected "
-                            + write.key + "=" + write.key + "-5, or a number");
+                    write.value,
+                    "is computed from another object; expected " + write.key + "=" + write.key
+                            + "-5, or a number");
         }
         if (!Quantities.looksNumeric(write.value)
                 && COMPUTED.matcher(write.value).matches()) {
-            throw new Malformed(Text.quoted(write.value) + " is not a whole number; expected a"
-                    + " number, or a sum such as " + write.key + "=" + write.key + "-5");
+            throw new Malformed(
+                    write.value,
+                    "is not a whole number; expected a" + " number, or a sum such as " + write.key
+                            + "=" + write.key + "-5");
         }
         return new Statement.Write(write.key, number(write.value));
     }
@@ -228,8 +230,7 @@ final class StatementReader {
     private static Statement condition(String text) throws Malformed {
         Matcher matcher = CONDITION.matcher(text.strip());
         if (!matcher.matches()) {
-            throw new Malformed(
-                    Text.quoted(text) + " is no condition; expected for example only if sum >= 2");
+            throw new Malformed(text, "is no condition; expected for example only if sum >= 2");
         }
         return new Statement.OnlyIf(matcher.group(1).equals(">="), number(matcher.group(2)));
     }

@@ -12,25 +12,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the targets of faults: names of parties, regions, and words for roles. */
-final class TargetsReader {
+/**
+ * Reads the targets of faults: names of parties, regions, and words for roles.
+ *
+ * @param triggered whether the fault has a trigger, so that {@code it} means a node
+ */
+record TargetsReader(Problems problems, Parties parties, boolean triggered) {
     private static final String REGION = "region:";
     static final String ALL = "all";
 
     private static final List<String> OF_NODES =
             Targets.ROLES.stream().filter(role -> !role.equals(Targets.CLIENTS)).toList();
-
-    private final Problems problems;
-    private final Parties parties;
-
-    /** Whether the fault has a trigger, so that {@code it} means a node. */
-    private final boolean triggered;
-
-    TargetsReader(Problems problems, Parties parties, boolean triggered) {
-        this.problems = problems;
-        this.parties = parties;
-        this.triggered = triggered;
-    }
 
     /** Targets of a fault on nodes. */
     List<String> nodes(@Nullable Tree tree) {

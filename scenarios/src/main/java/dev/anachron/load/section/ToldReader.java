@@ -12,7 +12,6 @@ import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Syntax;
 import dev.anachron.load.yaml.Text;
 import dev.anachron.load.yaml.Tree;
-import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Items;
 import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.scenario.AimedSlide;
@@ -29,6 +28,7 @@ import dev.anachron.text.SourcePosition;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -94,20 +94,17 @@ public final class ToldReader {
     }
 
     public Told read() {
-        List<Sentence> answer = items(ANSWER).stream()
-                .flatMap(item -> Stream.ofNullable(sentence(item)))
-                .filter(this::ran)
-                .toList();
-        List<Question> questions = items(QUESTIONS).stream()
-                .flatMap(item -> Stream.ofNullable(question(item)))
-                .filter(this::ran)
-                .toList();
+        List<Sentence> answer = readSelected(ANSWER, this::sentence, this::ran);
+        List<Question> questions = readSelected(QUESTIONS, this::question, this::ran);
         Limit.SLIDES.check(items(SLIDES).size(), top.placeOf(SLIDES), problems);
-        List<AimedSlide> slides = items(SLIDES).stream()
-                .flatMap(item -> Stream.ofNullable(slide(item)))
-                .filter(this::ran)
-                .toList();
+        List<AimedSlide> slides = readSelected(SLIDES, this::slide, this::ran);
         return new Told(answer, about(), questions, List.of(), List.of(), slides);
+    }
+
+    /** The items under a key that can be read, and whose variants ran. */
+    private <T> List<T> readSelected(
+            String key, Function<Tree, @Nullable T> reader, Predicate<T> ran) {
+        return Fields.readEach(items(key), reader).stream().filter(ran).toList();
     }
 
     /**
@@ -123,7 +120,7 @@ public final class ToldReader {
             }
             if (ran(slide)) {
                 List<Variant> shown = running.stream()
-                        .filter(variant -> slide.variants().contains(own(variant.name())))
+                        .filter(variant -> slide.variants().contains(storedName(variant.name())))
                         .toList();
                 SlidesReader.checkNames((Mapping) item, shown, problems);
             } else if (ofUser) {
@@ -150,7 +147,7 @@ public final class ToldReader {
         for (Tree item : items(QUESTIONS)) {
             Question question = question(item);
             if (question != null
-                    && question.variant().equals(own(variant))
+                    && question.variant().equals(storedName(variant))
                     && question.atNanos() > durationNanos
                     && item instanceof Mapping keys
                     && keys.value("at") instanceof Tree.Scalar at) {
@@ -175,14 +172,15 @@ public final class ToldReader {
     }
 
     private Mapping within(Mapping root, String key, Predicate<Tree> wanted) {
-        Entry entry = root.find(key);
+        Tree written = root.value(key);
         List<Tree> all = items(key);
         List<Tree> kept = all.stream().filter(wanted).toList();
-        if (entry == null || kept.size() == all.size()) {
+        if (written == null || kept.size() == all.size()) {
             return root;
         }
-        Items items = new Items(entry.value().place(), kept);
-        return kept.isEmpty() ? root.without(key) : root.with(new Entry(entry.place(), key, items));
+        return kept.isEmpty()
+                ? root.without(key)
+                : root.with(key, new Items(written.place(), kept));
     }
 
     private boolean ran(@Nullable Sentence sentence) {
@@ -201,13 +199,13 @@ public final class ToldReader {
     }
 
     private List<Tree> items(String key) {
-        return Fields.items(top.find(key));
+        return Tree.itemsOf(top.find(key));
     }
 
     private String about() {
         List<String> names = subjects();
         Tree tree = top.find(ABOUT);
-        String about = top.read(ABOUT, String::strip, "");
+        String about = top.text(ABOUT);
         if (tree != null
                 && !about.isEmpty()
                 && !names.contains(about)
@@ -236,8 +234,10 @@ public final class ToldReader {
             words(text.substring(end, blank.start()), parts);
             Matcher content = CONTENT.matcher(blank.group(1));
             if (!content.matches()) {
-                throw new Malformed(Text.quoted(blank.group()) + " names nothing; expected for"
-                        + " example {stale-reads} or {stale-reads stale reads}");
+                throw new Malformed(
+                        blank.group(),
+                        "names nothing; expected for"
+                                + " example {stale-reads} or {stale-reads stale reads}");
             }
             parts.add(part(place, content));
             end = blank.end();
@@ -268,7 +268,7 @@ public final class ToldReader {
             return blank(place, name, content.group(2) == null ? null : variant, noun);
         }
         if (content.group(2) == null && content.group(3) == null && variants.contains(name)) {
-            return new Named(own(name));
+            return new Named(storedName(name));
         }
         List<String> possible =
                 Stream.concat(values.stream(), variants.stream()).toList();
@@ -281,7 +281,7 @@ public final class ToldReader {
             throws Malformed {
         Matcher after = VARIANT_LAST.matcher(noun);
         if (variant == null && after.matches() && variants.contains(after.group(2))) {
-            return withNoun(name, own(after.group(2)), after.group(1).strip());
+            return withNoun(name, storedName(after.group(2)), after.group(1).strip());
         }
         String last = noun.substring(noun.lastIndexOf(' ') + 1);
         String meant = after.matches() ? Nearest.of(last, variants) : last;
@@ -303,27 +303,27 @@ public final class ToldReader {
         }
         String[] forms = noun.split("\\|", -1);
         if (forms.length != 2 || forms[0].isBlank() || forms[1].isBlank()) {
-            throw new Malformed(Text.quoted(noun)
-                    + " is not a singular and a plural; expected for example child|children");
+            throw new Malformed(
+                    noun, "is not a singular and a plural; expected for example child|children");
         }
         return new Blank(name, variant, forms[0].strip(), forms[1].strip());
     }
 
     private String variant(SourcePosition place, String name) {
         problems.checkName(place, "variant", name, variants);
-        return own(name);
+        return storedName(name);
     }
 
     /**
      * The name of a variant. The scenario as written has an empty one here, so that it keeps its
      * place under another name.
      */
-    private String own(String variant) {
+    private String storedName(String variant) {
         return variant.equals(variants.getFirst()) ? "" : variant;
     }
 
     private @Nullable Question question(Tree item) {
-        int before = problems.all().size();
+        int before = problems.count();
         Fields fields = Fields.ofMap(
                 item,
                 "a question",
@@ -334,36 +334,33 @@ public final class ToldReader {
         if (fields == null) {
             return null;
         }
-        String ask = fields.require("ask", "Does the storage take it?", String::strip, "");
-        String right = fields.require("answer", YES, String::strip, "");
-        String reason = fields.require("reason", "Nothing checks it.", String::strip, "");
+        String ask = fields.requireText("ask", "Does the storage take it?");
+        String right = fields.requireText("answer", YES);
+        String reason = fields.requireText("reason", "Nothing checks it.");
         Tree variant = fields.find("variant");
-        String name = fields.read("variant", String::strip, "");
+        String name = fields.text("variant");
         Question question = new Question(
                 variant == null ? "" : variant(variant.place(), name),
-                fields.find("at") == null
-                        ? Question.DECISIVE
-                        : fields.read("at", Quantities::moment, 0L),
+                fields.has("at") ? fields.read("at", Quantities::moment, 0L) : Question.DECISIVE,
                 ask,
                 choices(fields, right),
                 right,
                 reason,
                 fields.read("decided-at", Quantities::moment, Question.DECISIVE));
         if (question.decidedNanos() >= 0 && question.decidedNanos() <= question.atNanos()) {
-            problems.add(
-                    fields.placeOf("decided-at"),
+            fields.refuse(
+                    "decided-at",
                     "the answer would come before the question; expected a moment after 'at'");
         }
-        return problems.all().size() == before ? question : null;
+        return problems.count() == before ? question : null;
     }
 
     private List<String> choices(Fields fields, String right) {
-        Tree tree = fields.find("choices");
         List<String> choices =
-                tree == null ? List.of(YES, NO) : Fields.scalars(tree, text -> text, problems);
+                fields.has("choices") ? fields.list("choices", text -> text) : List.of(YES, NO);
         if (!right.isEmpty() && !choices.contains(right)) {
-            problems.add(
-                    fields.placeOf("answer"),
+            fields.refuse(
+                    "answer",
                     Text.quoted(right) + " is not among the choices; expected one of "
                             + String.join(", ", choices));
         }

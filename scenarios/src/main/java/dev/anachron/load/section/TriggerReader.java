@@ -105,12 +105,8 @@ record TriggerReader(Problems problems, MessageTypes messageTypes) {
                             + " is a time, and this waits for an event; expected 'at' for a moment, or 'for' for a length");
             return null;
         }
-        problems.unknown(
-                tree.place(),
-                EVENT,
-                word,
-                EVENTS,
-                "; for a message expected for example { sent: VoteReply }");
+        String hint = "; for a message expected for example { sent: VoteReply }";
+        problems.unknown(tree.place(), EVENT, word, EVENTS, hint);
         return null;
     }
 }

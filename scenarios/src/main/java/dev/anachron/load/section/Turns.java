@@ -20,29 +20,21 @@ record Turns(Setup setup, PlannedFault planned, SourcePosition place, Problems p
 
     void check() {
         if (planned.fault() instanceof RollingRestart rolling) {
-            check(
-                    "the rolling restart",
-                    nodes(rolling.targets()),
-                    0,
-                    rolling.everyNanos(),
-                    rolling.downNanos());
+            List<String> nodes = nodes(rolling.targets());
+            fits("the rolling restart", nodes, 0, rolling.everyNanos(), rolling.downNanos());
         } else if (planned.fault() instanceof Upgrade upgrade) {
             List<String> nodes = nodes(upgrade.targets());
             nodes = nodes.subList(0, upgrade.turns(nodes.size()));
-            if (check("the upgrade", nodes, 0, upgrade.everyNanos(), upgrade.downNanos())
+            long everyNanos = upgrade.everyNanos();
+            if (fits("the upgrade", nodes, 0, everyNanos, upgrade.downNanos())
                     && upgrade.backNanos() > 0) {
-                check(
-                        "the way back",
-                        nodes,
-                        upgrade.backNanos(),
-                        upgrade.everyNanos(),
-                        upgrade.downNanos());
+                fits("the way back", nodes, upgrade.backNanos(), everyNanos, upgrade.downNanos());
             }
         }
     }
 
-    /** Returns whether all nodes are up again in time. */
-    private boolean check(
+    /** Returns whether all nodes are up again in time, and gives a notice if not. */
+    private boolean fits(
             String what, List<String> nodes, long fromNanos, long everyNanos, long downNanos) {
         long runNanos = setup.durationNanos() - planned.atNanos();
         long faultNanos = Math.min(planned.forNanos(), planned.everyNanos());

@@ -31,7 +31,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the keys that cannot have an effect in a set-up. It looks only at those that the author wrote, not at those of a
+ * Finds the keys that cannot have an effect in a set-up. Only those count that the author wrote, not those of a
  * system's profile or of a nemesis.
  */
 public final class UnusedSettings {
@@ -92,18 +92,11 @@ public final class UnusedSettings {
         if (written.value("cluster") instanceof Mapping cluster) {
             unused.cluster(cluster);
         }
-        maps(written.value("clients")).forEach(unused::client);
-        List<Mapping> faults = maps(written.value("faults"));
+        written.maps("clients").forEach(unused::client);
+        List<Mapping> faults = written.maps("faults");
         for (int i = 0; i < faults.size(); i++) {
             unused.fault(faults.get(i), setup.faults().get(i));
         }
-    }
-
-    public static List<Mapping> maps(@Nullable Tree list) {
-        return Fields.items(list).stream()
-                .filter(Mapping.class::isInstance)
-                .map(Mapping.class::cast)
-                .toList();
     }
 
     private static List<Entry> entries(@Nullable Tree tree) {
@@ -239,7 +232,7 @@ public final class UnusedSettings {
 
     /** The client that a map describes, or the first of its group. */
     public static @Nullable ClientPlan plan(Mapping written, Setup setup) {
-        String name = Tree.textOf(written.value("name"));
+        String name = written.text("name");
         String first = written.value("count") == null ? name : name + "1";
         return setup.clients().stream()
                 .filter(client -> client.settings().id().name().equals(first))
@@ -248,7 +241,7 @@ public final class UnusedSettings {
     }
 
     private void client(Mapping written) {
-        String name = Tree.textOf(written.value("name"));
+        String name = written.text("name");
         ClientPlan plan = plan(written, setup);
         if (plan == null) {
             return;

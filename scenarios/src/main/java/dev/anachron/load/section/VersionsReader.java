@@ -27,10 +27,7 @@ public final class VersionsReader {
                     Defined.PROTOCOL,
                     "The protocol of this version. Default: the cluster's."),
             new Key("settings", Defined.SETTINGS, "The settings that differ from the cluster's."),
-            new Key(
-                    "nodes",
-                    Syntax.oneOrMore(Syntax.single()),
-                    "The nodes that start with this version."));
+            new Key("nodes", Syntax.words(), "The nodes that start with this version."));
 
     private static final List<String> KEYS = Key.names(DECLARED);
 
@@ -85,11 +82,9 @@ public final class VersionsReader {
                         .incompatibilities(cluster.settings(), version.settings()));
             }
             for (Objection objection : own) {
-                report(
-                        entry.key(),
-                        ClusterReader.placeOfSetting(entry.value(), objection, entry.place()),
-                        objection.expected(),
-                        problems);
+                SourcePosition place =
+                        ClusterReader.placeOfSetting(entry.value(), objection, entry.place());
+                report(entry.key(), place, objection.expected(), problems);
             }
         }
     }
@@ -113,21 +108,16 @@ public final class VersionsReader {
         if (own == null) {
             return null;
         }
-        Fields whole =
-                Fields.of(completed(own.mapping(), reader), "'settings'", reader.names(), problems);
-        return new Version(
-                protocol, reader.read(whole == null ? own : whole), nodes(version.find("nodes")));
+        Fields whole = Fields.checked(completed(own.mapping(), reader), reader.names(), problems);
+        return new Version(protocol, reader.read(whole), nodes(version.find("nodes")));
     }
 
     /** A version's settings with those of the cluster that it leaves out and its protocol has. */
     private Tree.Mapping completed(Tree.Mapping own, SettingsReader reader) {
-        Tree.Mapping all = own;
-        for (Tree.Entry setting : Tree.entriesOf(common)) {
-            if (reader.names().contains(setting.key()) && own.find(setting.key()) == null) {
-                all = all.with(setting);
-            }
-        }
-        return all;
+        List<Tree.Entry> inherited = Tree.entriesOf(common).stream()
+                .filter(setting -> reader.names().contains(setting.key()))
+                .toList();
+        return own.withDefaults(new Tree.Mapping(own.place(), inherited));
     }
 
     /** The nodes that have this version from the start. */

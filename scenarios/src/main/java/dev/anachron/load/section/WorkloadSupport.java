@@ -4,7 +4,6 @@ import dev.anachron.base.NodeId;
 import dev.anachron.client.ClientSettings;
 import dev.anachron.load.systems.ConsistencyKeys;
 import dev.anachron.load.yaml.Fields;
-import dev.anachron.load.yaml.Problems;
 import dev.anachron.scenario.Setup.ClientPlan;
 import dev.anachron.scenario.Setup.Cluster;
 import dev.anachron.spi.ConsistencyLevel;
@@ -16,45 +15,29 @@ import dev.anachron.workload.probe.ProbeWorkload;
 
 import java.util.List;
 
-/** Reports workloads that the protocol does not support. */
-final class WorkloadSupport {
-    private final Problems problems;
-
-    WorkloadSupport(Problems problems) {
-        this.problems = problems;
-    }
-
-    void check(Fields client, WorkloadKind kind, ClientPlan plan, Cluster cluster) {
+/** Reports the workload of a client if the protocol does not support it. */
+record WorkloadSupport(Fields client, WorkloadKind kind) {
+    void check(ClientPlan plan, Cluster cluster) {
         Workload workload = kind.factory().apply(plan.workloadSettings(), 1);
         String andProtocol = ", and the protocol '" + cluster.protocol().name() + "' ";
         if (kind.needsLocks() && !Consistency.service(cluster).keepsLocks()) {
-            refuse(
-                    client,
-                    kind,
-                    " asks for a lock" + andProtocol + "has none; expected protocol: lock");
+            refuse(" asks for a lock" + andProtocol + "has none; expected protocol: lock");
         }
         if (plan.settings().insistence().open() && workload.isSequential()) {
             refuse(
-                    client,
-                    kind,
                     " needs each answer for its next operation; expected no 'arrivals: open', or a group of clients");
         }
         boolean probe = ProbeWorkload.KIND.equals(kind);
         if (probe && !Consistency.service(cluster).leaderless()) {
-            refuse(
-                    client,
-                    kind,
-                    " follows writes to the replicas of a store without a leader" + andProtocol
-                            + "has one; expected protocol: quorum");
+            refuse(" follows writes to the replicas of a store without a leader" + andProtocol
+                    + "has one; expected protocol: quorum");
         } else if (probe) {
-            probes(client, plan.settings().sees(), cluster);
+            checkProbes(plan.settings().sees(), cluster);
         }
         if (!workload.changes().stream().allMatch(cluster.protocol()::serves)) {
-            refuse(client, kind, notServed(cluster));
+            refuse(notServed(cluster));
         } else if (workload.transactions() != cluster.transactions()) {
             refuse(
-                    client,
-                    kind,
                     workload.transactions()
                             ? " asks for transactions" + andProtocol
                                     + "has none; expected protocol: transactions, or for a system its"
@@ -62,17 +45,17 @@ final class WorkloadSupport {
                             : " asks for single operations" + andProtocol
                                     + "takes transactions only; expected for example workload: bank");
         } else if (workload.needsSessions()) {
-            sessions(client, kind, plan.settings(), cluster);
+            checkSessions(plan.settings(), cluster);
         } else {
             String objection = objection(cluster, new Demand.Conditions());
             if (!objection.isEmpty() && workload.conditional()) {
-                refuse(client, kind, " has conditional commands: " + objection);
+                refuse(" has conditional commands: " + objection);
             }
         }
     }
 
-    void refuse(Fields client, WorkloadKind kind, String why) {
-        problems.add(client.placeOf("workload"), "the workload '" + kind.name() + "'" + why);
+    void refuse(String why) {
+        client.refuse("workload", "the workload '" + kind.name() + "'" + why);
     }
 
     /** The end of a message about commands that the protocol does not know. */
@@ -82,30 +65,27 @@ final class WorkloadSupport {
     }
 
     /** Few protocols have sessions, and their clients work at their own pace. */
-    private void sessions(
-            Fields client, WorkloadKind kind, ClientSettings settings, Cluster cluster) {
+    private void checkSessions(ClientSettings settings, Cluster cluster) {
         if (!cluster.protocol().keepsSessions(cluster.settings())) {
-            refuse(
-                    client,
-                    kind,
-                    " needs a session with a coordination service;"
-                            + " expected protocol: zab, with the setting session-timeout");
+            refuse(" needs a session with a coordination service;"
+                    + " expected protocol: zab, with the setting session-timeout");
         } else if (cluster.shards().divided()) {
-            refuse(client, kind, " needs one service; expected no shards");
+            refuse(" needs one service; expected no shards");
         } else if (settings.levels().reads().equals(ConsistencyLevel.STRONG)) {
-            problems.add(
-                    client.placeOf(ConsistencyKeys.KEY),
+            client.refuse(
+                    ConsistencyKeys.KEY,
                     "a client with a session reads from its own server, never by a broadcast;"
                             + " expected the level 'session', or 'leader' for a sync before each read");
         }
         if (!settings.active().equals(ClientSettings.Active.ALWAYS)) {
-            problems.add(
-                    client.place(),
-                    "a client with a session has no 'from' and 'until'; expected think, the time before it begins");
+            client.problems()
+                    .add(
+                            client.place(),
+                            "a client with a session has no 'from' and 'until'; expected think, the time before it begins");
         }
-        if (client.find("rate") != null) {
-            problems.add(
-                    client.placeOf("rate"),
+        if (client.has("rate")) {
+            client.refuse(
+                    "rate",
                     "a client with a session has no rate, since it reacts to what it is told;"
                             + " expected think, the time before it begins");
         }
@@ -121,12 +101,12 @@ final class WorkloadSupport {
                 .orElse("");
     }
 
-    private void probes(Fields client, List<NodeId> sees, Cluster cluster) {
+    private void checkProbes(List<NodeId> sees, Cluster cluster) {
         String objection = cluster.shards().divided()
                 ? "the replicas of one object are not those of another; expected no shards"
                 : objection(cluster, new Demand.Probes(sees));
         if (!objection.isEmpty()) {
-            refuse(client, ProbeWorkload.KIND, " follows messages: " + objection);
+            refuse(" follows messages: " + objection);
         }
     }
 }

@@ -37,11 +37,10 @@ final class StoredArrivals {
     StoredArrivals(Mapping root) {
         changesRate = Stream.concat(
                         Tree.entriesOf(root.value("variants")).stream().map(Entry::value),
-                        Stream.of(StoredVariant.section(
-                                StoredVariant.section(root, "sweep"), "vary")))
+                        Stream.of(root.section("sweep").section("vary")))
                 .flatMap(changes -> Tree.keysOf(changes).stream())
                 .anyMatch(path -> path.startsWith("clients.") && path.endsWith("." + RATE));
-        closed = entries(root, entry -> switch (entry.key()) {
+        closed = root.withEach(entry -> switch (entry.key()) {
             case "variants" -> inside(entry, variant -> inside(variant, this::change));
             case "sweep" ->
                 inside(
@@ -56,7 +55,7 @@ final class StoredArrivals {
         if (!path.getFirst().equals("clients")) {
             return entry;
         }
-        return valued(entry, each(entry.value(), value -> {
+        return entry.withValue(each(entry.value(), value -> {
             if (path.size() <= 2) {
                 return value instanceof Mapping client ? client(client) : value;
             }
@@ -103,21 +102,11 @@ final class StoredArrivals {
     /** Changes a value, or each one in lists of values. */
     private static Tree each(Tree tree, UnaryOperator<Tree> change) {
         return tree instanceof Items list
-                ? new Items(
-                        list.place(),
-                        list.items().stream().map(item -> each(item, change)).toList())
+                ? list.withEach(item -> each(item, change))
                 : change.apply(tree);
     }
 
     private static Entry inside(Entry entry, UnaryOperator<Entry> change) {
-        return entry.value() instanceof Mapping map ? valued(entry, entries(map, change)) : entry;
-    }
-
-    private static Mapping entries(Mapping map, UnaryOperator<Entry> change) {
-        return new Mapping(map.place(), map.entries().stream().map(change).toList());
-    }
-
-    private static Entry valued(Entry entry, Tree value) {
-        return new Entry(entry.place(), entry.key(), value);
+        return entry.value() instanceof Mapping map ? entry.withValue(map.withEach(change)) : entry;
     }
 }

@@ -2,8 +2,6 @@ package dev.anachron.load.stored;
 
 import static dev.anachron.load.stored.StoredScenario.text;
 import static dev.anachron.load.stored.StoredScenario.variant;
-import static dev.anachron.load.stored.StoredScenario.with;
-import static dev.anachron.load.stored.StoredVariant.section;
 
 import dev.anachron.load.document.ScenarioReader;
 import dev.anachron.load.document.ScenarioReader.Plan;
@@ -11,11 +9,9 @@ import dev.anachron.load.experiment.SweepSection;
 import dev.anachron.load.section.Catalogues;
 import dev.anachron.load.section.DefaultTimeouts;
 import dev.anachron.load.section.UnusedSettings;
-import dev.anachron.load.variant.DroppedSettings;
 import dev.anachron.load.variant.SetOption;
 import dev.anachron.load.variant.VariantContent;
 import dev.anachron.load.yaml.Changes;
-import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
@@ -26,6 +22,7 @@ import dev.anachron.scenario.Setup;
 import dev.anachron.spi.Setting;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -47,7 +44,7 @@ final class StoredDefaults {
 
     StoredDefaults(Mapping stored) {
         this.stored = stored;
-        this.head = new ScenarioReader(ScenarioReader.top(stored, ignored));
+        this.head = new ScenarioReader(stored, ignored);
         this.trees = new Trees(stored.place());
     }
 
@@ -71,26 +68,16 @@ final class StoredDefaults {
                     && !text(at(old, "cluster.settings"))
                             .equals(text(at(variant(root, plan), "cluster.settings")))) {
                 // Another protocol may not know the settings that the scenario has just got.
-                root = changed(
-                        root,
-                        plan,
-                        trees.entry(
-                                "cluster.settings", section(section(old, "cluster"), "settings")));
+                Mapping settings = old.section("cluster").section("settings");
+                root = changed(root, plan, trees.entry("cluster.settings", settings));
             }
-            Mapping inherited = variant(
-                    root,
-                    plan.isBase()
-                            ? plan
-                            : new Plan(plan.name(), section(root, "variants").find(plan.name())));
+            Entry changes = plan.isBase() ? null : root.section("variants").find(plan.name());
+            Mapping inherited = variant(root, new Plan(plan.name(), changes));
             for (String path : paths) {
                 Tree value = values.getOrDefault(path, at(old, path));
                 if (!text(value).equals(text(at(inherited, path)))) {
-                    root = changed(
-                            root,
-                            plan,
-                            trees.entry(
-                                    path,
-                                    value == null ? new Scalar(stored.place(), null) : value));
+                    Tree written = value == null ? new Scalar(stored.place(), null) : value;
+                    root = changed(root, plan, trees.entry(path, written));
                 }
             }
         }
@@ -101,11 +88,10 @@ final class StoredDefaults {
         if (plan.isBase()) {
             return Changes.apply(root, change, ignored);
         }
-        Mapping variants = section(root, "variants");
-        return with(
-                root,
+        Mapping variants = root.section("variants");
+        return root.with(
                 "variants",
-                with(variants, plan.name(), section(variants, plan.name()).with(change)));
+                variants.with(plan.name(), variants.section(plan.name()).with(change)));
     }
 
     /** A variant as it is written, and with each value of its sweep. */
@@ -122,7 +108,7 @@ final class StoredDefaults {
 
     private Map<String, Tree> levels(Mapping variant) {
         Map<String, Tree> levels = new LinkedHashMap<>();
-        for (Tree client : Fields.items(variant.value("clients"))) {
+        for (Tree client : Tree.itemsOf(variant.value("clients"))) {
             if (at(client, "consistency") instanceof Scalar level) {
                 levels.put(path(client) + LEVEL, ofReads(level));
             }
@@ -131,21 +117,19 @@ final class StoredDefaults {
     }
 
     private Mapping withVariedLevels() {
-        Mapping sweep = section(stored, "sweep");
-        Mapping vary = section(sweep, "vary");
+        Mapping sweep = stored.section("sweep");
+        Mapping vary = sweep.section("vary");
         for (Entry varied : vary.entries()) {
             if (varied.key().startsWith("clients.") && varied.key().endsWith(LEVEL)) {
-                vary = with(
-                        vary,
-                        varied.key(),
-                        trees.of(Fields.items(varied.value()).stream()
-                                .map(StoredDefaults::ofReads)
-                                .toList()));
+                List<Tree> levels = Tree.itemsOf(varied.value()).stream()
+                        .map(StoredDefaults::ofReads)
+                        .toList();
+                vary = vary.with(varied.key(), trees.of(levels));
             }
         }
-        return vary.equals(section(sweep, "vary"))
+        return vary.equals(sweep.section("vary"))
                 ? stored
-                : with(stored, "sweep", with(sweep, "vary", vary));
+                : stored.with("sweep", sweep.with("vary", vary));
     }
 
     private static Tree ofReads(Tree level) {
@@ -168,7 +152,7 @@ final class StoredDefaults {
                 values.put(SETTINGS + setting.name(), trees.of(setting.fallback()));
             }
         }
-        for (Mapping client : UnusedSettings.maps(resolved.value("clients"))) {
+        for (Mapping client : resolved.maps("clients")) {
             Setup.ClientPlan plan = UnusedSettings.plan(client, setup);
             if (plan != null
                     && !plan.hasSession()
@@ -199,6 +183,6 @@ final class StoredDefaults {
     }
 
     private static @Nullable Tree at(Tree tree, String path) {
-        return DroppedSettings.at(tree, Changes.split(path));
+        return Changes.valueAt(tree, Changes.split(path));
     }
 }

@@ -9,7 +9,6 @@ import dev.anachron.load.section.ToldReader;
 import dev.anachron.load.variant.ResolvedYaml;
 import dev.anachron.load.variant.WrittenFor;
 import dev.anachron.load.yaml.Changes;
-import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Problem;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;
@@ -21,7 +20,6 @@ import dev.anachron.result.ScenarioHeader;
 import dev.anachron.result.StoredPercentiles;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Opens the scenario of a result, a sweep, a kept test or a link. Its runs stay the same, although its text may change. */
@@ -45,16 +43,13 @@ public final class StoredScenario {
         return of(source, ScenarioHeader.format(source.text()));
     }
 
-    /** Today's text of a scenario that was stored in this format. One that is already migrated stays as it is. */
+    /** Today's text of a scenario that was stored in this format. A source that is already migrated stays as it is. */
     public static Source of(Source source, int format) {
-        return format >= ScenarioHeader.FORMAT || source.rewritten() != null
-                ? source
-                : migrated(
-                        new Source(
-                                source.name(),
-                                StoredPercentiles.inText(source.text()),
-                                source.file()),
-                        format);
+        if (format >= ScenarioHeader.FORMAT || source.rewritten() != null) {
+            return source;
+        }
+        String text = StoredPercentiles.inText(source.text());
+        return migrated(new Source(source.name(), text, source.file()), format);
     }
 
     private static Source migrated(Source source, int format) {
@@ -69,13 +64,10 @@ public final class StoredScenario {
             return source;
         }
         Mapping today = withAuthorsText(stored, migrated);
+        String edited = arrivals == null ? source.text() : arrivals.added(source.text());
         return new Source(
                 source.name(),
-                text(
-                        source,
-                        arrivals == null ? source.text() : arrivals.added(source.text()),
-                        stored,
-                        today),
+                text(source, edited, stored, today),
                 source.file(),
                 new Source.Rewritten(today, notices.notices()));
     }
@@ -89,8 +81,8 @@ public final class StoredScenario {
     private static String text(Source source, String edited, Mapping stored, Mapping today) {
         String text = ScenarioHeader.removed(edited)
                 .replace(
-                        Tree.textOf(stored.value(ScenarioReader.WRITTEN_FOR)),
-                        Tree.textOf(today.value(ScenarioReader.WRITTEN_FOR)));
+                        stored.text(ScenarioReader.WRITTEN_FOR),
+                        today.text(ScenarioReader.WRITTEN_FOR));
         return TreeParser.parse(new Source(source.name(), text), new Problems())
                                 instanceof Mapping tree
                         && TreeWriter.flow(tree).equals(TreeWriter.flow(today))
@@ -119,7 +111,7 @@ public final class StoredScenario {
 
     /** Migrates each variant alone. Where its changes no longer lead to the result, it replaces the whole section. */
     private static Mapping withVariants(Mapping stored, Problems notices) {
-        ScenarioReader head = new ScenarioReader(ScenarioReader.top(stored, new Problems()));
+        ScenarioReader head = new ScenarioReader(stored, new Problems());
         Mapping root = stored;
         for (Plan plan : head.plans()) {
             Mapping wanted = StoredVariant.migrated(variant(stored, plan), head.seed(), notices);
@@ -127,16 +119,13 @@ public final class StoredScenario {
             for (String key : SECTIONS) {
                 Tree section = wanted.value(key);
                 if (changes == null) {
-                    root = section == null ? root : with(root, key, section);
+                    root = section == null ? root : root.with(key, section);
                 } else if (!text(section).equals(text(section(root, plan, changes, key)))) {
                     changes = replacing(changes, key, section);
                 }
             }
             if (changes != null) {
-                root = with(
-                        root,
-                        VARIANTS,
-                        Tree.mappingOf(root.value(VARIANTS), root.place()).with(changes));
+                root = root.with(VARIANTS, root.section(VARIANTS).with(changes));
             }
         }
         return root;
@@ -157,8 +146,7 @@ public final class StoredScenario {
     private static Entry replacing(Entry changes, String key, @Nullable Tree section) {
         Entry others = only(changes, key, false);
         Tree value = Objects.requireNonNullElse(section, new Tree.Scalar(changes.place(), null));
-        return new Entry(
-                changes.place(), changes.key(), with((Mapping) others.value(), key, value));
+        return changes.withValue(((Mapping) others.value()).with(key, value));
     }
 
     /** A variant with only the changes inside a section, or only those outside it. */
@@ -166,7 +154,7 @@ public final class StoredScenario {
         List<Entry> kept = Tree.entriesOf(changes.value()).stream()
                 .filter(entry -> Changes.split(entry.key()).getFirst().equals(section) == inside)
                 .toList();
-        return new Entry(changes.place(), changes.key(), new Mapping(changes.place(), kept));
+        return changes.withValue(new Mapping(changes.place(), kept));
     }
 
     static String text(@Nullable Tree tree) {
@@ -176,7 +164,7 @@ public final class StoredScenario {
     /** No reader saw a question after the end of the run. */
     private static Mapping withoutLateQuestions(
             Mapping root, List<Problem> problems, Problems notices) {
-        List<Tree> all = Fields.items(root.value(ToldReader.QUESTIONS));
+        List<Tree> all = Tree.itemsOf(root.value(ToldReader.QUESTIONS));
         List<Tree> late = all.stream()
                 .filter(tree -> tree instanceof Mapping question
                         && StoredVariant.isRefused(question.value("at"), problems))
@@ -188,23 +176,14 @@ public final class StoredScenario {
                 ? root
                 : kept.isEmpty()
                         ? root.without(ToldReader.QUESTIONS)
-                        : with(root, ToldReader.QUESTIONS, new Tree.Items(root.place(), kept));
+                        : root.with(ToldReader.QUESTIONS, new Tree.Items(root.place(), kept));
     }
 
     /** The runs are the same, so a text that was written for them still fits. */
     private static Mapping withAuthorsText(Mapping stored, Mapping today) {
-        List<String> known =
-                List.of(Tree.textOf(stored.value(ScenarioReader.WRITTEN_FOR)).split(" "));
+        List<String> known = List.of(stored.text(ScenarioReader.WRITTEN_FOR).split(" "));
         return known.containsAll(WrittenFor.of(stored).fingerprints())
                 ? WrittenFor.of(today).in(today)
                 : today;
-    }
-
-    /** The map with another value for a key, which keeps its place. */
-    static Mapping with(Mapping map, String key, Tree value) {
-        return map.with(new Entry(
-                Optional.ofNullable(map.find(key)).map(Entry::place).orElse(value.place()),
-                key,
-                value));
     }
 }

@@ -1,7 +1,5 @@
 package dev.anachron.load.stored;
 
-import static dev.anachron.load.stored.StoredScenario.with;
-
 import dev.anachron.check.Checkers;
 import dev.anachron.check.words.PromiseNouns;
 import dev.anachron.load.section.Catalogues;
@@ -24,6 +22,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -65,30 +64,24 @@ record StoredVariant(Mapping tree, long seed, Problems notices) {
         return problems.stream().anyMatch(problem -> problem.place().equals(place));
     }
 
-    static Mapping section(Mapping map, String key) {
-        return Tree.mappingOf(map.value(key), map.place());
-    }
-
     // ZooKeeper
 
     private static boolean isZooKeeper(Mapping tree) {
-        return Tree.textOf(section(tree, CLUSTER).value(SystemInPlace.KEY)).equals("zookeeper");
+        return Tree.textOf(tree.section(CLUSTER).value(SystemInPlace.KEY)).equals("zookeeper");
     }
 
     /** Raft's election timeout was ZAB's limit, with the least value of a range. Three other settings had no effect. */
     private StoredVariant onZab() {
         Problems changes = new Problems();
-        Mapping cluster = section(tree, CLUSTER);
-        Mapping stored = section(cluster, SETTINGS);
+        Mapping cluster = tree.section(CLUSTER);
+        Mapping stored = cluster.section(SETTINGS);
         Mapping settings = stored;
         for (Entry entry : stored.entries()) {
             if (entry.key().equals(ELECTION_TIMEOUT) && stored.find(SYNC_LIMIT) == null) {
                 changes.notice(
                         entry.place(), "'" + entry.key() + "' is read as '" + SYNC_LIMIT + "'");
-                settings = with(
-                        settings.without(entry.key()),
-                        SYNC_LIMIT,
-                        new Scalar(entry.value().place(), least(Tree.textOf(entry.value()))));
+                settings = settings.without(entry.key())
+                        .with(SYNC_LIMIT, new Scalar(entry.value().place(), least(entry.text())));
             } else if (List.of(ELECTION_TIMEOUT, "check-quorum", "pre-vote", "session-wait")
                     .contains(entry.key())) {
                 changes.notice(
@@ -99,7 +92,7 @@ record StoredVariant(Mapping tree, long seed, Problems notices) {
         return settings.equals(stored)
                 ? this
                 : new StoredVariant(
-                        with(tree, CLUSTER, with(cluster, SETTINGS, settings)), seed, changes);
+                        tree.with(CLUSTER, cluster.with(SETTINGS, settings)), seed, changes);
     }
 
     static String least(String range) {
@@ -108,7 +101,7 @@ record StoredVariant(Mapping tree, long seed, Problems notices) {
 
     private StoredVariant onRaft() {
         Problems changes = new Problems();
-        Tree system = Objects.requireNonNull(section(tree, CLUSTER).value(SystemInPlace.KEY));
+        Tree system = Objects.requireNonNull(tree.section(CLUSTER).value(SystemInPlace.KEY));
         changes.notice(
                 system.place(), "this scenario names parts of Raft, so it runs protocol 'raft'");
         Tree profile = TreeParser.parseOption(
@@ -128,16 +121,16 @@ record StoredVariant(Mapping tree, long seed, Problems notices) {
         StoredVariant next = new StoredVariant(tree, seed, new Problems());
         next.notices.addNoticesOf(notices);
         return next.withoutUnknownTimers(problems)
-                .withSessionReads(problems)
+                .withEach("clients", client -> next.withSessionReads(client, problems))
                 .withoutForeignPromises(problems)
-                .withOneTypePerKey(problems)
+                .withEach("script", step -> next.withKeyOfItsType(step, problems))
                 .withPercents(problems);
     }
 
     private StoredVariant changed(String key, Tree value) {
         return tree.value(key) == null
                 ? this
-                : new StoredVariant(with(tree, key, value), seed, notices);
+                : new StoredVariant(tree.with(key, value), seed, notices);
     }
 
     private StoredVariant withoutUnknownTimers(Collection<Problem> problems) {
@@ -147,7 +140,7 @@ record StoredVariant(Mapping tree, long seed, Problems notices) {
         List<Tree> kept = new ArrayList<>();
         for (Tree fault : faults.items()) {
             if (fault instanceof Mapping keys
-                    && isRefused(section(keys, "timeout").value("timer"), problems)) {
+                    && isRefused(keys.section("timeout").value("timer"), problems)) {
                 notices.notice(fault.place(), "this fault names an unknown timer, and is left out");
             } else {
                 kept.add(fault);
@@ -156,15 +149,8 @@ record StoredVariant(Mapping tree, long seed, Problems notices) {
         return changed("faults", new Tree.Items(faults.place(), kept));
     }
 
-    private StoredVariant withSessionReads(Collection<Problem> problems) {
-        if (!(tree.value("clients") instanceof Tree.Items clients)) {
-            return this;
-        }
-        List<Tree> all = new ArrayList<>();
-        for (Tree item : clients.items()) {
-            all.add(item instanceof Mapping client ? withSessionReads(client, problems) : item);
-        }
-        return changed("clients", new Tree.Items(clients.place(), all));
+    private StoredVariant withEach(String list, UnaryOperator<Mapping> change) {
+        return new StoredVariant(tree.withEachMap(list, change), seed, notices);
     }
 
     private Mapping withSessionReads(Mapping client, Collection<Problem> problems) {
@@ -179,15 +165,14 @@ record StoredVariant(Mapping tree, long seed, Problems notices) {
         }
         notices.notice(reads.place(), "a client with a session reads at the level 'session'");
         Tree session = new Scalar(reads.place(), "session");
-        return with(
-                client,
+        return client.with(
                 "consistency",
-                levels instanceof Mapping both ? with(both, "reads", session) : session);
+                levels instanceof Mapping both ? both.with("reads", session) : session);
     }
 
     /** A promise that does not apply to logs could be expected of them, and got a verdict without meaning. */
     private StoredVariant withoutForeignPromises(Collection<Problem> problems) {
-        Mapping expect = section(tree, "expect");
+        Mapping expect = tree.section("expect");
         for (Entry entry : expect.entries()) {
             if (isRefused(entry.place(), problems)
                     && Checkers.all().stream()
@@ -203,17 +188,6 @@ record StoredVariant(Mapping tree, long seed, Problems notices) {
     }
 
     /** A merging store kept each type of a key as an object of its own. */
-    private StoredVariant withOneTypePerKey(Collection<Problem> problems) {
-        if (!(tree.value("script") instanceof Tree.Items steps)) {
-            return this;
-        }
-        List<Tree> all = new ArrayList<>();
-        for (Tree item : steps.items()) {
-            all.add(item instanceof Mapping step ? withKeyOfItsType(step, problems) : item);
-        }
-        return changed("script", new Tree.Items(steps.place(), all));
-    }
-
     private Mapping withKeyOfItsType(Mapping step, Collection<Problem> problems) {
         for (Entry command : step.entries()) {
             String type = TYPES.get(command.key());
@@ -224,12 +198,9 @@ record StoredVariant(Mapping tree, long seed, Problems notices) {
                             object.place(),
                             "'" + object.key() + "' has another type, so this step changes '" + key
                                     + "'");
-                    return with(
-                            step,
-                            command.key(),
-                            new Mapping(
-                                    command.value().place(),
-                                    List.of(new Entry(object.place(), key, object.value()))));
+                    Entry renamed = new Entry(object.place(), key, object.value());
+                    return step.with(
+                            command.key(), new Mapping(command.value().place(), List.of(renamed)));
                 }
             }
         }
@@ -238,16 +209,15 @@ record StoredVariant(Mapping tree, long seed, Problems notices) {
 
     /** A bound of 99 on a share meant 9,900 %. */
     private StoredVariant withPercents(Collection<Problem> problems) {
-        Mapping expect = section(tree, "expect");
+        Mapping expect = tree.section("expect");
         for (Entry entry : expect.entries()) {
-            String text = Tree.textOf(entry.value());
+            String text = entry.text();
             Matcher bound = NUMBER.matcher(text);
             if (isRefused(entry.value(), problems) && bound.find()) {
                 String percent =
                         new BigDecimal(bound.group()).movePointRight(2).toPlainString() + "%";
                 notices.notice(entry.value().place(), bound.group() + " is read as " + percent);
-                expect = with(
-                        expect,
+                expect = expect.with(
                         entry.key(),
                         new Scalar(entry.value().place(), bound.replaceFirst(percent)));
             }

@@ -3,7 +3,6 @@ package dev.anachron.load.stored;
 import dev.anachron.load.document.ScenarioReader;
 import dev.anachron.load.variant.ResolvedYaml;
 import dev.anachron.load.yaml.Changes;
-import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
@@ -19,9 +18,9 @@ import java.util.stream.IntStream;
 
 /** Finds the paths and values with which the sweep of a migrated scenario makes the same runs. */
 record StoredVariation(Mapping stored, Mapping today) {
-    /** Today's scenario with these under {@code sweep.vary}. */
+    /** Today's scenario with such paths and values under {@code sweep.vary}. */
     Mapping migrated(Problems notices) {
-        Mapping sweep = StoredVariant.section(today, "sweep");
+        Mapping sweep = today.section("sweep");
         List<Entry> old = Tree.entriesOf(sweep.value("vary"));
         List<Entry> all = new ArrayList<>();
         for (Entry entry : old) {
@@ -37,48 +36,33 @@ record StoredVariation(Mapping stored, Mapping today) {
         }
         return all.equals(old)
                 ? today
-                : StoredScenario.with(
-                        today,
-                        "sweep",
-                        StoredScenario.with(sweep, "vary", new Mapping(sweep.place(), all)));
+                : today.with("sweep", sweep.with("vary", new Mapping(sweep.place(), all)));
     }
 
     private static List<Entry> rewritings(Entry entry) {
+        String onZab =
+                entry.key().replace(StoredVariant.ELECTION_TIMEOUT, StoredVariant.SYNC_LIMIT);
         List<Entry> all = new ArrayList<>(List.of(
                 entry,
-                rewritten(
-                        entry,
-                        entry.key()
-                                .replace(StoredVariant.ELECTION_TIMEOUT, StoredVariant.SYNC_LIMIT),
-                        StoredVariant::least),
+                rewritten(entry, onZab, StoredVariant::least),
                 rewritten(entry, entry.key(), level -> level.replace("strong", "session"))));
         List<String> path = Changes.split(entry.key());
         if (path.size() > 1 && path.get(0).equals("faults") && path.get(1).matches("\\d{1,4}")) {
             for (int number = Integer.parseInt(path.get(1)) - 1; number > 0; number--) {
-                all.add(rewritten(
-                        entry,
-                        entry.key().replaceFirst("\\d+", Integer.toString(number)),
-                        text -> text));
+                String earlier = entry.key().replaceFirst("\\d+", Integer.toString(number));
+                all.add(rewritten(entry, earlier, text -> text));
             }
         }
         return all;
     }
 
     private static Entry rewritten(Entry entry, String path, UnaryOperator<String> change) {
-        return new Entry(
-                entry.place(),
-                path,
-                entry.value() instanceof Tree.Items values
-                        ? new Tree.Items(
-                                values.place(),
-                                values.items().stream()
-                                        .map(value -> value instanceof Tree.Scalar
-                                                ? new Tree.Scalar(
-                                                        value.place(),
-                                                        change.apply(Tree.textOf(value)))
-                                                : value)
-                                        .toList())
-                        : entry.value());
+        Tree values = entry.value() instanceof Tree.Items list
+                ? list.withEach(value -> value instanceof Tree.Scalar
+                        ? new Tree.Scalar(value.place(), change.apply(Tree.textOf(value)))
+                        : value)
+                : entry.value();
+        return new Entry(entry.place(), path, values);
     }
 
     private boolean givesSameRuns(Entry old, Entry rewritten) {
@@ -87,7 +71,7 @@ record StoredVariation(Mapping stored, Mapping today) {
         Problems ofOldPath = new Problems();
         Changes.apply(stored, old, ofOldPath);
         return (ofPath.isEmpty() || !ofOldPath.isEmpty())
-                && IntStream.range(0, Fields.items(old.value()).size())
+                && IntStream.range(0, Tree.itemsOf(old.value()).size())
                         .allMatch(value -> setUps(stored, old, value, true)
                                 .equals(setUps(today, rewritten, value, false)));
     }
@@ -95,15 +79,14 @@ record StoredVariation(Mapping stored, Mapping today) {
     /** The set-up of each variant with one of the values. */
     private static List<?> setUps(Mapping root, Entry varied, int value, boolean migrate) {
         Problems ignored = new Problems();
-        ScenarioReader head = new ScenarioReader(ScenarioReader.top(root, ignored));
-        Entry change = new Entry(
-                varied.place(), varied.key(), Fields.items(varied.value()).get(value));
+        ScenarioReader head = new ScenarioReader(root, ignored);
+        Entry change = varied.withValue(Tree.itemsOf(varied.value()).get(value));
         return head.plans().stream()
                 .map(plan ->
                         Changes.apply(ResolvedYaml.variant(root, plan, ignored), change, ignored))
                 .map(tree -> migrate ? StoredVariant.migrated(tree, head.seed(), ignored) : tree)
                 .map(tree -> StoredScenario.SECTIONS.stream()
-                        .map(key -> Fields.items(tree.value(key)).stream()
+                        .map(key -> Tree.itemsOf(tree.value(key)).stream()
                                 .map(StoredVariation::unordered)
                                 .toList())
                         .toList())

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The level of a whole account, for a profile with the section {@code account}. Its {@code levels} begin with the strongest.
+ * The level of a whole account, for a profile with the section {@code account}. The profile's {@code levels} begin with the strongest.
  * The account has the weakest level that is named for a write, and an operation without a level has the account's. No read may
  * be stronger.
  */
@@ -30,8 +30,8 @@ final class AccountLevel {
         this.profile = profile;
         this.levels = profile.levels(ConsistencyKeys.READS);
         if (profile.tree().find(KEY) != null) {
-            List<Mapping> steps = Uses.maps(scenario.value("script"));
-            Uses.maps(scenario.value("clients")).forEach(client -> client(client, steps));
+            List<Mapping> steps = scenario.maps("script");
+            scenario.maps("clients").forEach(client -> client(client, steps));
         }
     }
 
@@ -44,13 +44,13 @@ final class AccountLevel {
         Scalar level = new Scalar(tree.place(), levels.get(rank()));
         Mapping usual = new Mapping(tree.place(), List.of());
         for (String kind : ConsistencyKeys.KEYS) {
-            usual = with(usual, kind, level);
+            usual = usual.with(kind, level);
         }
-        Mapping settings = SystemInPlace.beneath(
-                Tree.mappingOf(profile.part(KEY).value(Tree.textOf(level)), tree.place()),
-                profile.part("settings"));
-        tree = with(tree, "default", with(profile.part("default"), SystemProfile.IS, usual));
-        return new SystemProfile(profile.name(), with(tree, "settings", settings));
+        Mapping settings = profile.part(KEY)
+                .section(Tree.textOf(level))
+                .withDefaults(profile.part("settings"));
+        tree = tree.with("default", profile.part("default").with(SystemProfile.IS, usual));
+        return new SystemProfile(profile.name(), tree.with("settings", settings));
     }
 
     /** Refuses reads that are stronger than the account's level, and points out such writes. */
@@ -105,10 +105,9 @@ final class AccountLevel {
                 operation(false, level);
             }
         }
-        Pattern names = Pattern.compile(Pattern.quote(Tree.textOf(client.value("name")))
-                + (client.find("count") == null ? "" : "\\d*"));
+        Pattern names = Uses.memberNames(client);
         for (Mapping step : steps) {
-            if (names.matcher(Tree.textOf(step.value("client"))).matches()) {
+            if (names.matcher(step.text("client")).matches()) {
                 Tree own = step.value(ConsistencyKeys.KEY);
                 operation(step.find("read") != null, own == null ? level : own);
             }
@@ -135,9 +134,5 @@ final class AccountLevel {
         if (level != null && rank(level) >= 0) {
             (read ? ofReads : ofWrites).add(level);
         }
-    }
-
-    private static Mapping with(Mapping map, String key, Tree value) {
-        return map.with(new Entry(value.place(), key, value));
     }
 }

@@ -1,6 +1,5 @@
 package dev.anachron.load.systems;
 
-import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
@@ -29,8 +28,7 @@ public final class Refusals {
             if (place(Tree.entriesOf(line.value("unless")), uses).isEmpty()) {
                 place(Tree.entriesOf(line.value("if")), uses)
                         .ifPresent(place -> problems.add(
-                                place,
-                                profile.name() + ": " + Tree.textOf(line.value(SystemProfile.IS))));
+                                place, profile.name() + ": " + line.text(SystemProfile.IS)));
             }
         }
     }
@@ -40,7 +38,7 @@ public final class Refusals {
         List<Optional<SourcePosition>> places = conditions.stream()
                 .map(entry -> uses.place(
                         entry.key(),
-                        Fields.items(entry.value()).stream().map(Tree::textOf).toList()))
+                        Tree.itemsOf(entry.value()).stream().map(Tree::textOf).toList()))
                 .toList();
         return places.isEmpty() || places.contains(Optional.empty())
                 ? Optional.empty()

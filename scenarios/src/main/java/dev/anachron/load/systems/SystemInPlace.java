@@ -8,12 +8,12 @@ import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Items;
 import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.load.yaml.Tree.Scalar;
+import dev.anachron.load.yaml.Trees;
 import dev.anachron.text.Nearest;
 import dev.anachron.text.SourcePosition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,19 +55,16 @@ public final class SystemInPlace {
     /** Every system uses TCP, which keeps the order (RFC 9293, 2.2), and waits 200 ms in Linux (ip-sysctl, tcp_rto_min_us). */
     private static Mapping overTcp(Mapping tree, SourcePosition place) {
         Tree network = tree.value(NETWORK);
-        if (network != null && !network.isNothing() && !(network instanceof Mapping)) {
+        if (network != null && !(network instanceof Mapping)) {
             return tree; // the reader of this part reports it
         }
-        Entry retransmit = new Entry(place, "retransmit", new Scalar(place, "200ms"));
-        Entry fifo = new Entry(place, "fifo", new Scalar(place, "true"));
-        Mapping tcp = new Mapping(place, List.of(retransmit, fifo));
-        return tree.with(entry(tree, NETWORK, beneath(Tree.mappingOf(network, place), tcp)));
+        Mapping tcp = new Trees(place).map("retransmit", "200ms", "fifo", true);
+        return tree.with(NETWORK, Tree.mappingOf(network, place).withDefaults(tcp));
     }
 
     /** The profile of the scenario's system; null without a system, or with an unknown one. */
     public static @Nullable SystemProfile profile(Mapping tree, Problems problems) {
-        Mapping cluster = tree.value(CLUSTER) instanceof Mapping mapping ? mapping : null;
-        Tree named = cluster == null ? null : cluster.value(KEY);
+        Tree named = tree.section(CLUSTER).value(KEY);
         String name = named == null ? null : Fields.name(named, KEY, SystemProfile.NAMES, problems);
         return named == null || name == null
                 ? null
@@ -76,7 +73,7 @@ public final class SystemInPlace {
 
     /** The scenario with this profile in place of its system. */
     public static Mapping of(Mapping tree, SystemProfile profile, Problems problems) {
-        Mapping cluster = (Mapping) Objects.requireNonNull(tree.value(CLUSTER));
+        Mapping cluster = tree.section(CLUSTER);
         Tree named = Objects.requireNonNull(cluster.value(KEY));
         SystemInPlace system = new SystemInPlace(profile, named.place(), problems);
         system.refuseProtocol(cluster);
@@ -84,17 +81,14 @@ public final class SystemInPlace {
         SystemIsolation isolation = new SystemIsolation(profile, named.place(), problems);
         if (isolation.chosenIn(cluster)) {
             Tree driver = SystemProfile.is(profile.tree(), "isolation-driver");
-            return eachOf(
-                    tree.with(entry(tree, CLUSTER, isolation.cluster(cluster.without(KEY)))),
-                    "clients",
-                    client -> beneath(client, system.driverOf(client, driver)));
+            return tree.with(CLUSTER, isolation.cluster(cluster.without(KEY)))
+                    .withEachMap(
+                            "clients",
+                            client -> client.withDefaults(system.driverOf(client, driver)));
         }
-        Mapping changed = tree.with(
-                entry(tree, CLUSTER, system.cluster(system.withOwnFirstLeader(cluster, tree))));
-        changed = eachOf(changed, "clients", system::client);
-        changed = system.script(changed);
-
-        return changed;
+        return tree.with(CLUSTER, system.cluster(system.withOwnFirstLeader(cluster, tree)))
+                .withEachMap("clients", system::client)
+                .withEachMap("script", system::step);
     }
 
     /** The scenario as written, without the settings that have no effect in its system. */
@@ -109,17 +103,7 @@ public final class SystemInPlace {
         SystemInPlace system = new SystemInPlace(profile, written.place(), unreported);
         system.cluster(cluster);
         Mapping settings = Tree.mappingOf(cluster.value(SETTINGS), written.place());
-        for (String key : system.ignored) {
-            settings = settings.without(key);
-        }
-        return written.with(
-                entry(written, CLUSTER, cluster.with(entry(cluster, SETTINGS, settings))));
-    }
-
-    /** The value with the key's place if the key exists. */
-    private static Entry entry(Mapping of, String key, Tree value) {
-        Entry old = of.find(key);
-        return new Entry(old == null ? value.place() : old.place(), key, value);
+        return written.with(CLUSTER, cluster.with(SETTINGS, settings.without(system.ignored)));
     }
 
     // The cluster
@@ -127,7 +111,7 @@ public final class SystemInPlace {
     /** A scenario that lets a node time out early chooses the first leader itself. */
     private Mapping withOwnFirstLeader(Mapping cluster, Mapping scenario) {
         String key = "preferred-starts";
-        boolean chooses = Fields.items(scenario.value("faults")).stream()
+        boolean chooses = Tree.itemsOf(scenario.value("faults")).stream()
                 .limit(1)
                 .anyMatch(fault -> Tree.keysOf(fault).contains("timeout"));
         Mapping settings = Tree.mappingOf(cluster.value(SETTINGS), place);
@@ -135,10 +119,7 @@ public final class SystemInPlace {
                         && settings.find(key) == null
                         && profile.part(SETTINGS).find(key) != null
                         && profile.part(SETTINGS).find("preferred") == null
-                ? cluster.with(entry(
-                        cluster,
-                        SETTINGS,
-                        settings.with(entry(settings, key, new Scalar(place, "false")))))
+                ? cluster.with(SETTINGS, settings.with(key, new Scalar(place, "false")))
                 : cluster;
     }
 
@@ -160,7 +141,7 @@ public final class SystemInPlace {
         if (nodes instanceof Items named
                 ? named.items().size() == 1
                 : (nodes instanceof Scalar count && "1".equals(count.text()))) {
-            settings = beneath(settings, lines(profile.part("single-node")));
+            settings = settings.withDefaults(lines(profile.part("single-node")));
         }
         for (Entry option : profile.part("options").entries()) {
             Entry chosen = settings.find(option.key());
@@ -173,15 +154,15 @@ public final class SystemInPlace {
                 problems.notice(
                         chosen.place(), "'" + option.key() + "' has no effect without 'isolation'");
             } else if (means != null) {
-                settings = beneath(settings, means.value(SETTINGS));
+                settings = settings.withDefaults(means.value(SETTINGS));
                 cluster = completed(cluster, means.without(SETTINGS));
             }
         }
-        settings = beneath(settings, lines(profile.part(SETTINGS)));
+        settings = settings.withDefaults(lines(profile.part(SETTINGS)));
         cluster = completed(cluster, lines(profile.part("nodes-have")));
         boolean unreadable =
                 given.value(SETTINGS) != null && !(given.value(SETTINGS) instanceof Mapping);
-        return unreadable ? cluster : cluster.with(entry(given, SETTINGS, settings));
+        return unreadable ? cluster : cluster.with(SETTINGS, settings);
     }
 
     /** A scenario that gives one property of its disks or clocks keeps the system's other ones, such as the uncertainty. */
@@ -189,10 +170,10 @@ public final class SystemInPlace {
         Mapping merged = given;
         for (Entry line : Tree.entriesOf(more)) {
             if (COMPLETED.contains(line.key()) && given.value(line.key()) instanceof Mapping own) {
-                merged = merged.with(entry(given, line.key(), completed(own, line.value())));
+                merged = merged.with(line.key(), completed(own, line.value()));
             }
         }
-        return beneath(merged, more);
+        return merged.withDefaults(more);
     }
 
     /** A profile's setting may have a second name under {@code also}, so that variants with several systems can share it. */
@@ -236,19 +217,10 @@ public final class SystemInPlace {
         for (Entry line : part.entries()) {
             Tree value = SystemProfile.is(part, line.key());
             if (value != null) {
-                lines.add(new Entry(line.place(), line.key(), value));
+                lines.add(line.withValue(value));
             }
         }
         return new Mapping(part.place(), lines);
-    }
-
-    /** The first map, completed by entries of the second. */
-    static Mapping beneath(Mapping first, @Nullable Tree second) {
-        Mapping merged = first;
-        for (Entry entry : Tree.entriesOf(second)) {
-            merged = merged.find(entry.key()) == null ? merged.with(entry) : merged;
-        }
-        return merged;
     }
 
     // Levels
@@ -277,8 +249,9 @@ public final class SystemInPlace {
         List<Entry> levels = new ArrayList<>();
         Mapping changed = put(client, reads, ConsistencyKeys.READS, at, levels);
         changed = put(changed, writes, ConsistencyKeys.WRITES, at, levels);
-        changed = beneath(changed, driverOf(client, SystemProfile.is(profile.tree(), "driver")));
-        return changed.with(entry(client, ConsistencyKeys.KEY, new Mapping(at, levels)));
+        changed =
+                changed.withDefaults(driverOf(client, SystemProfile.is(profile.tree(), "driver")));
+        return changed.with(ConsistencyKeys.KEY, new Mapping(at, levels));
     }
 
     /** A driver's keys, without those that the client's own {@code sees} or {@code retry} overrides. */
@@ -306,27 +279,24 @@ public final class SystemInPlace {
         if (means instanceof Scalar word) {
             levels.add(new Entry(at, kind, new Scalar(at, word.text())));
         } else if (means instanceof Mapping more) {
-            levels.add(new Entry(at, kind, new Scalar(at, Tree.textOf(more.value("level")))));
-            return beneath(client, more.without("level"));
+            levels.add(new Entry(at, kind, new Scalar(at, more.text("level"))));
+            return client.withDefaults(more.without("level"));
         }
         return client;
     }
 
-    private Mapping script(Mapping tree) {
-        return eachOf(tree, "script", step -> {
-            Tree given = step.value(ConsistencyKeys.KEY);
-            String kind =
-                    step.find("read") == null ? ConsistencyKeys.WRITES : ConsistencyKeys.READS;
-            String level = given == null ? null : offered(given, kind);
-            Tree means = level == null ? null : profile.level(level, kind);
-            Tree word = means instanceof Mapping mapping ? mapping.value("level") : means;
-            return given == null || word == null
-                    ? step.without(given == null ? "" : ConsistencyKeys.KEY)
-                    : step.with(entry(
-                            step,
-                            ConsistencyKeys.KEY,
-                            new Scalar(given.place(), Tree.textOf(word))));
-        });
+    private Mapping step(Mapping step) {
+        Tree given = step.value(ConsistencyKeys.KEY);
+        if (given == null) {
+            return step;
+        }
+        String kind = step.find("read") == null ? ConsistencyKeys.WRITES : ConsistencyKeys.READS;
+        String level = offered(given, kind);
+        Tree means = level == null ? null : profile.level(level, kind);
+        Tree word = means instanceof Mapping mapping ? mapping.value("level") : means;
+        return word == null
+                ? step.without(ConsistencyKeys.KEY)
+                : step.with(ConsistencyKeys.KEY, new Scalar(given.place(), Tree.textOf(word)));
     }
 
     /** The name of a level; null if the system does not have it, which is reported. */
@@ -347,17 +317,5 @@ public final class SystemInPlace {
                                 ? ": all its " + kind + " are alike; expected none"
                                 : Nearest.expectation(level, names)));
         return null;
-    }
-
-    /** The tree with a change to every map of a list. */
-    private static Mapping eachOf(Mapping tree, String key, UnaryOperator<Mapping> change) {
-        if (!(tree.value(key) instanceof Items list)) {
-            return tree;
-        }
-        List<Tree> items = new ArrayList<>();
-        for (Tree item : list.items()) {
-            items.add(item instanceof Mapping mapping ? change.apply(mapping) : item);
-        }
-        return tree.with(entry(tree, key, new Items(list.place(), items)));
     }
 }

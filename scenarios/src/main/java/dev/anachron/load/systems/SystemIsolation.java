@@ -15,7 +15,7 @@ import java.util.List;
  * Replaces a system's own name of an isolation level, {@code repeatable read} of PostgreSQL, by the
  * settings of the protocol with transactions.
  */
-public final class SystemIsolation {
+public record SystemIsolation(SystemProfile profile, SourcePosition place, Problems problems) {
     public static final String KEY = "isolation";
 
     /** The part of a profile, or of one of its options, with settings for all isolation levels. */
@@ -34,21 +34,10 @@ public final class SystemIsolation {
             "failover-wait",
             "forward");
 
-    private final SystemProfile profile;
-    private final SourcePosition place;
-    private final Problems problems;
-
-    SystemIsolation(SystemProfile profile, SourcePosition place, Problems problems) {
-        this.profile = profile;
-        this.place = place;
-        this.problems = problems;
-    }
-
     /** Whether a scenario chooses an isolation level, and the system has some. */
     boolean chosenIn(Mapping cluster) {
         return !profile.part(KEY).entries().isEmpty()
-                && cluster.value(SETTINGS) instanceof Mapping settings
-                && settings.find(KEY) != null;
+                && cluster.section(SETTINGS).find(KEY) != null;
     }
 
     /** The cluster with the protocol 'transactions', at the level that it has chosen. */
@@ -63,29 +52,28 @@ public final class SystemIsolation {
         }
         Mapping settings = Tree.mappingOf(given.value(SETTINGS), place);
         Tree level = settings.value(KEY);
+        String what = "isolation level of " + profile.name();
         Mapping means = level == null
                 ? null
-                : SystemInPlace.meaning(
-                        profile.part(KEY), level, "isolation level of " + profile.name(), problems);
+                : SystemInPlace.meaning(profile.part(KEY), level, what, problems);
         Mapping ofAllLevels = SystemInPlace.lines(profile.part(OF_ALL_LEVELS));
         if (settings.find("lock-timeout") != null) {
-            ofAllLevels = ofAllLevels.without(
-                    "unlimited-lock-waits"); // the scenario's own limit comes first
+            // The scenario's own limit comes first.
+            ofAllLevels = ofAllLevels.without("unlimited-lock-waits");
         }
-        settings = SystemInPlace.beneath(settings.without(KEY), means);
-        settings = SystemInPlace.beneath(withOptions(settings), ofAllLevels);
+        settings = settings.without(KEY).withDefaults(means);
+        settings = withOptions(settings).withDefaults(ofAllLevels);
         Mapping ofRaft = SystemInPlace.lines(profile.part(SETTINGS));
         for (Entry line : ofRaft.entries()) {
             if (line.key().equals(GroupCommit.SETTING.name())
                     || (transactions.find("shards") != null && OF_GROUPS.contains(line.key()))) {
-                settings =
-                        SystemInPlace.beneath(settings, new Mapping(line.place(), List.of(line)));
+                settings = settings.withDefaults(new Mapping(line.place(), List.of(line)));
             }
         }
         Mapping cluster = given.with(
                         new Entry(place, "protocol", new Scalar(place, "transactions")))
                 .with(new Entry(place, SETTINGS, settings));
-        cluster = SystemInPlace.beneath(cluster, SystemInPlace.lines(transactions));
+        cluster = cluster.withDefaults(SystemInPlace.lines(transactions));
         return SystemInPlace.completed(cluster, SystemInPlace.lines(profile.part("nodes-have")));
     }
 
@@ -101,8 +89,7 @@ public final class SystemIsolation {
             if (means == null) {
                 settings = settings.without(option.key());
             } else if (means.find(OF_ALL_LEVELS) != null) {
-                settings = SystemInPlace.beneath(
-                        settings.without(option.key()), means.value(OF_ALL_LEVELS));
+                settings = settings.without(option.key()).withDefaults(means.value(OF_ALL_LEVELS));
             }
         }
         return settings;

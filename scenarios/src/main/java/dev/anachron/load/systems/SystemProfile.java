@@ -1,6 +1,5 @@
 package dev.anachron.load.systems;
 
-import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
@@ -61,7 +60,7 @@ public record SystemProfile(String name, Mapping tree) {
 
     /** The section with this name; an empty map if there is none. */
     public Mapping part(String key) {
-        return Tree.mappingOf(tree.value(key), tree.place());
+        return tree.section(key);
     }
 
     /** The value of a line in a section; null if there is none. */
@@ -71,23 +70,20 @@ public record SystemProfile(String name, Mapping tree) {
 
     /** The lines that say what the model would answer wrongly. */
     public List<Mapping> refused() {
-        return Fields.items(tree.value("refused")).stream()
-                .map(Mapping.class::cast)
-                .toList();
+        return tree.maps("refused");
     }
 
     /** The features that the model leaves out, in sentences. */
     public List<String> leftOut() {
-        return Fields.items(tree.value("left-out")).stream()
+        return Tree.itemsOf(tree.value("left-out")).stream()
                 .map(line -> Tree.textOf(line instanceof Mapping more ? more.value(IS) : line))
                 .toList();
     }
 
     /** Whether the system has a level that the model leaves out. */
     boolean leavesOut(String level) {
-        return Fields.items(tree.value("left-out")).stream()
-                .flatMap(line ->
-                        Fields.items(Tree.mappingOf(line, line.place()).value("levels")).stream())
+        return tree.maps("left-out").stream()
+                .flatMap(line -> Tree.itemsOf(line.value("levels")).stream())
                 .anyMatch(name -> Tree.textOf(name).equalsIgnoreCase(level));
     }
 
@@ -100,7 +96,7 @@ public record SystemProfile(String name, Mapping tree) {
     @Nullable
     String usual(String kind) {
         return is(tree, "default") instanceof Mapping both && both.value(kind) != null
-                ? Tree.textOf(both.value(kind))
+                ? both.text(kind)
                 : null;
     }
 

@@ -6,7 +6,6 @@ import dev.anachron.base.SimTime;
 import dev.anachron.check.SelectedMeasure;
 import dev.anachron.fault.Targets;
 import dev.anachron.fault.disk.DiskFault;
-import dev.anachron.load.yaml.Fields;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Mapping;
@@ -65,11 +64,11 @@ final class Uses {
     Uses(SystemProfile profile, Mapping written, Mapping resolved, Setup setup) {
         this.profile = profile;
         this.setup = setup;
-        cluster(section(written, "cluster"), section(resolved, "cluster"));
-        regions(section(resolved, "network"));
-        List<Mapping> steps = maps(written.value("script"));
-        maps(written.value("clients")).forEach(client -> client(client, steps));
-        faults(maps(resolved.value("faults")));
+        cluster(written.section("cluster"), resolved.section("cluster"));
+        regions(resolved.section("network"));
+        List<Mapping> steps = written.maps("script");
+        written.maps("clients").forEach(client -> client(client, steps));
+        faults(resolved.maps("faults"));
         measures(resolved);
     }
 
@@ -102,7 +101,7 @@ final class Uses {
         for (var shard : setup.cluster().shards().all()) {
             add("nodes-per-shard", "" + shard.nodes().size(), place);
         }
-        section(written, "settings").entries().stream()
+        written.section("settings").entries().stream()
                 .filter(entry -> !entry.value().isNothing())
                 .forEach(entry -> add("settings", entry.key(), entry.place()));
         Entry clocks = written.find("clocks");
@@ -110,11 +109,11 @@ final class Uses {
             clocks(0, List.of(), clocks.place());
             clocks(setup.durationNanos(), List.of(), clocks.place());
         }
-        flush(0, section(written, "disk").place());
+        flush(0, written.section("disk").place());
         for (Mapping values :
-                List.of(section(written, "settings"), section(resolved, "settings"), resolved)) {
+                List.of(written.section("settings"), resolved.section("settings"), resolved)) {
             for (Entry entry : values.entries()) {
-                Fields.items(entry.value())
+                Tree.itemsOf(entry.value())
                         .forEach(value -> add(entry.key(), Tree.textOf(value), value.place()));
             }
         }
@@ -135,8 +134,7 @@ final class Uses {
 
     /** A level counts only where an operation has it. */
     private void client(Mapping client, List<Mapping> steps) {
-        Pattern names = Pattern.compile(Pattern.quote(Tree.textOf(client.value("name")))
-                + (client.find("count") == null ? "" : "\\d*"));
+        Pattern names = memberNames(client);
         Tree level = client.value(ConsistencyKeys.KEY);
         Tree workload = client.value("workload");
         for (ClientPlan plan : setup.clients()) {
@@ -163,7 +161,7 @@ final class Uses {
             Tree own = step.value(ConsistencyKeys.KEY);
             for (Entry entry : step.entries()) {
                 if ((entry.key().equals("read") || NAMES.containsValue(entry.key()))
-                        && names.matcher(Tree.textOf(step.value("client"))).matches()) {
+                        && names.matcher(step.text("client")).matches()) {
                     operation(entry.key(), own == null ? level : own, entry.place());
                 }
             }
@@ -195,7 +193,7 @@ final class Uses {
                 add(entry.key() + "-over-ms", millis, entry.place());
                 Tree.entriesOf(entry.value()).forEach(inner -> {
                     add("faults", entry.key() + "." + inner.key(), inner.place());
-                    add(entry.key() + "." + inner.key(), Tree.textOf(inner.value()), inner.place());
+                    add(entry.key() + "." + inner.key(), inner.text(), inner.place());
                 });
             }
             for (long nanos : List.of(planned.atNanos(), end(planned), setup.durationNanos())) {
@@ -214,14 +212,14 @@ final class Uses {
 
     /** The first node of each shard is known to lead at a fault only if the scenario has no other fault. */
     private boolean strikesOneFollower(Entry fault) {
-        List<Tree> sides = Fields.items(fault.value());
+        List<Tree> sides = Tree.itemsOf(fault.value());
         boolean splits = fault.key().equals("partition") && sides.size() == 2;
         return splits ? sides.stream().anyMatch(this::isFollower) : isFollower(fault.value());
     }
 
     private boolean isFollower(Tree group) {
         Tree targets = group instanceof Mapping settings ? settings.value("on") : group;
-        List<String> words = Fields.items(targets).stream().map(Tree::textOf).toList();
+        List<String> words = Tree.itemsOf(targets).stream().map(Tree::textOf).toList();
         List<NodeId> nodes = named(words, setup);
         boolean follows = nodes.size() == 1
                 && words.stream().map(Targets::role).noneMatch(Targets.ROLES::contains)
@@ -291,14 +289,9 @@ final class Uses {
         }
     }
 
-    private static Mapping section(Mapping of, String key) {
-        return Tree.mappingOf(of.value(key), of.place());
-    }
-
-    static List<Mapping> maps(@Nullable Tree list) {
-        return Fields.items(list).stream()
-                .filter(Mapping.class::isInstance)
-                .map(Mapping.class::cast)
-                .toList();
+    /** Matches the name of a client, or the names of the members of its group. */
+    static Pattern memberNames(Mapping client) {
+        return Pattern.compile(
+                Pattern.quote(client.text("name")) + (client.find("count") == null ? "" : "\\d*"));
     }
 }

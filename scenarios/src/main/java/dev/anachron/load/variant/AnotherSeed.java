@@ -18,8 +18,8 @@ public final class AnotherSeed {
 
     /** The changed scenario, with the file's seed if that differs and matters. */
     public static Mapping marked(Mapping file, Mapping changed) {
-        long own = head(file).sometimesSeed();
-        return own == head(changed).seed()
+        long own = new ScenarioReader(file, new Problems()).sometimesSeed();
+        return own == new ScenarioReader(changed, new Problems()).seed()
                         || changed.find(ScenarioReader.SOMETIMES_SEED) != null
                         || !saysSometimes(changed)
                 ? changed
@@ -37,10 +37,6 @@ public final class AnotherSeed {
                                 expectation.written())
                         : expectation)
                 .toList();
-    }
-
-    private static ScenarioReader head(Mapping root) {
-        return new ScenarioReader(ScenarioReader.top(root, new Problems()));
     }
 
     private static boolean saysSometimes(Tree tree) {

@@ -13,7 +13,6 @@ import dev.anachron.load.yaml.TreeWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +32,7 @@ public final class DroppedSettings {
     public static Entry withoutNulls(Mapping root, Entry change) {
         List<String> path = Changes.split(change.key());
         return SECTIONS.contains(path.getFirst())
-                ? new Entry(change.place(), change.key(), withoutNulls(root, path, change.value()))
+                ? change.withValue(withoutNulls(root, path, change.value()))
                 : change;
     }
 
@@ -46,10 +45,9 @@ public final class DroppedSettings {
             List<String> below =
                     Stream.concat(path.stream(), Stream.of(entry.key())).toList();
             if (!entry.value().isNothing()
-                    || isChoice(path, at(root, path))
-                    || at(root, below) == null) {
-                kept.add(new Entry(
-                        entry.place(), entry.key(), withoutNulls(root, below, entry.value())));
+                    || isChoice(path, Changes.valueAt(root, path))
+                    || Changes.valueAt(root, below) == null) {
+                kept.add(entry.withValue(withoutNulls(root, below, entry.value())));
             }
         }
         return new Mapping(map.place(), kept);
@@ -87,7 +85,7 @@ public final class DroppedSettings {
     /** Names the first value in a map that differs from the scenario. */
     private static String example(Mapping root, String path, Tree value) {
         List<String> keys = Changes.split(path);
-        Tree old = at(root, keys);
+        Tree old = Changes.valueAt(root, keys);
         if (!(value instanceof Mapping map)
                 || (isChoice(keys, map) && !Tree.keysOf(map).equals(Tree.keysOf(old)))) {
             return old != null && TreeWriter.flow(old).equals(TreeWriter.flow(value))
@@ -103,16 +101,16 @@ public final class DroppedSettings {
 
     private static void collect(
             Mapping root, Mapping variant, List<String> path, String prefix, Set<String> lost) {
-        if (!(at(variant, path) instanceof Mapping now)) {
+        if (!(Changes.valueAt(variant, path) instanceof Mapping now)) {
             return;
         }
-        for (Entry old : Tree.entriesOf(at(root, path))) {
+        for (Entry old : Tree.entriesOf(Changes.valueAt(root, path))) {
             List<String> below =
                     Stream.concat(path.stream(), Stream.of(old.key())).toList();
             if (now.find(old.key()) != null) {
                 collect(root, variant, below, prefix + old.key() + ".", lost);
             } else if (!old.value().isNothing()
-                    && !isChoice(path, at(root, path))
+                    && !isChoice(path, Changes.valueAt(root, path))
                     && !ofAnotherProtocol(root, variant, below)) {
                 lost.add(Text.quoted(prefix + old.key() + ": " + TreeWriter.flow(old.value())));
             }
@@ -134,27 +132,7 @@ public final class DroppedSettings {
 
     private static List<String> protocol(Mapping scenario) {
         return Stream.of("protocol", "system")
-                .map(key -> Tree.textOf(at(scenario, List.of("cluster", key))))
+                .map(key -> Tree.textOf(Changes.valueAt(scenario, List.of("cluster", key))))
                 .toList();
-    }
-
-    /** The value at a path; null if there is none. */
-    public static @Nullable Tree at(@Nullable Tree tree, List<String> path) {
-        if (path.isEmpty()) {
-            return tree;
-        }
-        List<String> rest = path.subList(1, path.size());
-        if (tree instanceof Tree.Items list && path.getFirst().equals(AllClients.STAR)) {
-            return list.items().stream()
-                    .map(item -> at(item, rest))
-                    .filter(Objects::nonNull)
-                    .findFirst()
-                    .orElse(null);
-        }
-        if (tree instanceof Tree.Items list) {
-            int number = Changes.numberOf(list, path.getFirst());
-            return number == 0 ? null : at(list.items().get(number - 1), rest);
-        }
-        return tree instanceof Mapping map ? at(map.value(path.getFirst()), rest) : null;
     }
 }

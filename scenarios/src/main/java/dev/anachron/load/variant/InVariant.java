@@ -30,11 +30,11 @@ public final class InVariant {
         Mapping all = Tree.mappingOf(root.value("variants"), change.place());
         for (Entry variant : all.entries()) { // names may contain dots
             if (path.startsWith(variant.key() + ".")) {
-                Mapping own = Tree.mappingOf(variant.value(), variant.place());
+                Mapping own = variant.mapping();
                 String rest = path.substring(variant.key().length() + 1);
                 Mapping changed =
                         changed(own, new Entry(change.place(), rest, change.value()), problems);
-                Entry after = new Entry(variant.place(), variant.key(), changed);
+                Entry after = variant.withValue(changed);
                 return root.with(new Entry(all.place(), "variants", all.with(after)));
             }
         }
@@ -54,7 +54,7 @@ public final class InVariant {
                 done = true;
             } else if (path.startsWith(entry.key() + ".")) {
                 Entry part = new Entry(change.place(), path, change.value());
-                entries.add(new Entry(entry.place(), entry.key(), within(entry, part, problems)));
+                entries.add(entry.withValue(within(entry, part, problems)));
                 done |= path.equals(change.key());
             } else if (!(entry.key() + ".").startsWith(path + ".")) { // else it is replaced
                 entries.add(entry);
@@ -68,12 +68,7 @@ public final class InVariant {
 
     private static Tree within(Entry entry, Entry change, Problems problems) {
         if (entry.key().equals("clients.+") && entry.value() instanceof Tree.Items list) {
-            return new Tree.Items(
-                    list.place(),
-                    list.items().stream()
-                            .map(tree -> within(
-                                    new Entry(entry.place(), entry.key(), tree), change, problems))
-                            .toList());
+            return list.withEach(client -> within(entry.withValue(client), change, problems));
         }
         // Below some keys the names have dots, so the path has to begin with the key.
         String key = entry.key().contains(".") ? ALONE : entry.key();

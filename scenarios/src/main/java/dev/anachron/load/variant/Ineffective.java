@@ -19,21 +19,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds changes of the command line that a variant undoes, because it sets the same value itself.
  * Such a variant runs as if there were no change, which must not go unnoticed.
+ *
+ * @param with the whole scenario with these changes only; null if they do not fit without the others
  */
-public final class Ineffective {
-    private final List<String> sets;
-    /** The whole scenario with these changes only; null if they do not fit without the others. */
-    private final Function<List<String>, @Nullable Mapping> with;
-
-    public Ineffective(List<String> sets, Function<List<String>, @Nullable Mapping> with) {
-        this.sets = sets;
-        this.with = with;
-    }
+public record Ineffective(List<String> sets, Function<List<String>, @Nullable Mapping> with) {
 
     /** A change without effect in these variants. */
     public record Undone(Entry change, String set, List<String> variants) {
         public String notice() {
-            return Ineffective.notice(change, set, variants);
+            boolean path =
+                    ScenarioReader.KEYS.contains(Changes.split(change.key()).getFirst());
+            return "--set " + set + " has no effect in " + String.join(", ", variants) + ", which "
+                    + (variants.size() == 1 ? "sets" : "set") + " this differently"
+                    + (path
+                            ? "; to change it there, use --set variants." + variants.getFirst()
+                                    + "." + change.key() + "=…"
+                            : "");
         }
     }
 
@@ -88,17 +89,6 @@ public final class Ineffective {
                 : !text(root).equals(text(without));
     }
 
-    private static String notice(Entry change, String set, List<String> variants) {
-        String key = Changes.split(change.key()).getFirst();
-        boolean path = ScenarioReader.KEYS.contains(key);
-        return "--set " + set + " has no effect in " + String.join(", ", variants) + ", which "
-                + (variants.size() == 1 ? "sets" : "set") + " this differently"
-                + (path
-                        ? "; to change it there, use --set variants." + variants.getFirst() + "."
-                                + change.key() + "=…"
-                        : "");
-    }
-
     private static String text(Tree tree) {
         return TreeWriter.flow(sorted(tree));
     }
@@ -106,16 +96,14 @@ public final class Ineffective {
     /** The tree with all keys in one order, since a change may put a key elsewhere. */
     private static Tree sorted(Tree tree) {
         if (tree instanceof Items list) {
-            return new Items(
-                    list.place(), list.items().stream().map(Ineffective::sorted).toList());
+            return list.withEach(Ineffective::sorted);
         }
         return tree instanceof Mapping mapping
                 ? new Mapping(
                         mapping.place(),
                         mapping.entries().stream()
                                 .sorted(Comparator.comparing(Entry::key))
-                                .map(entry -> new Entry(
-                                        entry.place(), entry.key(), sorted(entry.value())))
+                                .map(entry -> entry.withValue(sorted(entry.value())))
                                 .toList())
                 : tree;
     }

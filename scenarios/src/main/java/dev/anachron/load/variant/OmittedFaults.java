@@ -4,7 +4,6 @@ import dev.anachron.load.section.FaultsReader;
 import dev.anachron.load.yaml.Malformed;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Tree;
-import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Items;
 import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.load.yaml.TreeWriter;
@@ -14,7 +13,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 /**
  * Notes in each fault those that a change has removed before it at the same moment. The fault then keeps its random choices,
@@ -55,8 +53,7 @@ public final class OmittedFaults {
                 noted = noted.with(fault.index, noted(old, fault));
             }
         }
-        Entry section = Objects.requireNonNull(changed.find(FAULTS));
-        return changed.with(new Entry(section.place(), FAULTS, noted));
+        return changed.with(FAULTS, noted);
     }
 
     private static Mapping noted(Listed old, Listed fault) {
@@ -73,14 +70,7 @@ public final class OmittedFaults {
 
     /** The scenario without these notes, which describe no difference of their own. */
     public static Mapping unnoted(Mapping scenario) {
-        if (!(scenario.value(FAULTS) instanceof Items faults)) {
-            return scenario;
-        }
-        List<Tree> plain = faults.items().stream()
-                .map(item ->
-                        item instanceof Mapping fault ? fault.without(FaultsReader.OMITTED) : item)
-                .toList();
-        return scenario.with(new Entry(faults.place(), FAULTS, new Items(faults.place(), plain)));
+        return scenario.withEachMap(FAULTS, fault -> fault.without(FaultsReader.OMITTED));
     }
 
     private static List<Listed> listed(Items faults) {
@@ -104,18 +94,17 @@ public final class OmittedFaults {
     }
 
     private static List<String> omitted(Mapping fault) {
-        Tree kinds = fault.value(FaultsReader.OMITTED);
-        return kinds instanceof Items list
-                ? list.items().stream().map(Tree::textOf).toList()
-                : kinds == null ? List.of() : List.of(Tree.textOf(kinds));
+        return Tree.itemsOf(fault.value(FaultsReader.OMITTED)).stream()
+                .map(Tree::textOf)
+                .toList();
     }
 
     private static long atNanos(Mapping fault) {
         try {
-            return Quantities.duration(Tree.textOf(fault.value("at")));
+            return Quantities.duration(fault.text("at"));
         } catch (Malformed e) {
-            return 0; // a fault with 'when' waits from the start, and the reader reports any
-            // mistake
+            // A fault with 'when' waits from the start, and the reader reports any mistake.
+            return 0;
         }
     }
 }

@@ -4,7 +4,7 @@ import dev.anachron.load.document.ScenarioReader;
 import dev.anachron.load.yaml.AllClients;
 import dev.anachron.load.yaml.Changes;
 import dev.anachron.load.yaml.Fields;
-import dev.anachron.load.yaml.Names;
+import dev.anachron.load.yaml.NameFormats;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
@@ -12,9 +12,9 @@ import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.load.yaml.Trees;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -29,9 +29,7 @@ public final class Parameters {
 
     private final Problems problems;
     /** For each parameter, its choices in the order of the file. */
-    private final SortedMap<String, Mapping> offered = new TreeMap<>();
-
-    private final List<String> names = new ArrayList<>();
+    private final Map<String, Tree> offered = new LinkedHashMap<>();
 
     private Parameters(Problems problems) {
         this.problems = problems;
@@ -53,13 +51,13 @@ public final class Parameters {
                     parameter.place(),
                     "a parameter cannot be called '" + name
                             + "', which is a key of every scenario; expected another name");
-        } else if (Fields.key(parameter, Names::key, problems) != null && choicesOf(parameter)) {
-            offered.put(name, (Mapping) parameter.value());
-            names.add(name);
+        } else if (Fields.key(parameter, NameFormats::key, problems) != null
+                && hasValidChoices(parameter)) {
+            offered.put(name, parameter.value());
         }
     }
 
-    private boolean choicesOf(Entry parameter) {
+    private boolean hasValidChoices(Entry parameter) {
         if (!(parameter.value() instanceof Mapping choices) || choices.entries().isEmpty()) {
             problems.wrongKind(
                     parameter.value(),
@@ -68,13 +66,13 @@ public final class Parameters {
                             + " example { fast: {}, slow: { network.latency: 9ms } }");
             return false;
         }
-        int before = problems.all().size();
+        int before = problems.count();
         choices.entries().forEach(this::check);
-        return problems.all().size() == before;
+        return problems.count() == before;
     }
 
     private void check(Entry choice) {
-        Fields.key(choice, Names::title, problems);
+        Fields.key(choice, NameFormats::title, problems);
         if (choice.value().isNothing()) {
             return;
         }
@@ -98,13 +96,14 @@ public final class Parameters {
      * Reports a single word that is neither a parameter nor a key, since it is probably misspelt.
      */
     public boolean misspelt(Entry change) {
-        boolean unknown = !names.isEmpty()
+        boolean unknown = !offered.isEmpty()
                 && !names(change)
                 && !change.key().contains(".")
                 && !ScenarioReader.KEYS.contains(change.key());
         if (unknown) {
-            List<String> possible =
-                    Stream.concat(names.stream(), ScenarioReader.KEYS.stream()).toList();
+            List<String> possible = Stream.concat(
+                            offered.keySet().stream(), ScenarioReader.KEYS.stream())
+                    .toList();
             problems.unknown(change.place(), "key", change.key(), possible);
         }
         return unknown;
@@ -119,7 +118,7 @@ public final class Parameters {
     public Mapping chosen(Mapping root, List<Entry> wanted) {
         Mapping changed = root;
         List<Entry> left = new ArrayList<>();
-        for (String name : names) {
+        for (String name : offered.keySet()) {
             Entry choice = choice(name, wanted);
             for (Entry change : AllClients.steps(Tree.entriesOf(choice.value()))) {
                 changed = Changes.apply(changed, change, problems);

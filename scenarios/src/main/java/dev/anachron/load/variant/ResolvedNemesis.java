@@ -24,6 +24,7 @@ import dev.anachron.load.yaml.Tree.Items;
 import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.load.yaml.Tree.Scalar;
 import dev.anachron.load.yaml.TreeWriter;
+import dev.anachron.load.yaml.Trees;
 import dev.anachron.scenario.Drawn;
 import dev.anachron.scenario.Drawn.Value;
 import dev.anachron.workload.WorkloadKind;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,11 +63,11 @@ public record ResolvedNemesis(Mapping tree, Drawn drawn) {
             return new ResolvedNemesis(without, Drawn.NOTHING);
         }
         Problems reported = new Problems(); // reported when the run is read
-        Fields top = Fields.of(without, "a scenario", ScenarioReader.KEYS, reported);
-        ClusterReader cluster = top == null ? null : ClusterReader.of(top);
+        Fields top = ScenarioReader.top(without, reported);
+        ClusterReader cluster = ClusterReader.of(top);
         List<String> nodes = cluster == null ? List.of() : cluster.nodes();
         Shards shards = cluster == null ? Shards.UNDIVIDED : cluster.shards(nodes);
-        long duration = top == null ? 0 : top.read("duration", Quantities::positiveDuration, 0L);
+        long duration = top.read("duration", Quantities::positiveDuration, 0L);
         if (!reported.isEmpty() || nodes.isEmpty() || duration == 0) {
             return new ResolvedNemesis(without, Drawn.NOTHING);
         }
@@ -93,12 +95,8 @@ public record ResolvedNemesis(Mapping tree, Drawn drawn) {
         ResolvedNemesis of(Mapping tree, Shards named, Catalogues catalogues) {
             RandomStream swarm = random.child("swarm");
             Shards shards = shards(tree, named, swarm.child("nodes"));
-            Mapping changed = shards.equals(named)
-                    ? tree
-                    : changed(
-                            tree,
-                            "cluster.nodes",
-                            Integer.toString(shards.all().getFirst().nodes().size()));
+            String size = Integer.toString(shards.all().getFirst().nodes().size());
+            Mapping changed = shards.equals(named) ? tree : changed(tree, "cluster.nodes", size);
             changed = latency(changed, swarm.child("latency"));
             changed = reads(changed, catalogues.workloads(), swarm.child(READS));
             List<RandomFaultKind> kinds = kinds(swarm.child("kinds"));
@@ -148,10 +146,8 @@ public record ResolvedNemesis(Mapping tree, Drawn drawn) {
             }
             int size = chance.pick(sizes);
             value("nodes", Integer.toString(size));
-            List<String> nodes = new ArrayList<>();
-            for (int i = 1; i <= size; i++) {
-                nodes.add("n" + i);
-            }
+            List<String> nodes =
+                    IntStream.rangeClosed(1, size).mapToObj(i -> "n" + i).toList();
             return Shards.undivided(Parties.ids(nodes));
         }
 
@@ -181,8 +177,8 @@ public record ResolvedNemesis(Mapping tree, Drawn drawn) {
             String reads = DrawnSetting.Unit.SHARE.text(chance.between(range.low(), range.high()));
             value(READS, reads);
             List<String> reading = workloads.stream()
-                    .filter(kind ->
-                            kind.settings().stream().anyMatch(s -> s.name().equals(READS)))
+                    .filter(kind -> kind.settings().stream()
+                            .anyMatch(setting -> setting.name().equals(READS)))
                     .map(WorkloadKind::name)
                     .toList();
             Mapping changed = tree;
@@ -208,24 +204,13 @@ public record ResolvedNemesis(Mapping tree, Drawn drawn) {
         /** The workload with this share of reads; null if it has no such setting. */
         private @Nullable Tree reading(
                 @Nullable Tree workload, List<String> reading, String reads) {
-            Mapping nothing = new Mapping(section.place(), List.of());
-            Entry entry = null;
-            if (workload instanceof Scalar name) {
-                entry = new Entry(name.place(), String.valueOf(name.text()), nothing);
-            } else if (workload instanceof Mapping map && map.entries().size() == 1) {
-                entry = map.entries().getFirst();
-            }
-            if (entry == null || !reading.contains(entry.key())) {
+            Entry kind = Tree.choiceOf(workload);
+            if (kind == null || !reading.contains(kind.key())) {
                 return null;
             }
-            Mapping settings = entry.value() instanceof Mapping given ? given : nothing;
-            Scalar share = new Scalar(section.place(), reads);
-            return new Mapping(
-                    entry.place(),
-                    List.of(new Entry(
-                            entry.place(),
-                            entry.key(),
-                            settings.with(new Entry(section.place(), READS, share)))));
+            Mapping settings = Tree.mappingOf(kind.value(), section.place())
+                    .with(new Trees(section.place()).entry(READS, reads));
+            return new Mapping(kind.place(), List.of(kind.withValue(settings)));
         }
 
         /**
@@ -277,8 +262,7 @@ public record ResolvedNemesis(Mapping tree, Drawn drawn) {
         /** Adds the demand for convergence. Expectations of the scenario itself have precedence. */
         private Mapping converging(Mapping tree) {
             Long within = nemesis.convergeNanos();
-            boolean said = tree.value(EXPECT) instanceof Mapping mapping
-                    && mapping.find(CONVERGED) != null;
+            boolean said = tree.section(EXPECT).find(CONVERGED) != null;
             return within == null || said
                     ? tree
                     : changed(tree, EXPECT + "." + CONVERGED, "<= " + SimTime.span(within));

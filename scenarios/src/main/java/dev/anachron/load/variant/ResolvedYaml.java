@@ -8,7 +8,6 @@ import dev.anachron.load.section.ToldReader;
 import dev.anachron.load.yaml.AllClients;
 import dev.anachron.load.yaml.Changes;
 import dev.anachron.load.yaml.Problems;
-import dev.anachron.load.yaml.Tree;
 import dev.anachron.load.yaml.Tree.Entry;
 import dev.anachron.load.yaml.Tree.Mapping;
 import dev.anachron.load.yaml.Tree.Scalar;
@@ -16,12 +15,25 @@ import dev.anachron.load.yaml.TreeWriter;
 import dev.anachron.load.yaml.Trees;
 import dev.anachron.text.SourcePosition;
 
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /** Writes a loaded scenario as YAML again, with all changes and choices. */
 public final class ResolvedYaml {
     private static final SourcePosition NOWHERE = SourcePosition.option("");
+
+    /** The keys that are about several variants, as the answer that compares them is. */
+    private static final List<String> ACROSS_VARIANTS = List.of(
+            "variants",
+            "run",
+            SweepSection.KEY,
+            KnobsReader.KEY,
+            ToldReader.ANSWER,
+            ToldReader.QUESTIONS,
+            ToldReader.SLIDES,
+            ScenarioReader.BASE_STORY,
+            ScenarioReader.ANSWER_SURVIVES,
+            ScenarioReader.WRITTEN_FOR);
 
     private ResolvedYaml() {}
 
@@ -30,16 +42,7 @@ public final class ResolvedYaml {
      * written.
      */
     public static Mapping variant(Mapping root, Plan plan, Problems problems) {
-        Mapping tree = root.without("variants")
-                .without("run")
-                .without(SweepSection.KEY)
-                .without(KnobsReader.KEY)
-                .without(ToldReader.ANSWER) // the answer compares variants
-                .without(ToldReader.QUESTIONS)
-                .without(ToldReader.SLIDES)
-                .without(ScenarioReader.BASE_STORY)
-                .without(ScenarioReader.ANSWER_SURVIVES)
-                .without(ScenarioReader.WRITTEN_FOR);
+        Mapping tree = root.without(ACROSS_VARIANTS);
         if (plan.tree() != null) {
             tree = tree.with(
                     new Entry(NOWHERE, "base", new Scalar(plan.tree().place(), plan.name())));
@@ -49,7 +52,7 @@ public final class ResolvedYaml {
             }
         }
         for (String list : List.of("script", "faults", "nemesis")) {
-            if (Tree.textOf(tree.value(list)).equals("none")) {
+            if (tree.text(list).equals("none")) {
                 tree = tree.without(list);
             }
         }
@@ -63,12 +66,8 @@ public final class ResolvedYaml {
     public static Mapping scenario(Mapping root, List<Plan> plans, List<Plan> selected) {
         Mapping tree = WrittenFor.withinKnobs(root).without("run").without(KnobsReader.KEY);
         if (plans.size() > 1) {
-            List<Entry> variants = new ArrayList<>();
-            for (Plan plan : selected) {
-                if (plan.tree() != null) {
-                    variants.add(plan.tree());
-                }
-            }
+            List<Entry> variants =
+                    selected.stream().map(Plan::tree).filter(Objects::nonNull).toList();
             tree = variants.isEmpty()
                     ? tree.without("variants")
                     : tree.with(new Entry(NOWHERE, "variants", new Mapping(NOWHERE, variants)));
@@ -82,13 +81,10 @@ public final class ResolvedYaml {
 
     /** The text, with the top-level keys in their usual order. */
     public static String write(Mapping tree) {
-        List<Entry> ordered = new ArrayList<>();
-        for (String key : ScenarioReader.KEYS) {
-            Entry entry = tree.find(key);
-            if (entry != null) {
-                ordered.add(entry);
-            }
-        }
+        List<Entry> ordered = ScenarioReader.KEYS.stream()
+                .map(tree::find)
+                .filter(Objects::nonNull)
+                .toList();
         return TreeWriter.write(new Mapping(tree.place(), ordered));
     }
 }

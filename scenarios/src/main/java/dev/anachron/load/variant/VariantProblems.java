@@ -77,9 +77,7 @@ public final class VariantProblems {
         if (tree instanceof Tree.Items list) {
             return list.items().stream().anyMatch(item -> contains(item, place));
         }
-        return tree instanceof Tree.Mapping mapping
-                && mapping.entries().stream()
-                        .anyMatch(entry ->
-                                entry.place().equals(place) || contains(entry.value(), place));
+        return Tree.entriesOf(tree).stream()
+                .anyMatch(entry -> entry.place().equals(place) || contains(entry.value(), place));
     }
 }

@@ -45,7 +45,7 @@ public record WrittenFor(List<String> fingerprints) {
     public static WrittenFor of(Mapping root) {
         Problems ignored = new Problems();
         List<String> all = new ArrayList<>();
-        for (Plan plan : new ScenarioReader(ScenarioReader.top(root, ignored)).plans()) {
+        for (Plan plan : new ScenarioReader(root, ignored).plans()) {
             Mapping variant = ResolvedYaml.variant(root, plan, ignored);
             all.add(ofRun(variant));
             if (root.value(ScenarioReader.ANSWER_SURVIVES) != null) {
@@ -57,8 +57,7 @@ public record WrittenFor(List<String> fingerprints) {
 
     /** The set-ups that a scenario names. */
     public static WrittenFor read(Fields top) {
-        return new WrittenFor(
-                List.of(top.read(ScenarioReader.WRITTEN_FOR, String::strip, "").split(" ", -1)));
+        return new WrittenFor(List.of(top.text(ScenarioReader.WRITTEN_FOR).split(" ", -1)));
     }
 
     /** Reports paths of {@link ScenarioReader#ANSWER_SURVIVES} that cannot be part of a run. */
@@ -151,12 +150,7 @@ public record WrittenFor(List<String> fingerprints) {
 
     private static Tree withoutNotes(Tree section) {
         return section instanceof Items list
-                ? new Items(
-                        list.place(),
-                        list.items().stream()
-                                .<Tree>map(item ->
-                                        item instanceof Mapping step ? step.without("note") : item)
-                                .toList())
+                ? list.withEachMap(step -> step.without("note"))
                 : section;
     }
 }

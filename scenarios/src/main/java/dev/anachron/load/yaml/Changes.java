@@ -8,14 +8,15 @@ import dev.anachron.text.Nearest;
 import dev.anachron.text.SourcePosition;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sets the value at a path: {@code cluster.settings.reads}, {@code clients.c1.rate} (a list's item
+ * Finds and sets the value at a path: {@code cluster.settings.reads}, {@code clients.c1.rate} (a list's item
  * by its name), {@code faults.2.for} (or by its number, from 1), {@code faults.+} (a new item),
  * {@code clients.*.rate} (of {@link AllClients}).
  *
- * <p>It does not know which keys exist. A misspelt key gets into the tree with the place of the
+ * <p>A change does not know which keys exist. A misspelt key gets into the tree with the place of the
  * change, and the reader of that section reports it there.
  */
 public final class Changes {
@@ -122,6 +123,31 @@ public final class Changes {
                 : find(entry.value(), path.subList(1, path.size()));
     }
 
+    /** The value at a path; null if there is none. A star stands for the first item that has the value. */
+    public static @Nullable Tree valueAt(@Nullable Tree tree, List<String> path) {
+        if (tree == null || path.isEmpty()) {
+            return tree;
+        }
+        List<String> rest = path.subList(1, path.size());
+        if (tree instanceof Items list && path.getFirst().equals(AllClients.STAR)) {
+            return list.items().stream()
+                    .map(item -> valueAt(item, rest))
+                    .filter(Objects::nonNull)
+                    .findFirst()
+                    .orElse(null);
+        }
+        return valueAt(child(tree, path.getFirst()), rest);
+    }
+
+    /** The value of a map's key, or the item of a list with this number or name; null if there is none. */
+    public static @Nullable Tree child(Tree tree, String key) {
+        if (tree instanceof Items list) {
+            int number = numberOf(list, key);
+            return number == 0 ? null : list.items().get(number - 1);
+        }
+        return tree instanceof Mapping map ? map.value(key) : null;
+    }
+
     /** This part of the tree with the change at the rest of the path, from the index on. */
     private Tree at(Tree tree, int index) {
         if (index == path.size()) {
@@ -137,7 +163,9 @@ public final class Changes {
             return tree;
         }
         if (tree.isNothing() || (key.equals("+") && Tree.textOf(tree).equals("none"))) {
-            return at(key.equals("+") ? new Items(place, List.of()) : empty(), index);
+            return at(
+                    key.equals("+") ? new Items(place, List.of()) : new Mapping(place, List.of()),
+                    index);
         }
         if (tree instanceof Mapping mapping) {
             Entry old = mapping.find(key);
@@ -151,13 +179,9 @@ public final class Changes {
         }
         problems.add(
                 place,
-                "the path goes on with " + Text.quoted(key) + " where " + so(index) + " is "
+                "the path goes on with " + Text.quoted(key) + " where " + pathUntil(index) + " is "
                         + tree.kind());
         return tree;
-    }
-
-    private Mapping empty() {
-        return new Mapping(place, List.of());
     }
 
     private Tree inEach(Tree clients, int index) {
@@ -168,11 +192,7 @@ public final class Changes {
                             + " clients; add one, or delete this change");
             return clients;
         }
-        return new Items(
-                list.place(),
-                list.items().stream()
-                        .map(item -> item instanceof Mapping ? at(item, index + 1) : item)
-                        .toList());
+        return list.withEach(item -> item instanceof Mapping ? at(item, index + 1) : item);
     }
 
     private Tree inList(Items items, int index) {
@@ -186,7 +206,7 @@ public final class Changes {
             return items.with(number - 1, at(old, index + 1));
         }
         if (!variant.isEmpty() && key.matches("[1-9]\\d*")) {
-            missing(so(index) + " has " + Counts.of(items.items().size(), "item"));
+            missing(pathUntil(index) + " has " + Counts.of(items.items().size(), "item"));
             return items;
         }
         List<String> names = names(items);
@@ -195,7 +215,7 @@ public final class Changes {
                 : "1 to " + items.items().size();
         problems.add(
                 place,
-                so(index) + " has no item " + Text.quoted(key) + "; expected a number ("
+                pathUntil(index) + " has no item " + Text.quoted(key) + "; expected a number ("
                         + count + "), + for one more"
                         + (names.isEmpty() ? "" : " or a name (" + String.join(", ", names) + ")")
                         + Nearest.hint(key, names));
@@ -221,7 +241,7 @@ public final class Changes {
     }
 
     /** The number of an item, from 1; 0 if there is none. */
-    public static int numberOf(Items items, String key) {
+    private static int numberOf(Items items, String key) {
         List<Tree> all = items.items();
         for (int i = 0; i < all.size(); i++) {
             if (key.equals(String.valueOf(i + 1)) || key.equals(nameOf(all.get(i)))) {
@@ -232,14 +252,7 @@ public final class Changes {
     }
 
     public static List<String> names(Items items) {
-        List<String> names = new ArrayList<>();
-        for (Tree item : items.items()) {
-            String name = nameOf(item);
-            if (name != null) {
-                names.add(name);
-            }
-        }
-        return names;
+        return Fields.readEach(items.items(), Changes::nameOf);
     }
 
     static @Nullable String nameOf(Tree item) {
@@ -250,7 +263,7 @@ public final class Changes {
     }
 
     /** The path up to an index. */
-    private String so(int index) {
+    private String pathUntil(int index) {
         return String.join(".", path.subList(0, index));
     }
 }

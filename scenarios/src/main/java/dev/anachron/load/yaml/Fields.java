@@ -9,6 +9,7 @@ import dev.anachron.text.SourcePosition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +52,11 @@ public final class Fields {
             }
             return null;
         }
+        return checked(mapping, keys, problems);
+    }
+
+    /** The fields of a tree that is known to be a map. Keys other than these are reported. */
+    public static Fields checked(Mapping mapping, List<String> keys, Problems problems) {
         boolean hasUnknownKey = false;
         for (Entry entry : mapping.entries()) {
             if (!keys.contains(entry.key())) {
@@ -71,6 +77,11 @@ public final class Fields {
     public Fields section(String key, List<String> keys) {
         Fields section = ofOptional(find(key), "'" + key + "'", keys, problems);
         return section == null ? none(problems) : section;
+    }
+
+    /** As {@link #section}, for a map whose keys the author chooses. */
+    public Fields openSection(String key) {
+        return section(key, Tree.keysOf(find(key)));
     }
 
     /** Reads each map of the list under a key, and reports all other items. */
@@ -94,6 +105,11 @@ public final class Fields {
 
     public SourcePosition place() {
         return mapping.place();
+    }
+
+    /** Reports a problem at a key. */
+    public void refuse(String key, String text) {
+        problems.add(placeOf(key), text);
     }
 
     /**
@@ -120,6 +136,11 @@ public final class Fields {
     /** The value of a key; null if there is none. */
     public @Nullable Tree find(String key) {
         return mapping.value(key);
+    }
+
+    /** Whether a key has a value. */
+    public boolean has(String key) {
+        return find(key) != null;
     }
 
     /** The place of a key; that of the map if the key is missing. */
@@ -168,6 +189,31 @@ public final class Fields {
         return read == null ? fallback : read;
     }
 
+    /** A text without the spaces at its ends; empty if it is missing or wrong. */
+    public String text(String key) {
+        return read(key, String::strip, "");
+    }
+
+    /** As {@link #text}, for a required key. */
+    public String requireText(String key, String example) {
+        return require(key, example, String::strip, "");
+    }
+
+    /** As {@link #read}, for true or false. */
+    public boolean flag(String key, boolean fallback) {
+        return read(key, Format::flag, fallback);
+    }
+
+    /** The values of the list under a key, without those that cannot be read. */
+    public <T> List<T> list(String key, Format<T> format) {
+        return scalars(find(key), format, problems);
+    }
+
+    /** The entries of the map under a key, whose keys the author chooses; none if it is no map, which is reported. */
+    public List<Entry> entries(String key, String expected) {
+        return entries(find(key), "'" + key + "'", expected, problems);
+    }
+
     /** As {@link #read}, for a share. */
     public <T> T share(String key, Format<T> format, T fallback) {
         if (find(key) instanceof Scalar scalar && scalar.text() != null) {
@@ -195,7 +241,7 @@ public final class Fields {
             }
         }
         String text = "this is " + tree.kind() + "; expected a single value";
-        String hint = range(tree) + quotes(tree);
+        String hint = rangeHint(tree) + quotesHint(tree);
         if (hint.isEmpty()) {
             problems.add(tree.place(), text, new Mistake.WrongShape(tree, "a single value"));
         } else {
@@ -216,11 +262,16 @@ public final class Fields {
         return name != null && problems.checkName(tree.place(), what, name, possible) ? name : null;
     }
 
-    /** The values of {@link #items}, without those that cannot be read. */
+    /** The values of a list, or a single value, without those that cannot be read. */
     public static <T> List<T> scalars(@Nullable Tree tree, Format<T> format, Problems problems) {
+        return readEach(Tree.itemsOf(tree), item -> scalar(item, format, problems));
+    }
+
+    /** What a reader makes of each item, without the items for which it returns null. */
+    public static <T> List<T> readEach(List<Tree> items, Function<Tree, @Nullable T> reader) {
         List<T> values = new ArrayList<>();
-        for (Tree item : items(tree)) {
-            T value = scalar(item, format, problems);
+        for (Tree item : items) {
+            T value = reader.apply(item);
             if (value != null) {
                 values.add(value);
             }
@@ -238,7 +289,7 @@ public final class Fields {
     }
 
     /** A hint for a text that YAML has read as a map with one key. */
-    private static String quotes(Tree tree) {
+    private static String quotesHint(Tree tree) {
         if (!(tree instanceof Mapping map) || map.entries().size() != 1) {
             return "";
         }
@@ -256,23 +307,16 @@ public final class Fields {
     }
 
     /** A hint for a list of two numbers, which may be meant as a range. */
-    private static String range(Tree tree) {
-        List<String> ends = items(tree).stream().map(Tree::textOf).toList();
+    private static String rangeHint(Tree tree) {
+        List<String> ends = Tree.itemsOf(tree).stream().map(Tree::textOf).toList();
         boolean numbers = ends.size() == 2 && ends.stream().allMatch(end -> end.matches("\\d.*"));
         return numbers ? ", or " + String.join("..", ends) + " for a range" : "";
-    }
-
-    /** The items of a list. A single value counts as a list of one. */
-    public static List<Tree> items(@Nullable Tree tree) {
-        return tree instanceof Items items
-                ? items.items()
-                : tree == null ? List.of() : List.of(tree);
     }
 
     /** The items of a list; empty if the tree is not a list, which is reported. */
     public static List<Tree> itemsOnly(@Nullable Tree tree, String what, Problems problems) {
         if (tree == null || tree instanceof Items) {
-            return tree == null ? List.of() : ((Items) tree).items();
+            return Tree.itemsOf(tree);
         }
         problems.add(
                 tree.place(),
@@ -283,14 +327,9 @@ public final class Fields {
 
     /** The words of a list, or a single word, in order. Words that cannot be read are missing. */
     public static List<Word> words(@Nullable Tree tree, Problems problems) {
-        List<Word> words = new ArrayList<>();
-        for (Tree item : items(tree)) {
-            String word = scalar(item, text -> text, problems);
-            if (word != null) {
-                words.add(new Word(item.place(), word));
-            }
-        }
-        return words;
+        return readEach(
+                Tree.itemsOf(tree),
+                item -> scalar(item, text -> new Word(item.place(), text), problems));
     }
 
     /** A word with its place. */

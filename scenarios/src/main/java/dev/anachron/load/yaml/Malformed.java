@@ -11,6 +11,11 @@ public final class Malformed extends Exception {
         super(text);
     }
 
+    /** A message that begins with the written value in quotes: {@code '5' has no unit; expected …}. */
+    public Malformed(String written, String complaint) {
+        this(Text.quoted(written) + " " + complaint);
+    }
+
     public String text() {
         return String.valueOf(getMessage());
     }

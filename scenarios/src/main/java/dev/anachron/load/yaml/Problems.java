@@ -63,7 +63,7 @@ public final class Problems {
     }
 
     /**
-     * Records whether a key has an effect in one variant. It gets a notice if it has none in any.
+     * Records whether a key has an effect in one variant. The key gets a notice if it has none in any.
      *
      * @param reason why it has none; null if it has one
      */
@@ -183,7 +183,7 @@ public final class Problems {
         if (colon > 0 && possible.contains(name.substring(0, colon))) {
             meant = "; a space is missing after the colon";
         } else if (name.indexOf(',') > 0 && possible.contains(name.split("\\s*,")[0])) {
-            meant = "; expected a list in brackets for several: " + Names.list(name);
+            meant = "; expected a list in brackets for several: " + NameFormats.asList(name);
         } else if (what.equals("key") && name.matches("\\d+\\D*")) {
             meant = "; decimals have a point and no comma";
         }
@@ -192,6 +192,11 @@ public final class Problems {
             meant = Nearest.expectation(name, possible) + (similar ? "" : orElse);
         }
         return "unknown " + what + " " + Text.quoted(name) + meant;
+    }
+
+    /** The number of problems so far. A reader compares two counts to see whether a part had any. */
+    public int count() {
+        return found.size();
     }
 
     public boolean isEmpty() {

@@ -48,6 +48,11 @@ public sealed interface Syntax {
         return suggesting(List.of());
     }
 
+    /** A list of single values, or one without brackets. */
+    static Syntax words() {
+        return oneOrMore(single());
+    }
+
     static Syntax suggesting(List<String> words) {
         return new Single(words, false);
     }

@@ -3,6 +3,7 @@ package dev.anachron.load.yaml;
 import dev.anachron.text.SourcePosition;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** YAML as a value that has the place of each of its parts. */
@@ -47,6 +48,16 @@ public sealed interface Tree {
             changed.set(index, item);
             return new Items(place, changed);
         }
+
+        /** A copy of the list in which every item is changed. */
+        public Items withEach(UnaryOperator<Tree> change) {
+            return new Items(place, items.stream().map(change).toList());
+        }
+
+        /** A copy of the list in which every item that is a map is changed. */
+        public Items withEachMap(UnaryOperator<Mapping> change) {
+            return withEach(item -> item instanceof Mapping map ? change.apply(map) : item);
+        }
     }
 
     /** Keys with their values, in the order of the file. Keys are unique. */
@@ -75,6 +86,24 @@ public sealed interface Tree {
             return entry == null || entry.value().isNothing() ? null : entry.value();
         }
 
+        /** The single value under a key; empty for anything else. */
+        public String text(String key) {
+            return textOf(value(key));
+        }
+
+        /** The map under a key; an empty map for anything else. */
+        public Mapping section(String key) {
+            return mappingOf(value(key), place);
+        }
+
+        /** The maps in the list under a key. */
+        public List<Mapping> maps(String key) {
+            return itemsOf(value(key)).stream()
+                    .filter(Mapping.class::isInstance)
+                    .map(Mapping.class::cast)
+                    .toList();
+        }
+
         /**
          * A copy of the map with this entry, which replaces the entry of the same key or else comes last.
          */
@@ -89,15 +118,60 @@ public sealed interface Tree {
             return new Mapping(place, changed);
         }
 
+        /** A copy of the map with this value for a key. An existing key keeps its place. */
+        public Mapping with(String key, Tree value) {
+            Entry old = find(key);
+            return with(new Entry(old == null ? value.place() : old.place(), key, value));
+        }
+
+        /** A copy of the map, completed by those entries of another whose keys it lacks. */
+        public Mapping withDefaults(@Nullable Tree defaults) {
+            Mapping merged = this;
+            for (Entry entry : entriesOf(defaults)) {
+                merged = merged.find(entry.key()) == null ? merged.with(entry) : merged;
+            }
+            return merged;
+        }
+
+        /** A copy of the map in which every entry is changed. */
+        public Mapping withEach(UnaryOperator<Entry> change) {
+            return new Mapping(place, entries.stream().map(change).toList());
+        }
+
+        /** A copy of the map with a change to every map in the list under a key, if there is such a list. */
+        public Mapping withEachMap(String key, UnaryOperator<Mapping> change) {
+            return value(key) instanceof Items list ? with(key, list.withEachMap(change)) : this;
+        }
+
         public Mapping without(String key) {
+            return without(List.of(key));
+        }
+
+        public Mapping without(List<String> keys) {
             return new Mapping(
                     place,
-                    entries.stream().filter(entry -> !entry.key().equals(key)).toList());
+                    entries.stream()
+                            .filter(entry -> !keys.contains(entry.key()))
+                            .toList());
         }
     }
 
     /** A key with its place and value. */
-    record Entry(SourcePosition place, String key, Tree value) {}
+    record Entry(SourcePosition place, String key, Tree value) {
+        /** The text of the value if it is a single one; otherwise empty. */
+        public String text() {
+            return textOf(value);
+        }
+
+        /** The value if it is a map; otherwise an empty map. */
+        public Mapping mapping() {
+            return mappingOf(value, place);
+        }
+
+        public Entry withValue(Tree other) {
+            return new Entry(place, key, other);
+        }
+    }
 
     /** Whether this is an empty value. */
     default boolean isNothing() {
@@ -107,6 +181,19 @@ public sealed interface Tree {
     /** The text of a single value; empty for anything else. */
     static String textOf(@Nullable Tree tree) {
         return tree instanceof Scalar scalar && scalar.text() != null ? scalar.text() : "";
+    }
+
+    /** The items of a list. Any other value counts as a list of one. */
+    static List<Tree> itemsOf(@Nullable Tree tree) {
+        return tree instanceof Items list ? list.items() : tree == null ? List.of() : List.of(tree);
+    }
+
+    /** A word, or a map with one key, as an entry: {@code register} or {@code { register: { keys: 1 } }}; otherwise null. */
+    static @Nullable Entry choiceOf(@Nullable Tree tree) {
+        if (tree instanceof Scalar word) {
+            return new Entry(word.place(), textOf(word), new Scalar(word.place(), null));
+        }
+        return entriesOf(tree).size() == 1 ? entriesOf(tree).getFirst() : null;
     }
 
     /** The entries of a map; none for anything else. */

@@ -44,8 +44,7 @@ public final class TreeParser {
 
     private static final YAMLFactory FACTORY = YAMLFactory.builder().build();
 
-    private final YamlText source;
-    private final @Nullable SourcePosition fixed;
+    private final Origin origin;
     private final Problems problems;
     private final YAMLParser parser;
 
@@ -55,91 +54,89 @@ public final class TreeParser {
     /** Whether a key or a value suggests that characters of the syntax were replaced. */
     private boolean damaged;
 
-    private TreeParser(
-            YamlText source, @Nullable SourcePosition fixed, Problems problems, YAMLParser parser) {
-        this.source = source;
-        this.fixed = fixed;
+    /**
+     * Where a text comes from.
+     *
+     * @param fixed the place of all parts of an option's value; null for a file
+     */
+    private record Origin(String name, @Nullable SourcePosition fixed) {
+        SourcePosition at(int line, int column) {
+            return fixed != null
+                    ? fixed
+                    : new SourcePosition(name, Math.max(1, line), Math.max(1, column));
+        }
+    }
+
+    private TreeParser(String text, Origin origin, Problems problems, YAMLParser parser) {
+        this.origin = origin;
         this.problems = problems;
         this.parser = parser;
-        this.characters = source.text().codePoints().toArray();
+        this.characters = text.codePoints().toArray();
     }
 
     /** The tree of a file; null if there is a problem. */
     public static @Nullable Tree parse(YamlText source, Problems problems) {
-        return parse(source, null, KeyPath.TOP, problems);
+        return parse(source.text(), new Origin(source.name(), null), KeyPath.TOP, problems);
     }
 
     /** The tree of a value that no user has typed. All its parts have the same place. */
     public static @Nullable Tree parseOption(
             String value, SourcePosition place, Problems problems) {
-        return parse(new Piece(place.file(), value), place, KeyPath.EXACT, problems);
+        return parse(value, new Origin(place.file(), place), KeyPath.EXACT, problems);
     }
 
-    /**
-     * As {@link #parseOption}, for what a user gives as the value of a path.
-     */
+    /** As {@link #parseOption}, for what a user gives as the value of a path. */
     public static @Nullable Tree parseTyped(
             String path, String value, SourcePosition place, Problems problems) {
-        return parse(new Piece(place.file(), value), place, KeyPath.TOP.below(path), problems);
+        return parse(value, new Origin(place.file(), place), KeyPath.TOP.below(path), problems);
     }
 
     /** Reads the text as it is, and with repaired syntax only if it would be refused that way. */
     private static @Nullable Tree parse(
-            YamlText source, @Nullable SourcePosition fixed, KeyPath keys, Problems problems) {
-        String text = source.text();
+            String text, Origin origin, KeyPath keys, Problems problems) {
         if (text.length() > LARGEST) {
             problems.add(
-                    place(source, fixed, 1, 1),
+                    origin.at(1, 1),
                     "the file has " + text.length() + " characters; expected at most " + LARGEST);
             return null;
         }
-        Attempt attempt = attempt(source, fixed, keys);
+        Attempt attempt = attempt(text, origin, keys);
         String repaired = attempt.tree == null || attempt.damaged ? Typing.plain(text) : text;
         if (!repaired.equals(text)) {
-            attempt = attempt(new Piece(source.name(), repaired), fixed, keys);
+            attempt = attempt(repaired, origin, keys);
         }
         problems.addAll(attempt.problems);
         return attempt.tree;
     }
 
-    /** A value or a repaired text, which names no files. */
-    private record Piece(String name, String text) implements YamlText {
-        @Override
-        public boolean file() {
-            return false;
-        }
-    }
-
     private record Attempt(@Nullable Tree tree, boolean damaged, Problems problems) {}
 
-    private static Attempt attempt(YamlText source, @Nullable SourcePosition fixed, KeyPath keys) {
+    private static Attempt attempt(String text, Origin origin, KeyPath keys) {
         Problems problems = new Problems();
-        if (!readable(source, fixed, problems)) {
+        if (!readable(text, origin, problems)) {
             return new Attempt(null, false, problems);
         }
         try (JsonParser parser =
-                FACTORY.createParser(ObjectReadContext.empty(), new StringReader(source.text()))) {
-            TreeParser reader = new TreeParser(source, fixed, problems, (YAMLParser) parser);
+                FACTORY.createParser(ObjectReadContext.empty(), new StringReader(text))) {
+            TreeParser reader = new TreeParser(text, origin, problems, (YAMLParser) parser);
             Tree tree = reader.document(keys);
             return new Attempt(problems.isEmpty() ? tree : null, reader.damaged, problems);
         } catch (JacksonException e) {
             // Problems found before the syntax error are reported, too.
-            report(e, source, fixed, problems);
+            report(e, text, origin, problems);
             return new Attempt(null, false, problems);
         }
     }
 
     /** Checks the characters, since the parser reports these without a place. */
-    private static boolean readable(
-            YamlText source, @Nullable SourcePosition fixed, Problems problems) {
-        String text = source.text();
+    private static boolean readable(String text, Origin origin, Problems problems) {
         int line = 1;
         int column = 1;
         for (int i = 0; i < text.length(); ) {
             int character = text.codePointAt(i);
             if (!printable(character) && !(i == 0 && character == 0xFEFF)) {
                 problems.add(
-                        place(source, fixed, line, column),
+                        origin.at(line, column),
                         "the character " + Unicode.name(character)
                                 + " is not allowed; expected printable text in UTF-8");
                 return false;
@@ -158,22 +155,19 @@ public final class TreeParser {
                 || Unicode.printable(character);
     }
 
-    private static void report(
-            JacksonException e,
-            YamlText source,
-            @Nullable SourcePosition fixed,
-            Problems problems) {
+    private static void report(JacksonException e, String text, Origin origin, Problems problems) {
         String message = String.valueOf(e.getOriginalMessage());
-        YamlSyntaxError mistake = YamlSyntaxError.of(source.text(), message);
+        YamlSyntaxError mistake = YamlSyntaxError.of(text, message);
+        if (mistake != null) {
+            problems.add(origin.at(mistake.line(), mistake.column()), mistake.text());
+            return;
+        }
         TokenStreamLocation location = e.getLocation();
-        int line = mistake != null ? mistake.line() : location == null ? 1 : location.getLineNr();
-        int column =
-                mistake != null ? mistake.column() : location == null ? 1 : location.getColumnNr();
         problems.add(
-                place(source, fixed, line, column),
-                mistake != null
-                        ? mistake.text()
-                        : "this is not YAML: " + message.lines().findFirst().orElse(""));
+                location == null
+                        ? origin.at(1, 1)
+                        : origin.at(location.getLineNr(), location.getColumnNr()),
+                "this is not YAML: " + message.lines().findFirst().orElse(""));
     }
 
     // Reading the tokens
@@ -366,14 +360,7 @@ public final class TreeParser {
 
     private SourcePosition here() {
         TokenStreamLocation location = parser.currentTokenLocation();
-        return place(source, fixed, location.getLineNr(), location.getColumnNr());
-    }
-
-    private static SourcePosition place(
-            YamlText source, @Nullable SourcePosition fixed, int line, int column) {
-        return fixed != null
-                ? fixed
-                : new SourcePosition(source.name(), Math.max(1, line), Math.max(1, column));
+        return origin.at(location.getLineNr(), location.getColumnNr());
     }
 
     // The characters of the source, for what the tokens do not tell

@@ -109,17 +109,11 @@ public final class TreeWriter {
      * values are; below, everything short.
      */
     private static boolean onOneLine(Tree value, int indent) {
-        if (value instanceof Tree.Scalar) {
-            return true;
-        }
-        List<Tree> parts = value instanceof Tree.Items list
-                ? list.items()
-                : ((Tree.Mapping) value)
-                        .entries().stream().map(Tree.Entry::value).toList();
-        boolean simple = value instanceof Tree.Items
-                && parts.stream().allMatch(Tree.Scalar.class::isInstance);
-        return parts.isEmpty()
-                || ((indent > 0 || simple) && flow(value).length() + indent + 24 <= WIDTH);
+        boolean empty = value instanceof Tree.Items list
+                ? list.items().isEmpty()
+                : Tree.entriesOf(value).isEmpty();
+        boolean simple = Tree.itemsOf(value).stream().allMatch(Tree.Scalar.class::isInstance);
+        return empty || ((indent > 0 || simple) && flow(value).length() + indent + 24 <= WIDTH);
     }
 
     private void block(String text, int indent) {

@@ -34,6 +34,9 @@ record YamlSyntaxError(int line, int column, String text) {
     private static final Pattern SECOND_COLON =
             Pattern.compile("^( *(?:- +)*[\\w.-]+: +)([^\"'\\[{].*:(?: .*)?)$");
 
+    /** A place that the parser's message names. */
+    private record Mark(int line, int column) {}
+
     /**
      * The error that causes a parser's message.
      *
@@ -41,17 +44,15 @@ record YamlSyntaxError(int line, int column, String text) {
      *     unfinished part began
      */
     static @Nullable YamlSyntaxError of(String text, String message) {
-        List<int[]> marks = new ArrayList<>();
-        Matcher where = MARK.matcher(message);
-        while (where.find()) {
-            marks.add(
-                    new int[] {Integer.parseInt(where.group(1)), Integer.parseInt(where.group(2))});
+        List<Mark> marks = new ArrayList<>();
+        Matcher found = MARK.matcher(message);
+        while (found.find()) {
+            marks.add(new Mark(Integer.parseInt(found.group(1)), Integer.parseInt(found.group(2))));
         }
-        if (marks.isEmpty()) {
-            return null;
-        }
-        int stopped = marks.getLast()[0];
-        return new Diagnosis(syntax(text, stopped), message, marks).mistake();
+        return marks.isEmpty()
+                ? null
+                : new Diagnosis(syntax(text, marks.getLast().line()), message)
+                        .mistake(marks.getFirst(), marks.getLast());
     }
 
     /** The beginnings of the lines, without the texts in blocks, which may contain anything. */
@@ -69,13 +70,11 @@ record YamlSyntaxError(int line, int column, String text) {
         return lines;
     }
 
-    private record Diagnosis(List<String> lines, String message, List<int[]> marks) {
+    private record Diagnosis(List<String> lines, String message) {
         @Nullable
-        YamlSyntaxError mistake() {
-            int[] begun = marks.getFirst();
-            int[] stopped = marks.getLast();
-            int line = stopped[0];
-            int column = stopped[1];
+        YamlSyntaxError mistake(Mark begun, Mark stopped) {
+            int line = stopped.line();
+            int column = stopped.column();
             if (message.contains("(TAB)")) {
                 return new YamlSyntaxError(
                         line, column, "a tab where spaces are expected; indent with spaces");
@@ -86,7 +85,7 @@ record YamlSyntaxError(int line, int column, String text) {
             }
             YamlSyntaxError mistake = escapedQuote(line);
             if (mistake == null) {
-                mistake = UnquotedText.in(lines, begun[0]);
+                mistake = UnquotedText.in(lines, begun.line());
             }
             if (mistake == null) {
                 mistake = UnquotedText.in(lines, line);
@@ -96,7 +95,7 @@ record YamlSyntaxError(int line, int column, String text) {
             }
             if (mistake == null && message.contains("scanning a quoted scalar")) {
                 mistake = new YamlSyntaxError(
-                        begun[0], begun[1], "the quote that begins here is not closed");
+                        begun.line(), begun.column(), "the quote that begins here is not closed");
             }
             if (mistake == null) {
                 mistake = noSpace(line);
@@ -120,7 +119,7 @@ record YamlSyntaxError(int line, int column, String text) {
                 return bracket(begun, stopped);
             }
             if (message.contains("could not find expected ':'")) {
-                return noColon(begun[0]);
+                return noColon(begun.line());
             }
             return message.contains("mapping values") || message.contains("<block end>")
                     ? structure(line, column)
@@ -213,13 +212,13 @@ record YamlSyntaxError(int line, int column, String text) {
             return null;
         }
 
-        private YamlSyntaxError quotesNeeded(int[] place) {
-            String value =
-                    at(place[0]).substring(Math.min(place[1] - 1, at(place[0]).length()));
+        private YamlSyntaxError quotesNeeded(Mark place) {
+            String value = at(place.line())
+                    .substring(Math.min(place.column() - 1, at(place.line()).length()));
             String whole = value.replaceFirst("\\s*(?:[,}\\]]|#).*$", "").strip();
             return new YamlSyntaxError(
-                    place[0],
-                    place[1],
+                    place.line(),
+                    place.column(),
                     "a value that begins with '" + value.substring(0, Math.min(1, value.length()))
                             + "' needs quotes; expected \"" + whole.replace("\"", "") + "\"");
         }
@@ -237,29 +236,31 @@ record YamlSyntaxError(int line, int column, String text) {
             return 0;
         }
 
-        private YamlSyntaxError bracket(int[] begun, int[] stopped) {
-            int column = stopped[1] > LONGEST_LINE ? 0 : openBracket(stopped[0], stopped[1]);
-            if (begun[0] == stopped[0] && column > 0) {
+        private YamlSyntaxError bracket(Mark begun, Mark stopped) {
+            int column = stopped.column() > LONGEST_LINE
+                    ? 0
+                    : openBracket(stopped.line(), stopped.column());
+            if (begun.line() == stopped.line() && column > 0) {
                 return bracket(
-                        at(begun[0]).charAt(column - 1) == '[',
-                        new int[] {begun[0], column},
+                        at(begun.line()).charAt(column - 1) == '[',
+                        new Mark(begun.line(), column),
                         stopped);
             }
             return bracket(message.contains("flow sequence"), begun, stopped);
         }
 
-        private YamlSyntaxError bracket(boolean list, int[] begun, int[] stopped) {
+        private YamlSyntaxError bracket(boolean list, Mark begun, Mark stopped) {
             String open = list ? "[" : "{";
             String close = list ? "]" : "}";
-            return begun[0] == stopped[0]
+            return begun.line() == stopped.line()
                     ? new YamlSyntaxError(
-                            stopped[0],
-                            stopped[1],
+                            stopped.line(),
+                            stopped.column(),
                             "expected a comma or " + close + " here, for the " + open
-                                    + " at column " + begun[1])
+                                    + " at column " + begun.column())
                     : new YamlSyntaxError(
-                            begun[0],
-                            begun[1],
+                            begun.line(),
+                            begun.column(),
                             "the " + open + " that begins here is not closed; expected " + close);
         }
 
