@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 /** The claims of one story, looked up by kind. */
 public record Claims(List<Claim> list) {
 
-    /** In the order of the story. */
+    /** The claims of one kind, in the order of the story. */
     public <C> Stream<C> all(Class<C> kind) {
         return list.stream().filter(kind::isInstance).map(kind::cast);
     }

@@ -10,7 +10,7 @@ import dev.anachron.trace.TraceEvent.Noted;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A claim at the end of a story.  */
+/** A claim at the end of a story. */
 public sealed interface Conclusion extends Claim {
     /** A conclusion about one operation of a client. */
     sealed interface AboutOperation extends Conclusion, OfOperation {}
@@ -18,14 +18,14 @@ public sealed interface Conclusion extends Claim {
     /**
      * The run ended in a storm.
      *
-     * @param served the operations that began during it and succeeded
+     * @param served the operations that began during the storm and succeeded
      */
     record Stormed(long atNanos, Storm storm, long served) implements Conclusion {}
 
     /**
      * A change that was acknowledged or committed is lost.
      *
-     * @param left the nodes that still have it, and do not pass it on
+     * @param left the nodes that still have the change, and do not pass it on
      * @param remaining the value that the replicas have together, if the store says it
      */
     record Lost(
@@ -37,7 +37,7 @@ public sealed interface Conclusion extends Claim {
     /**
      * An answer lacked a change that had been done before.
      *
-     * @param sinceNanos when that was acknowledged, or else committed
+     * @param sinceNanos when that change was acknowledged, or else committed
      */
     record Stale(
             long atNanos, Operation operation, Change change, long sinceNanos, boolean acknowledged)
@@ -46,8 +46,8 @@ public sealed interface Conclusion extends Claim {
     /**
      * A read contradicts an earlier one.
      *
-     * @param older whether it returned an older version
-     * @param item one that the earlier read had and this one lacks
+     * @param older whether the read returned an older version
+     * @param item an item that the earlier read had and this one lacks
      */
     record WentBack(
             long atNanos,
@@ -94,7 +94,7 @@ public sealed interface Conclusion extends Claim {
     /**
      * A read found nothing where a value had been.
      *
-     * @param deletion the last change before it
+     * @param deletion the last change before the read
      */
     record Empty(long atNanos, Operation operation, Operation deletion) implements AboutOperation {}
 

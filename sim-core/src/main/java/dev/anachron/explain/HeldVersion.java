@@ -9,8 +9,8 @@ import java.util.List;
 /**
  * The newest version of an object at one node.
  *
- * @param version {@link Version#NONE} if it has none
- * @param current whether it includes the change that a story follows, or overwrote it
+ * @param version {@link Version#NONE} if the node has none
+ * @param current whether the version includes the change that a story follows, or overwrote it
  */
 public record HeldVersion(NodeId node, Version version, Value value, boolean current) {
 

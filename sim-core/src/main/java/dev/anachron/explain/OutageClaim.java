@@ -27,8 +27,8 @@ public sealed interface OutageClaim extends Claim
      *
      * @param replicas the nodes whose keys were not served; empty for all keys
      * @param slow the operation that took all this time, if it succeeded
-     * @param stretches the longest ones, the longest first
-     * @param lasted whether it lasted until the run ended
+     * @param stretches the longest parts of the outage, the longest first
+     * @param lasted whether the outage lasted until the run ended
      * @param late whether answers came in this time, but too late
      * @param refused whether a refusal reached the client in this time
      */

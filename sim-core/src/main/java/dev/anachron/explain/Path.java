@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A claim about a stretch of time: where messages ended, and what nodes waited for. */
 public sealed interface Path extends Claim {
-    /** The last moment to which it refers. */
+    /** The last moment to which the claim refers. */
     long untilNanos();
 
     /** Where a message ended. */
@@ -67,7 +67,7 @@ public sealed interface Path extends Claim {
     /**
      * Parties sent messages that had the same end.
      *
-     * @param fault the strike that did it
+     * @param fault the strike that caused this end
      * @param totalNanos the sum of their times until they arrived or, if they waited, were handled, if all did; otherwise 0
      */
     record Messages(
@@ -78,7 +78,7 @@ public sealed interface Path extends Claim {
             @Nullable FaultChanged fault,
             long totalNanos)
             implements Repeated {
-        /** The mean time until they arrived, if all did; otherwise 0. */
+        /** The mean time until the messages arrived, if all did; otherwise 0. */
         public long tookNanos() {
             return totalNanos / count();
         }
@@ -131,7 +131,7 @@ public sealed interface Path extends Claim {
     /**
      * Messages waited at a busy node.
      *
-     * @param taken the number of requests that it took up
+     * @param taken the number of requests that the node took up
      * @param outdated the number of these that their clients had repeated by then
      */
     record Queue(

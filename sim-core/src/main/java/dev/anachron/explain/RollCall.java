@@ -42,10 +42,10 @@ public record RollCall(
     /**
      * One message with its end.
      *
-     * @param fault the strike that lost or delayed it, or its answer
+     * @param fault the strike that lost or delayed the message, or its answer
      * @param why the peer's reason for a refusal, also for a late one; empty for none
      * @param answer the response with which a node put a client off
-     * @param delay the longest part of the time of a late one
+     * @param delay the longest part of the time of a late message
      * @param resumed the end of a pause after which the peer took the message up or answered it in time
      */
     public record Peer(
@@ -57,7 +57,7 @@ public record RollCall(
             @Nullable Part delay,
             boolean received,
             @Nullable ProcessChanged resumed) {
-        /** An answer that was only on its usual way kept no one waiting for long. */
+        /** Whether this peer kept the caller waiting. An answer that was only on its usual way kept no one waiting for long. */
         public boolean isObstacle() {
             return fate != ReplyStatus.RECEIVED
                     && fate != ReplyStatus.ANSWERED

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Selects the claims of a story for the first screen.  */
+/** Selects the claims of a story for the first screen. */
 public final class ShortAnswer {
     private static final int REASONS_AT_MOST = 3;
 
@@ -215,14 +215,14 @@ public final class ShortAnswer {
         List<Claim> steps =
                 story.stream().filter(claim -> !claim.isBesideStory()).toList();
         Claim outcome = outcome(story).orElse(null);
-        List<Claim> told = new ArrayList<>(decisive(new Claims(steps), outcome));
+        List<Claim> shown = new ArrayList<>(decisive(new Claims(steps), outcome));
         // The length of an outage says when its fault ended.
         steps.stream()
                 .filter(claim -> beginsFault(claim)
                         || (claim instanceof EventClaim.Fault && !(outcome instanceof OutageClaim)))
-                .forEach(told::add);
+                .forEach(shown::add);
         return story.stream()
-                .filter(claim -> told.contains(claim)
+                .filter(claim -> shown.contains(claim)
                         || claim.equals(outcome)
                         || claim instanceof OutageClaim.Outlasted)
                 .map(ShortAnswer::withoutEntry)
@@ -264,7 +264,7 @@ public final class ShortAnswer {
         return Collections.unmodifiableList(reasons);
     }
 
-    /** No earlier sentence of a brief story says what the entry of an answer is. */
+    /** Takes the log entry out of an answer, since no sentence of a brief story explains entries. */
     private static Claim withoutEntry(Claim claim) {
         return claim instanceof EventClaim.Answered answer
                 ? new EventClaim.Answered(
@@ -288,44 +288,47 @@ public final class ShortAnswer {
     /** The claim that shows the mechanism, and then those that complete it. */
     public static List<Claim> ranked(List<Claim> story) {
         List<Claim> rest = new ArrayList<>(story);
-        outcome(story).ifPresent(rest::remove);
+        Claim outcome = outcome(story).orElse(null);
+        rest.remove(outcome);
         // Of the plain facts, only the end of a lease and a change of the ring show a mechanism.
-        rest.removeIf(claim -> claim instanceof EventClaim.Stated told
-                && !(told.noted().fact() instanceof Fact.Ring)
-                && !(told.noted().fact() instanceof Fact.Lease lease
+        rest.removeIf(claim -> claim instanceof EventClaim.Stated stated
+                && !(stated.noted().fact() instanceof Fact.Ring)
+                && !(stated.noted().fact() instanceof Fact.Lease lease
                         && lease.change() == Fact.Lease.Change.EXPIRED));
-        if (outcome(story).orElse(null) instanceof TransactionClaim.Deadlock) {
+        if (outcome instanceof TransactionClaim.Deadlock) {
             rest.removeIf(EventClaim.Disturbed.class::isInstance);
         }
         Claims steps = new Claims(rest);
-        List<Claim> selected = new ArrayList<>();
-        for (Class<?> kind : MECHANISMS.stream()
+        List<Class<?>> mechanism = MECHANISMS.stream()
                 .filter(kinds -> steps.has(kinds.getFirst()))
                 .findFirst()
-                .orElse(List.of())) {
+                .orElse(List.of());
+        List<Claim> selected = new ArrayList<>();
+        for (Class<?> kind : mechanism) {
             steps.last(kind).map(Claim.class::cast).filter(rest::remove).ifPresent(selected::add);
         }
-        outcome(story)
-                .filter(end -> selected.isEmpty()
-                        || (end instanceof OutageClaim
-                                && !(selected.getFirst() instanceof CoordinationClaim)))
-                .ifPresent(end -> {
-                    selected.clear();
-                    selected.addAll(ofWait(end, steps));
-                });
-        return selected.stream().limit(REASONS_AT_MOST).toList();
+        boolean isWait = outcome instanceof OutageClaim
+                && selected.stream().limit(1).noneMatch(CoordinationClaim.class::isInstance);
+        List<Claim> reasons = outcome != null && (selected.isEmpty() || isWait)
+                ? reasonsForWait(outcome, steps)
+                : selected;
+        return reasons.stream().limit(REASONS_AT_MOST).toList();
     }
 
-    private static List<Claim> ofWait(Claim end, Claims steps) {
-        List<Stretch> stretches = end instanceof OutageClaim.Elections all
-                ? all.stretches()
-                : end instanceof OutageClaim.Outage outage ? outage.stretches() : List.of();
-        List<Claim> own = stretches.isEmpty() ? List.of() : stretches.getFirst().claims();
+    /** The most telling claims about the longest stretch of an outage, or about the first change of leader. */
+    private static List<Claim> reasonsForWait(Claim end, Claims steps) {
+        List<Stretch> stretches = switch (end) {
+            case OutageClaim.Elections elections -> elections.stretches();
+            case OutageClaim.Outage outage -> outage.stretches();
+            default -> List.of();
+        };
+        List<Claim> longest =
+                stretches.isEmpty() ? List.of() : stretches.getFirst().claims();
         if (end instanceof OutageClaim.Elections) {
-            return own;
-        } else if (own.isEmpty()) {
+            return longest;
+        } else if (longest.isEmpty()) {
             return steps.all(OutageClaim.TimeSpent.class).map(Claim.class::cast).toList();
-        } else if (own.getFirst() instanceof RollCall call && call.tooFew()) {
+        } else if (longest.getFirst() instanceof RollCall call && call.tooFew()) {
             return List.of(call);
         }
         if (steps.has(OutageClaim.Candidacies.class) && steps.has(Path.Refused.class)) {
@@ -338,6 +341,6 @@ public final class ShortAnswer {
                 .filter(timedOut ->
                         time.overlapNanos(timedOut.atNanos() - timedOut.nanos(), timedOut.atNanos())
                                 > 0);
-        return Stream.concat(own.stream().limit(2), late).toList();
+        return Stream.concat(longest.stream().limit(2), late).toList();
     }
 }

@@ -33,7 +33,7 @@ public record Stamp(
         return unitNanos > 0;
     }
 
-    /** {@code 1.505 s}, as precise as it takes to tell it from the other one; or the plain number. */
+    /** {@code 1.505 s}, precise enough to differ from the other stamp; or the plain number. */
     public String text(Stamp other) {
         return isTime()
                 ? SimTime.moment(
@@ -46,7 +46,7 @@ public record Stamp(
         return error(errorNanos);
     }
 
-    /** A number that competes with a timestamp is one, too, even if its node had counted on from an earlier one. */
+    /** This stamp, in the unit of a rival timestamp. A number that competes with a timestamp is one, too, even if its node had counted on from an earlier one. */
     public Stamp comparedWith(Stamp other) {
         return isTime()
                 ? this

@@ -15,7 +15,7 @@ import java.util.function.Function;
  * @param summary a description in one sentence
  * @param shape the form of the key's value
  * @param settings its settings
- * @param lasting whether it can heal by itself ({@code for:}), unlike a restart
+ * @param lasting whether the fault can heal by itself ({@code for:}), unlike a restart
  * @param factory creates the fault; throws an IllegalArgumentException with a message for the
  *     scenario's author if the arguments do not fit together
  */
@@ -73,6 +73,11 @@ public record FaultKind(
             String shape) {
         private static final Settings NONE = Settings.of(Collections.emptyMap());
         private static final Filter NOTHING = Filter.between(List.of(), List.of());
+
+        /** The first group, which most shapes use for their targets. */
+        public List<String> targets() {
+            return groups.getFirst();
+        }
 
         /** Targets with settings. */
         public static Arguments on(List<String> targets, Settings settings) {

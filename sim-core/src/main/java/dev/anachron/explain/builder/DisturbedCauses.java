@@ -4,6 +4,7 @@ import dev.anachron.base.DescriptionSearch;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Claims;
 import dev.anachron.explain.EventClaim;
+import dev.anachron.spi.Fact;
 import dev.anachron.trace.CausalGraph;
 import dev.anachron.trace.CausalGraph.Link;
 import dev.anachron.trace.Disturbance;
@@ -53,19 +54,16 @@ record DisturbedCauses(StoryBuilder story) {
 
     /** The claim that a message came from an earlier epoch than its receiver's. A message names its epoch with the protocol's word, such as "term". */
     private Optional<Claim> outdated(Link link) {
-        if (link.input() instanceof Delivered message) {
-            RoleSpan own = story.timeline().role(message.to(), message.atNanos() - 1);
-            if (own != null) {
-                long epoch = DescriptionSearch.number(
-                                message.message(), own.role().era())
-                        .orElse(own.epoch());
-                if (epoch < own.epoch()) {
-                    return Optional.of(
-                            new EventClaim.Outdated(message.atNanos(), message, own.role(), epoch));
-                }
-            }
+        if (!(link.input() instanceof Delivered message)
+                || !(story.timeline().role(message.to(), message.atNanos() - 1)
+                        instanceof RoleSpan receiver)) {
+            return Optional.empty();
         }
-        return Optional.empty();
+        Fact.Role role = receiver.role();
+        long epoch = DescriptionSearch.number(message.message(), role.era()).orElse(role.epoch());
+        return epoch < role.epoch()
+                ? Optional.of(new EventClaim.Outdated(message.atNanos(), message, role, epoch))
+                : Optional.empty();
     }
 
     /** The claim that a fault affected a message, or that a woken node handled the message before another that had waited. */
@@ -76,11 +74,9 @@ record DisturbedCauses(StoryBuilder story) {
         }
         Disturbance disturbance = message.disturbance();
         Span<ProcessChanged> stop = story.timeline().stop(message.to(), message.arrivedNanos());
-        FaultChanged fault = story.faults()
-                .strike(
-                        disturbance != null
-                                ? disturbance.fault()
-                                : stop != null ? stop.began().fault() : TraceEvent.NO_FAULT);
+        int stoppedBy = stop == null ? TraceEvent.NO_FAULT : stop.began().fault();
+        FaultChanged fault =
+                story.faults().strike(disturbance == null ? stoppedBy : disturbance.fault());
         Delivered next = WakeOrder.of(message, story).next().orElse(null);
         return fault != null || next != null
                 ? Optional.of(

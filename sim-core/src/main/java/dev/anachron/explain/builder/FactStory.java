@@ -169,7 +169,7 @@ public final class FactStory {
             return lostEntries.of(firstEntry, last.atNanos(), false);
         } else if (firstEntry == null || lastEntry == null) {
             return List.of();
-        } else if (story.trace().events().hasNoted(Fact.Accepted.class)) {
+        } else if (story.facts.hasNoted(Fact.Accepted.class)) {
             return firstEntry.content().equals(lastEntry.content())
                     ? List.of()
                     : ballots(last).of(firstEntry.content(), lastEntry.content());

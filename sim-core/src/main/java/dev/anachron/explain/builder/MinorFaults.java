@@ -8,7 +8,7 @@ import dev.anachron.explain.EventClaim;
 import java.util.Comparator;
 import java.util.List;
 
-/** A hunt may need dozens of faults to set the stage for one wrong decision, and they must not bury it. */
+/** Finds the faults that a story leaves out. A hunt may need dozens of faults to set the stage for one wrong decision, and they must not bury that decision. */
 final class MinorFaults {
     private static final int KEPT = 7;
 
@@ -28,19 +28,17 @@ final class MinorFaults {
                 .toList();
     }
 
-    /** First what damaged disks or stopped the deciding nodes, then the beginnings of faults, then their ends. */
+    /** The importance of a step, the lowest first: what damaged disks or stopped the deciding nodes, then the beginnings of faults, then their ends. */
     private static int rank(Claim step, Claims story) {
         if (step instanceof EventClaim.Fault fault) {
             return !fault.event().began() ? 3 : fault.event().description().lies() ? 0 : 2;
         }
-        EventClaim.Processes some = (EventClaim.Processes) step;
-        return story.all(ConsensusClaim.Decision.class)
-                        .anyMatch(decision -> some.nodes()
-                                        .contains(decision.noted().node())
-                                && (decision instanceof ConsensusClaim.Forgot forgot
-                                        ? forgot.crashNanos() == some.atNanos()
-                                        : some.atNanos() <= decision.noted().atNanos()))
-                ? 1
-                : 2;
+        EventClaim.Processes stop = (EventClaim.Processes) step;
+        boolean hitDecision = story.all(ConsensusClaim.Decision.class)
+                .filter(decision -> stop.nodes().contains(decision.noted().node()))
+                .anyMatch(decision -> decision instanceof ConsensusClaim.Forgot forgot
+                        ? forgot.crashNanos() == stop.atNanos()
+                        : stop.atNanos() <= decision.noted().atNanos());
+        return hitDecision ? 1 : 2;
     }
 }

@@ -46,7 +46,7 @@ final class StepOrder {
         SortedMap<Long, List<Claim>> tied = steps.stream()
                 .filter(step -> event(step) != null)
                 .collect(Collectors.groupingBy(Claim::atNanos, TreeMap::new, Collectors.toList()));
-        tied.values().removeIf(some -> some.size() < 2);
+        tied.values().removeIf(tie -> tie.size() < 2);
         boolean messages = tied.values().stream()
                 .flatMap(List::stream)
                 .anyMatch(step -> event(step) instanceof Delivered);
@@ -62,7 +62,7 @@ final class StepOrder {
             boolean counts = event instanceof Noted || event instanceof Delivered;
             place += counts ? 2 : 0;
             for (Claim step : tied.getOrDefault(event.atNanos(), List.of())) {
-                if (is(event, event(step))) {
+                if (isSame(event, event(step))) {
                     places.putIfAbsent(step, counts ? place : place + 1);
                 }
             }
@@ -70,19 +70,21 @@ final class StepOrder {
         return places;
     }
 
-    private static boolean is(TraceEvent event, @Nullable TraceEvent told) {
-        return (event instanceof ProcessChanged change && told instanceof ProcessChanged toldChange)
-                ? change.node().equals(toldChange.node())
-                        && change.change() == toldChange.change()
-                        && change.fault() == toldChange.fault()
-                : event.equals(told);
+    private static boolean isSame(TraceEvent event, @Nullable TraceEvent ofStep) {
+        return (event instanceof ProcessChanged change
+                        && ofStep instanceof ProcessChanged stepChange)
+                ? change.node().equals(stepChange.node())
+                        && change.change() == stepChange.change()
+                        && change.fault() == stepChange.fault()
+                : event.equals(ofStep);
     }
 
+    /** The order within an instant: faults, changes of processes, disturbed messages, decisions, and the rest. */
     private static int rank(Claim claim) {
         return switch (claim) {
             case EventClaim.Fault _, EventClaim.Clock _ -> 0;
-            case EventClaim.Processes some ->
-                some.change() == ProcessChanged.Change.REFUSED ? 2 : 1;
+            case EventClaim.Processes processes ->
+                processes.change() == ProcessChanged.Change.REFUSED ? 2 : 1;
             case EventClaim.Disturbed _, EventClaim.Outdated _ -> 2;
             case ConsensusClaim _ -> 3;
             default -> 4;
@@ -96,9 +98,13 @@ final class StepOrder {
             case Decision decision -> decision.noted();
             case EventClaim.Disturbed disturbed -> disturbed.message();
             case EventClaim.Fault fault -> fault.event();
-            case EventClaim.Processes some ->
+            case EventClaim.Processes processes ->
                 new ProcessChanged(
-                        some.atNanos(), some.nodes().getFirst(), some.change(), null, some.fault());
+                        processes.atNanos(),
+                        processes.nodes().getFirst(),
+                        processes.change(),
+                        null,
+                        processes.fault());
             case ReplicationClaim.Made made -> made.noted();
             case EventClaim.Stated stated -> stated.noted();
             default -> null;

@@ -24,12 +24,11 @@ import java.util.stream.Stream;
  */
 record WakeOrder(StoryBuilder story, Delivered message, List<Delivered> waited) {
     static WakeOrder of(Delivered message, StoryBuilder story) {
-        List<Delivered> waited = story.trace()
-                .of(ProcessChanged.class)
-                .filter(processChanged -> processChanged.change() == ProcessChanged.Change.RESUMED
-                        && processChanged.node().equals(message.to())
-                        && processChanged.atNanos() > message.arrivedNanos()
-                        && processChanged.atNanos() <= message.atNanos())
+        List<Delivered> waited = story.facts
+                .upTo(ProcessChanged.class, message.atNanos())
+                .filter(change -> change.change() == ProcessChanged.Change.RESUMED
+                        && change.node().equals(message.to())
+                        && change.atNanos() > message.arrivedNanos())
                 .reduce((_, later) -> later)
                 .map(woke -> story.trace()
                         .of(Delivered.class)
@@ -52,9 +51,9 @@ record WakeOrder(StoryBuilder story, Delivered message, List<Delivered> waited) 
                 .sorted(Comparator.comparingLong(Delivered::arrivedNanos))
                 .toList();
         List<NodeId> nodes = story.nodes();
-        RoleSpan own = story.timeline().role(message.to(), message.atNanos() - 1);
+        RoleSpan role = story.timeline().role(message.to(), message.atNanos() - 1);
         return Stream.<Predicate<Delivered>>of(
-                        delivered -> own != null && namesLaterEpoch(delivered, own),
+                        delivered -> role != null && namesLaterEpoch(delivered, role),
                         delivered -> nodes.contains(delivered.from()) && bringsChange(delivered),
                         delivered -> isFollowed(delivered) || isToldRequest(delivered),
                         delivered -> nodes.contains(delivered.from())
@@ -88,9 +87,9 @@ record WakeOrder(StoryBuilder story, Delivered message, List<Delivered> waited) 
                         && request.atNanos() <= operation.returnedNanos());
     }
 
-    private static boolean namesLaterEpoch(Delivered other, RoleSpan own) {
-        return DescriptionSearch.number(other.message(), own.role().era()).orElse(own.epoch())
-                > own.epoch();
+    private static boolean namesLaterEpoch(Delivered other, RoleSpan role) {
+        return DescriptionSearch.number(other.message(), role.role().era()).orElse(role.epoch())
+                > role.epoch();
     }
 
     private boolean bringsChange(Delivered other) {
@@ -103,9 +102,9 @@ record WakeOrder(StoryBuilder story, Delivered message, List<Delivered> waited) 
     private boolean isFollowed(Delivered other) {
         return story.steps()
                 .all(Path.Messages.class)
-                .anyMatch(some -> some.by().contains(other.from())
-                        && some.to().contains(other.to())
-                        && some.types().contains(other.message().type())
-                        && some.atNanos() <= other.arrivedNanos());
+                .anyMatch(messages -> messages.by().contains(other.from())
+                        && messages.to().contains(other.to())
+                        && messages.types().contains(other.message().type())
+                        && messages.atNanos() <= other.arrivedNanos());
     }
 }

@@ -45,11 +45,11 @@ public final class BallotSteps {
         return Contents.entry(noted).content();
     }
 
-    private static Stream<Noted> acceptances(List<Noted> some) {
-        return some.stream().filter(noted -> noted.fact() instanceof Fact.Accepted);
+    private static Stream<Noted> acceptances(List<Noted> notes) {
+        return notes.stream().filter(noted -> noted.fact() instanceof Fact.Accepted);
     }
 
-    /** For a decided value and the first other one that was decided, or accepted after it; empty if there is none. */
+    /** The steps for a decided value and the first other one that was decided, or accepted after it; empty if there is none. */
     List<Claim> ofValue(Described decided) {
         long ballot = outcome(decided).map(this::quorum).map(Quorum::ballot).orElse(0L);
         return all.stream()
@@ -60,6 +60,7 @@ public final class BallotSteps {
                 .orElse(List.of());
     }
 
+    /** The steps by which two values came to be accepted, and the quorum of each. */
     public List<Claim> of(Described firstValue, Described secondValue) {
         List<Quorum> quorums = Stream.of(firstValue, secondValue)
                 .flatMap(value -> outcome(value).stream())
@@ -94,19 +95,19 @@ public final class BallotSteps {
     }
 
     /** A reply from before the ballot that made up for a missing acceptor. */
-    private Optional<ConsensusClaim.Miscounted> miscounted(Quorum few) {
-        Noted decision = few.noted();
+    private Optional<ConsensusClaim.Miscounted> miscounted(Quorum quorum) {
+        Noted decision = quorum.noted();
         return acceptances(all)
-                .filter(noted -> few.byMinority()
+                .filter(noted -> quorum.byMinority()
                         && decision.fact() instanceof Fact.Chosen
                         && noted.node().equals(decision.node())
-                        && ballot(noted) == few.ballot())
+                        && ballot(noted) == quorum.ballot())
                 .findFirst()
-                .flatMap(own -> new Replies(own.node(), decision, facts.part())
+                .flatMap(acceptance -> new Replies(acceptance.node(), decision, facts.part())
                         .askedBefore(
-                                own.atNanos(),
+                                acceptance.atNanos(),
                                 decision,
-                                node -> !few.acceptors().contains(node)));
+                                node -> !quorum.acceptors().contains(node)));
     }
 
     /** The first decision for a value, or else its last acceptance. */

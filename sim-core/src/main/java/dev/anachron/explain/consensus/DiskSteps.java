@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds out whether a node had saved what it acknowledged and then lost in a crash. */
 public record DiskSteps(NodeFacts facts) {
-    /** Empty if the node had not acknowledged it, if the trace records no saves, or if its records do not show what they contain. */
+    /** The claim that a node lost an entry in a crash; empty if the node had not acknowledged it, if the trace records no saves, or if its records do not show what they contain. */
     Optional<Forgot> forgot(Noted stored, long crashNanos) {
         Trace trace = facts.part().trace();
         if (!isAcknowledged(stored, crashNanos)
@@ -38,9 +38,10 @@ public record DiskSteps(NodeFacts facts) {
             if (event.atNanos() > crashNanos) {
                 break;
             } else if (event instanceof Saved saved) {
-                boolean own = saved.node().equals(stored.node()) && saved.atNanos() >= sinceNanos;
+                boolean byNode =
+                        saved.node().equals(stored.node()) && saved.atNanos() >= sinceNanos;
                 boolean has = has(saved, stored);
-                if (own && has) {
+                if (byNode && has) {
                     return Optional.of(new Forgot(
                             stored.atNanos(),
                             stored,
@@ -48,7 +49,7 @@ public record DiskSteps(NodeFacts facts) {
                             crashNanos,
                             fault(stored.node(), crashNanos)));
                 }
-                savedAny |= own;
+                savedAny |= byNode;
                 recognised |= has;
             }
         }
@@ -57,7 +58,7 @@ public record DiskSteps(NodeFacts facts) {
                 : Optional.of(new Forgot(stored.atNanos(), stored, false, crashNanos, null));
     }
 
-    /** Only a faulty disk or the loss of a buffer loses saved data, so a single such fault is the one. */
+    /** The fault that took saved data from a node; null unless exactly one faulty disk or lost buffer can have done so. */
     private @Nullable FaultChanged fault(NodeId node, long crashNanos) {
         ClusterTimeline timeline = facts.part().timeline();
         List<FaultChanged> suspects = timeline.crashes(node, crashNanos)
@@ -108,7 +109,7 @@ public record DiskSteps(NodeFacts facts) {
                                         && apply.content().equals(entry.content())));
     }
 
-    /** Likewise for the last crash before a node reported its disk. */
+    /** The claim that a node lost an entry in the last crash before it reported its disk. */
     public Optional<Forgot> forgot(Noted stored, Noted recovery) {
         return facts.part()
                 .timeline()

@@ -28,7 +28,7 @@ final class EntryHistory implements ClusterTimeline.Observer {
     private final EntryPresence presence;
     private final NodeFacts facts;
 
-    /** By node that has the entry, the fact with which it got it. */
+    /** For each node that has the entry, the fact with which it got the entry. */
     private final SortedMap<NodeId, Noted> holders = new TreeMap<>();
 
     private final Map<NodeId, Long> crashNanos = new TreeMap<>();
@@ -97,9 +97,11 @@ final class EntryHistory implements ClusterTimeline.Observer {
     }
 
     private @Nullable Committed committed(Noted noted, ReplicaState state) {
-        long index = noted.fact() instanceof Fact.Commit up
-                ? up.index()
-                : noted.fact() instanceof Fact.Apply apply ? apply.entry().position() : 0;
+        long index = switch (noted.fact()) {
+            case Fact.Commit up -> up.index();
+            case Fact.Apply apply -> apply.entry().position();
+            default -> 0;
+        };
         if (index < entry.entry().position()) {
             return null;
         }

@@ -18,12 +18,12 @@ import java.util.Optional;
 public record LogSteps(NodeFacts facts) {
     /** The claim that a follower relied on an entry which the sender of its message did not have; empty if it did not. */
     public Optional<KeptConflictingEntry> keptConflicting(Noted noted, Fact.Append entry) {
-        LogState own = facts.before(noted, noted.node());
+        LogState log = facts.before(noted, noted.node());
         long index = entry.entry().position();
         return facts.trigger(noted)
-                .filter(message -> !own.leads()
-                        && entry.equals(own.entry(index))
-                        && own.term() > entry.entry().epoch())
+                .filter(message -> !log.leads()
+                        && entry.equals(log.entry(index))
+                        && log.term() > entry.entry().epoch())
                 .filter(message -> {
                     LogState sender = facts.before(noted, message.from());
                     return sender.base().position() < index && !entry.equals(sender.entry(index));

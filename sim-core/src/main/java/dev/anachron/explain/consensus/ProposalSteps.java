@@ -34,7 +34,7 @@ public record ProposalSteps(NodeFacts facts) {
      */
     private record Proposal(Sent sent, TraceEvent began) {}
 
-    /** Empty if the value was altered on its way, or if messages do not describe their values. */
+    /** The proposal behind an acceptance; empty if the value was altered on its way, or if messages do not describe their values. */
     private Optional<Proposal> proposal(Noted accepted) {
         Fact.Append entry = Contents.entry(accepted);
         long id = facts.trigger(accepted).map(Delivered::id).orElse(-1L);
@@ -42,9 +42,11 @@ public record ProposalSteps(NodeFacts facts) {
                 .filter(sent -> (sent.id() == id || sent.cause() == accepted.cause())
                         && new Contents(sent.message()).has(entry))
                 .toList();
-        Optional<Sent> own = carriers.stream().filter(sent -> sent.id() != id).findFirst();
+        Optional<Sent> sentByAcceptor =
+                carriers.stream().filter(sent -> sent.id() != id).findFirst();
         // A promise may have the value, too, but only a proposal goes to several nodes.
-        return own.filter(sent -> role(sent, accepted).isPresent())
+        return sentByAcceptor
+                .filter(sent -> role(sent, accepted).isPresent())
                 .or(() -> carriers.stream().filter(this::isBroadcast).findFirst())
                 .map(sent -> new Proposal(
                         sent, role(sent, accepted).map(TraceEvent.class::cast).orElse(sent)));
@@ -74,7 +76,7 @@ public record ProposalSteps(NodeFacts facts) {
                         && (role.leads() || role.stands()));
     }
 
-    /** Two values were accepted in one ballot. */
+    /** The steps by which two values were accepted in one ballot. */
     List<Claim> ofOneBallot(Noted firstAccepted, Noted secondAccepted) {
         List<Claim> steps = new ArrayList<>();
         List<Noted> roles = roles(
@@ -110,23 +112,21 @@ public record ProposalSteps(NodeFacts facts) {
     }
 
     /**
-     * A higher ballot has another value.
+     * The steps by which a higher ballot got another value.
      *
-     * @param kept the acceptances of the value that it had to keep
+     * @param kept the acceptances of the value that the ballot had to keep
      */
     List<Claim> ofHigherBallot(List<Noted> kept, Noted rival) {
+        List<Noted> lower = kept.stream()
+                .filter(noted -> BallotSteps.ballot(noted) < BallotSteps.ballot(rival))
+                .toList();
         return proposal(rival)
-                .map(proposal -> ofHigherBallot(
-                        kept.stream()
-                                .filter(noted ->
-                                        BallotSteps.ballot(noted) < BallotSteps.ballot(rival))
-                                .toList(),
-                        rival,
-                        proposal))
+                .map(proposal -> ofHigherBallot(lower, rival, proposal))
                 .orElse(List.of());
     }
 
     private List<Claim> ofHigherBallot(List<Noted> kept, Noted rival, Proposal proposal) {
+        long ballot = BallotSteps.ballot(rival);
         Replies replies = replies(proposal);
         List<Replies.Reply> round = round(replies, rival);
         Noted decision = proposal.began() instanceof Noted role ? role : rival;
@@ -143,25 +143,23 @@ public record ProposalSteps(NodeFacts facts) {
                     .ifPresent(steps::add);
         }
         if (steps.isEmpty()) {
-            steps.addAll(ofPromises(promises, kept, BallotSteps.ballot(rival)));
+            steps.addAll(ofPromises(promises, kept, ballot));
         }
         if (steps.isEmpty()) {
             kept.stream()
                     .filter(noted -> noted.node().equals(proposal.sent().from()))
                     .findFirst()
-                    .flatMap(own -> own.cause() > rival.cause()
-                            ? Optional.<Claim>of(brokePromise(
-                                    own,
-                                    BallotSteps.ballot(rival),
-                                    proposal.sent().atNanos()))
-                            : forgot(own, rival.atNanos()))
+                    .flatMap(accepted -> accepted.cause() > rival.cause()
+                            ? Optional.of(brokePromise(
+                                    accepted, ballot, proposal.sent().atNanos()))
+                            : forgot(accepted, rival.atNanos()))
                     .ifPresent(steps::add);
         }
         steps.add(proposed(proposal, rival, round));
         return steps;
     }
 
-    /** A node in both quorums reported the value, left it out, or accepted it only after its promise. */
+    /** The steps of a node in both quorums: it reported the value, left it out, or accepted it only after its promise. */
     private List<Claim> ofPromises(List<Replies.Reply> promises, List<Noted> kept, long ballot) {
         List<Claim> steps = new ArrayList<>();
         for (Replies.Reply reply : promises) {

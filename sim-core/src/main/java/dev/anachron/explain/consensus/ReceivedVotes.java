@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Finds the votes that had reached a leader when it was elected. One that was lost or came later elected no one. */
+/** Finds the votes that had reached a leader when it was elected. A vote that was lost or came later elected no one. */
 final class ReceivedVotes {
     private final Noted election;
     private final List<Noted> given = new ArrayList<>();
@@ -30,7 +30,7 @@ final class ReceivedVotes {
         this.election = election;
     }
 
-    List<Noted> in(Trace trace) {
+    List<Noted> findIn(Trace trace) {
         trace.events().stream()
                 .takeWhile(event -> event.atNanos() <= election.atNanos())
                 .forEach(this::take);

@@ -74,12 +74,7 @@ final class Replies {
                 sends.put(sent.id(), sent);
                 if (sent.from().equals(node)) {
                     latest.merge(
-                            key(sent),
-                            sent,
-                            (old, next) ->
-                                    Fingerprint.of(old.message()) == Fingerprint.of(next.message())
-                                            ? old
-                                            : next);
+                            key(sent), sent, (old, next) -> isRepetition(old, next) ? old : next);
                 }
             }
             case Delivered message -> {
@@ -113,6 +108,10 @@ final class Replies {
         return reply;
     }
 
+    private static boolean isRepetition(Sent first, Sent second) {
+        return Fingerprint.of(first.message()) == Fingerprint.of(second.message());
+    }
+
     private static List<Object> key(Sent sent) {
         return List.of(sent.to(), sent.message().type());
     }
@@ -121,17 +120,16 @@ final class Replies {
         return latest.getOrDefault(key(request), request).atNanos();
     }
 
-    /** The replies since its latest request of the deciding kind; without requests, the like messages that name this epoch. */
+    /** The replies since the node's latest request of the deciding kind; without requests, the like messages that name this epoch. */
     List<Reply> round(String era, long epoch) {
         Sent asked = trigger == null ? null : trigger.request();
         if (asked != null) {
+            String type = asked.message().type();
             return recent.stream()
                     .filter(reply -> {
                         Sent request = reply.request();
                         return request != null
-                                && request.message()
-                                        .type()
-                                        .equals(asked.message().type())
+                                && request.message().type().equals(type)
                                 && reply.message().atNanos() >= beganNanos(request);
                     })
                     .toList();
@@ -158,8 +156,7 @@ final class Replies {
             flaw = Miscounted.Flaw.OLD;
         } else if (round.subList(0, round.indexOf(reply)).stream()
                 .anyMatch(other -> other.from().equals(reply.from())
-                        && Fingerprint.of(other.sent().message())
-                                == Fingerprint.of(reply.sent().message()))) {
+                        && isRepetition(other.sent(), reply.sent()))) {
             flaw = Miscounted.Flaw.REPEATED;
         }
         return Optional.ofNullable(flaw).map(found -> claim(decision, reply, found, request));

@@ -46,12 +46,13 @@ public record VoteSteps(NodeFacts facts) {
 
     /** Why a node led without a majority of all nodes. */
     Optional<? extends Claim> shortfall(Elected elected) {
-        if (!elected.byMinority() || !facts.part().trace().events().hasNoted(Fact.Voted.class)) {
+        if (!elected.byMinority() || !facts.hasNoted(Fact.Voted.class)) {
             return Optional.empty();
         }
         Noted election = elected.noted();
         Optional<Members> members = facts.members(election);
-        if (members.filter(some -> some.members().size() < 2 * (elected.voters().size() + 1))
+        if (members.filter(
+                        known -> known.members().size() < 2 * (elected.voters().size() + 1))
                 .isPresent()) {
             return members;
         }
@@ -119,7 +120,7 @@ public record VoteSteps(NodeFacts facts) {
                 : Optional.empty();
     }
 
-    /** For protocols in which the winner of an election appoints the leader. */
+    /** The claim that a leader was appointed although a voter had a newer log, for protocols in which the winner of an election appoints the leader. */
     Optional<PassedOver> passedOver(Noted election) {
         List<Noted> votes = facts.upTo(election)
                 .filter(noted -> noted.fact() instanceof Fact.Voted vote
@@ -146,6 +147,6 @@ public record VoteSteps(NodeFacts facts) {
 
     /** The votes that a leader had got when it was elected. */
     public static Stream<Noted> votes(Noted election, Trace trace) {
-        return new ReceivedVotes(election).in(trace).stream();
+        return new ReceivedVotes(election).findIn(trace).stream();
     }
 }

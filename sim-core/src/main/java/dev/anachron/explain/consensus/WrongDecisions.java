@@ -26,7 +26,6 @@ import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.CausalGraph;
 import dev.anachron.trace.Disturbance;
-import dev.anachron.trace.Events;
 import dev.anachron.trace.Reason;
 import dev.anachron.trace.TraceEvent.Noted;
 
@@ -45,9 +44,8 @@ public record WrongDecisions(NodeFacts facts, Claims story) {
      * @param lost whether the story is about a change that is missing at the end of the run
      */
     public List<Claim> steps(long untilNanos, boolean lost) {
-        Events events = facts.part().trace().events();
         if (story.has(ConsensusClaim.class)
-                || !(events.hasNoted(Fact.Append.class) || events.hasNoted(Fact.Accepted.class))) {
+                || !(facts.hasNoted(Fact.Append.class) || facts.hasNoted(Fact.Accepted.class))) {
             return List.of();
         }
         for (ReplicationClaim.Made made :
@@ -60,7 +58,7 @@ public record WrongDecisions(NodeFacts facts, Claims story) {
         }
         return story
                 .last(Claim.OfOperation.class)
-                .filter(answer -> !lost && events.hasNoted(Fact.Snapshot.class))
+                .filter(answer -> !lost && facts.hasNoted(Fact.Snapshot.class))
                 .flatMap(answer -> firstRepetition(answer.operation()))
                 .flatMap(new LogSteps(facts)::repeatedAfterSnapshot)
                 .map(Claim.class::cast)
@@ -99,25 +97,27 @@ public record WrongDecisions(NodeFacts facts, Claims story) {
                 .map(rule -> new ReplicationClaim.Rule(rule.atNanos(), rule));
     }
 
-    private static Stream<Reason> behind(List<Noted> some, List<Reason> rules) {
+    /** The rules that the handlers of these facts gave. */
+    private static Stream<Reason> behind(List<Noted> causes, List<Reason> rules) {
         return rules.stream()
-                .filter(rule -> some.stream()
+                .filter(rule -> causes.stream()
                         .anyMatch(noted ->
                                 noted.cause() == rule.cause() && noted.node().equals(rule.node())));
     }
 
     private List<Claim> ofEntry(Fact.Append entry, long untilNanos, boolean lost) {
-        Events events = facts.part().trace().events();
-        if (events.hasNoted(Fact.Accepted.class)) {
+        if (facts.hasNoted(Fact.Accepted.class)) {
             return new BallotSteps(facts, entry.entry().position(), untilNanos)
                     .ofValue(entry.content());
         } else if (lost
                 || story.has(ReplicationClaim.Gone.class)
                 || story.has(ReplicationClaim.ElectedWithout.class)) {
+            boolean toTheEnd =
+                    lost && untilNanos >= facts.part().trace().events().endNanos();
             return new LostEntrySteps(facts)
                     .of(
                             entry,
-                            lost && untilNanos >= events.endNanos() ? SimTime.NEVER : untilNanos,
+                            toTheEnd ? SimTime.NEVER : untilNanos,
                             story.has(EventClaim.Acknowledged.class));
         }
         return List.of();
@@ -167,27 +167,8 @@ public record WrongDecisions(NodeFacts facts, Claims story) {
     /** Whether a claim about a decision tells the same as this step. */
     public boolean covers(Claim step) {
         return switch (step) {
-            case EventClaim.Stated stated -> {
-                Noted noted = stated.noted();
-                yield story.all(Decision.class)
-                                .anyMatch(decision -> decision.noted().equals(noted)
-                                        && !(decision instanceof Miscounted))
-                        || (noted.fact() instanceof Fact.Voted
-                                && !story.has(VotedTwice.class)
-                                && story.all(Elected.class)
-                                        .anyMatch(elected -> elected.voters().contains(noted.node())
-                                                && NodeFacts.epoch(elected.noted())
-                                                        == NodeFacts.epoch(noted)));
-            }
-            case ReplicationClaim.Gone gone ->
-                (gone.event() instanceof Noted
-                                && (story.has(Proposed.class)
-                                        || (story.has(Elected.class)
-                                                && !story.first(ReplicationClaim.Gone.class)
-                                                        .equals(Optional.of(gone)))))
-                        || story.all(Removed.class)
-                                .anyMatch(removed -> removed.noted().equals(gone.event())
-                                        && gone.nodes().size() == 1);
+            case EventClaim.Stated stated -> coversFact(stated.noted());
+            case ReplicationClaim.Gone gone -> coversLoss(gone);
             case ReplicationClaim.Made _, ReplicationClaim.Holders _ ->
                 story.has(Committed.class) || story.has(Quorum.class);
             case EventClaim.Disturbed late -> {
@@ -204,5 +185,29 @@ public record WrongDecisions(NodeFacts facts, Claims story) {
             case ReplicationClaim.InPlace _ -> story.has(Quorum.class);
             default -> false;
         };
+    }
+
+    /** Whether a fact is itself a decision of the story, or a vote that its election lists. */
+    private boolean coversFact(Noted noted) {
+        boolean isDecision = story.all(Decision.class)
+                .anyMatch(decision ->
+                        decision.noted().equals(noted) && !(decision instanceof Miscounted));
+        return isDecision
+                || (noted.fact() instanceof Fact.Voted
+                        && !story.has(VotedTwice.class)
+                        && story.all(Elected.class)
+                                .anyMatch(elected -> elected.voters().contains(noted.node())
+                                        && NodeFacts.epoch(elected.noted())
+                                                == NodeFacts.epoch(noted)));
+    }
+
+    /** Whether a proposal, an election or a wrong removal in the story implies a loss. */
+    private boolean coversLoss(ReplicationClaim.Gone gone) {
+        boolean isFirst = story.first(ReplicationClaim.Gone.class).equals(Optional.of(gone));
+        boolean implied = story.has(Proposed.class) || (story.has(Elected.class) && !isFirst);
+        return (gone.event() instanceof Noted && implied)
+                || (gone.nodes().size() == 1
+                        && story.all(Removed.class)
+                                .anyMatch(removed -> removed.noted().equals(gone.event())));
     }
 }

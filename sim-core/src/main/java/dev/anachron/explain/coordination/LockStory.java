@@ -172,13 +172,12 @@ public final class LockStory {
             rules.tellRuleOf(hold.given());
             rules.tellClock(ended.node(), ended.atNanos());
         }
-        Delivered input = lease.change() != Fact.Lease.Change.RELEASED
-                ? null
-                : story.trace()
-                        .of(Delivered.class)
-                        .filter(delivered -> delivered.number() == ended.cause())
-                        .findFirst()
-                        .orElse(null);
+        Delivered input = story.facts
+                .upTo(Delivered.class, ended.atNanos())
+                .filter(message -> lease.change() == Fact.Lease.Change.RELEASED
+                        && message.number() == ended.cause())
+                .findFirst()
+                .orElse(null);
         if (input != null
                 && input.message() instanceof Request request
                 && request.command() instanceof Command.Release release

@@ -1,5 +1,6 @@
 package dev.anachron.explain.coordination;
 
+import dev.anachron.base.NodeId;
 import dev.anachron.check.coordination.SessionLifetime;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
@@ -16,6 +17,7 @@ import dev.anachron.trace.TraceEvent.Noted;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The story of a broken promise of a coordination service. */
 public final class SessionStory {
@@ -51,6 +53,7 @@ public final class SessionStory {
                 facts.size() > 1 ? new Conclusion.Broken(last.atNanos(), facts) : null);
     }
 
+    /** Whether the last thing that a client noted before it took a lock was the news of a change. */
     private static boolean followsNews(Noted taken, Trace trace) {
         return trace.of(Noted.class)
                 .takeWhile(noted -> !noted.equals(taken))
@@ -68,24 +71,28 @@ public final class SessionStory {
                     && !links.isEmpty()
                     && links.getFirst().input() instanceof Delivered answer) {
                 story.add(new EventClaim.Informed(noted.atNanos(), noted, answer.from()));
-                story.trace()
-                        .of(Delivered.class)
-                        .takeWhile(delivered -> delivered.atNanos() < noted.atNanos())
-                        .filter(delivered ->
-                                delivered.atNanos() > facts.getFirst().atNanos()
-                                        && delivered.from().equals(noted.node())
-                                        && delivered.to().equals(answer.from())
-                                        && delivered.message() instanceof SessionMessage.Connect)
-                        .reduce((_, later) -> later)
-                        .ifPresent(delivered -> story.add(new CoordinationClaim.Connected(
-                                delivered.atNanos(),
-                                delivered.from(),
-                                delivered.to(),
-                                ((SessionMessage.Connect) delivered.message())
-                                        .seen()
-                                        .position())));
+                tellConnection(noted, answer.from(), facts.getFirst().atNanos(), story);
             }
         });
+    }
+
+    /** Tells when a client last connected to the server that informed it, if that was after a moment. */
+    private static void tellConnection(
+            Noted informed, NodeId server, long sinceNanos, StoryBuilder story) {
+        story.facts
+                .upTo(Delivered.class, informed.atNanos() - 1)
+                .filter(got -> got.atNanos() > sinceNanos
+                        && got.from().equals(informed.node())
+                        && got.to().equals(server))
+                .flatMap(got -> got.message() instanceof SessionMessage.Connect connect
+                        ? Stream.of(new CoordinationClaim.Connected(
+                                got.atNanos(),
+                                got.from(),
+                                server,
+                                connect.seen().position()))
+                        : Stream.empty())
+                .reduce((_, later) -> later)
+                .ifPresent(story::add);
     }
 
     private static List<Claim> ofEarlyEnd(Noted end, StoryBuilder story) {

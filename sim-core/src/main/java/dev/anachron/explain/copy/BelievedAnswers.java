@@ -21,7 +21,7 @@ final class BelievedAnswers {
 
     private BelievedAnswers() {}
 
-    /** Returns whether it told them, which it does if honest nodes answered otherwise or several liars agreed. */
+    /** Tells the replies, and returns true, if honest nodes answered otherwise or several liars agreed. */
     static boolean tell(Operation operation, StoryBuilder story) {
         Set<NodeId> liars = story.trace().aftermath().liars();
         NodeId server = operation.servedBy();

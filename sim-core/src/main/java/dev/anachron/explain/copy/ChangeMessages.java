@@ -82,8 +82,8 @@ record ChangeMessages(
             } else if (event instanceof Sent sent
                     && sent.atNanos() >= sinceNanos
                     && sent.atNanos() <= neededNanos
-                    && isNode(sent.from())
-                    && isNode(sent.to())) {
+                    && story.facts.isNode(sent.from())
+                    && story.facts.isNode(sent.to())) {
                 boolean wanted = lacking.contains(sent.to());
                 List<Object> link =
                         List.of(sent.from(), sent.to(), sent.message().type());
@@ -114,7 +114,7 @@ record ChangeMessages(
                 .forEach(story::add);
     }
 
-    /** Heartbeats and digests name a version, too, so a node awaits only the first message that also names the object. */
+    /** Follows a message that may carry the change. Heartbeats and digests name a version, too, so a node awaits only the first message that also names the object. */
     private void follow(Sent sent, Set<NodeId> addressed, MessageEnds carriers) {
         Noted made = copies.presence().made();
         Command command = change.command();
@@ -146,10 +146,6 @@ record ChangeMessages(
                 && sent.atNanos() >= commit.atNanos()
                 && sent.atNanos() <= neededNanos;
         new MessageEnds(story, neededNanos).tellEndsByFaults(news, 1);
-    }
-
-    private boolean isNode(NodeId party) {
-        return story.part.shard().nodes().contains(party);
     }
 
     private boolean names(Sent sent) {

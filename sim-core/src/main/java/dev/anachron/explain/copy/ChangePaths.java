@@ -179,7 +179,7 @@ final class ChangePaths {
     private boolean tellUnnoted(Operation operation, Predicate<NodeId> concerned) {
         UnnotedLosses losses = new UnnotedLosses(story);
         NodeId server = operation.servedBy();
-        if (server == null || !losses.applies()) {
+        if (server == null || !losses.nodesNoteNothing()) {
             return false;
         }
         boolean dropped = concerned.test(server) || Losses.writes(story.part).contains(operation);

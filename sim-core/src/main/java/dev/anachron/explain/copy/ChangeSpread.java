@@ -50,9 +50,9 @@ final class ChangeSpread {
     private void take(TraceEvent event) {
         switch (event) {
             case TraceEvent.Invoked invoked -> {
-                BitSet own = new BitSet();
-                own.set(invoked.operation(), followed.get(invoked.operation()));
-                ofClients.put(invoked.client(), own);
+                BitSet known = new BitSet();
+                known.set(invoked.operation(), followed.get(invoked.operation()));
+                ofClients.put(invoked.client(), known);
             }
             case Sent sent ->
                 underWay.put(
@@ -67,17 +67,17 @@ final class ChangeSpread {
     }
 
     private void deliver(Delivered message, BitSet carried) {
-        BitSet own = ofNodes.getOrDefault(message.to(), NONE);
-        BitSet brought = without(carried, own);
+        BitSet known = ofNodes.getOrDefault(message.to(), NONE);
+        BitSet brought = without(carried, known);
         if (brought.isEmpty()) {
             return;
         }
-        BitSet held = without(own, carried);
+        BitSet held = without(known, carried);
         if (!held.isEmpty()
                 && part.shard().nodes().containsAll(List.of(message.from(), message.to()))) {
             meeting = new Meeting(message, first(brought), first(held));
         }
-        brought.or(own);
+        brought.or(known);
         ofNodes.put(message.to(), brought);
     }
 
@@ -85,10 +85,10 @@ final class ChangeSpread {
         return part.history().find(changes.nextSetBit(0)).orElseThrow();
     }
 
-    private static BitSet without(BitSet all, BitSet some) {
+    private static BitSet without(BitSet all, BitSet removed) {
         BitSet rest = new BitSet();
         rest.or(all);
-        rest.andNot(some);
+        rest.andNot(removed);
         return rest;
     }
 }

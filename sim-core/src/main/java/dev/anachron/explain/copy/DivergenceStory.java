@@ -60,7 +60,7 @@ public final class DivergenceStory {
                         ? firstRead
                         : secondRead;
         UnnotedLosses unnoted = new UnnotedLosses(story);
-        if (unnoted.applies()
+        if (unnoted.nodesNoteNothing()
                 && unnoted.tellMerge(
                         firstRead.command().key(),
                         changedNanos,

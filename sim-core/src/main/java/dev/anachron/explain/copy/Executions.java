@@ -69,7 +69,7 @@ final class Executions {
         applied.values().stream().filter(entries -> entries.size() > 1).forEach(this::assign);
     }
 
-    /** In the order in which they began. */
+    /** The requests with several executions, in the order in which they began. */
     List<Attempts> repeated() {
         return bySerial.values().stream()
                 .filter(attempts -> attempts.executions.size() > 1)
@@ -134,7 +134,7 @@ final class Executions {
         return command != null && !command.readsOnly() && command.key().equals(key);
     }
 
-    /** Entries with equal content are one request only if no two requests were answered with them. */
+    /** Assigns entries with equal content to their request. They are one request only if no two requests were answered with them. */
     private void assign(SortedMap<Version, Noted> entries) {
         List<Attempts> requests = entries.keySet().stream()
                 .flatMap(entry -> Stream.ofNullable(answered.get(entry)))

@@ -27,21 +27,21 @@ final class FormerLeader {
 
     /** Tells that a node still led although another one led a later epoch; returns whether that is so. */
     static boolean tell(NodeId node, long atNanos, StoryBuilder story) {
-        RoleSpan own = story.timeline().role(node, atNanos);
-        if (own == null || !own.leads()) {
+        RoleSpan leadership = story.timeline().role(node, atNanos);
+        if (leadership == null || !leadership.leads()) {
             return false;
         }
         Optional<Noted> later = story.timeline().leaderships().stream()
-                .filter(led -> led.fromNanos() <= atNanos && led.epoch() > own.epoch())
+                .filter(led -> led.fromNanos() <= atNanos && led.epoch() > leadership.epoch())
                 .max(Comparator.comparingLong(RoleSpan::epoch))
                 .map(Span::began);
         later.ifPresent(election -> {
             new NodeRules(story).tellChoice(election);
             story.state(election);
             story.add(news(node, election, atNanos, story.trace())
-                    .<Claim>map(message ->
-                            new ReplicationClaim.LedOn(atNanos, own.began(), election, message))
-                    .orElse(new EventClaim.Unaware(atNanos, own.began(), election)));
+                    .<Claim>map(message -> new ReplicationClaim.LedOn(
+                            atNanos, leadership.began(), election, message))
+                    .orElse(new EventClaim.Unaware(atNanos, leadership.began(), election)));
         });
         return later.isPresent();
     }

@@ -89,6 +89,7 @@ final class ItemReturn {
         return Optional.empty();
     }
 
+    /** Updates the values that the node holds, by version. */
     private static void take(Fact.Stored stored, Map<Version, Value> held) {
         Fact.Stored.Holding holding = stored.holding();
         Fact.Stored.Content content = stored.content();
@@ -105,7 +106,7 @@ final class ItemReturn {
     }
 
     /**
-     * A node that notes no values shows the item in a later message. Of the copies before that message, only a sole one is
+     * The merge, found by messages. A node that notes no values shows the item in a later message. Of the copies before that message, only a sole one is
      * certain, or else the first if the node said that it merged it wrongly.
      */
     private Optional<Merged> byMessages() {
@@ -118,7 +119,8 @@ final class ItemReturn {
                 .mapToLong(Sent::atNanos)
                 .findFirst()
                 .orElse(removedNanos);
-        List<Delivered> since = copies().takeWhile(copy -> copy.atNanos() <= shownNanos)
+        List<Delivered> since = copiesWithItem()
+                .takeWhile(copy -> copy.atNanos() <= shownNanos)
                 .filter(copy -> copy.atNanos() > removedNanos)
                 .toList();
         return since.stream()
@@ -130,7 +132,8 @@ final class ItemReturn {
 
     /** Whether the node had the item before it removed it. A node may acknowledge the removal of an item that it has not heard of. */
     private boolean hadItem(long removedNanos) {
-        return copies().findFirst()
+        return copiesWithItem()
+                        .findFirst()
                         .filter(copy -> copy.atNanos() < removedNanos)
                         .isPresent()
                 || story.acknowledgedChanges(remove.key())
@@ -149,7 +152,7 @@ final class ItemReturn {
                 .findFirst();
     }
 
-    private Stream<Delivered> copies() {
+    private Stream<Delivered> copiesWithItem() {
         return fromOtherNodes().filter(this::holdsItem);
     }
 
@@ -158,11 +161,11 @@ final class ItemReturn {
     }
 
     private Stream<Delivered> fromOtherNodes() {
-        List<NodeId> nodes = story.part.shard().nodes();
+
         return story.facts
                 .upTo(Delivered.class, untilNanos)
                 .filter(got -> got.to().equals(node)
                         && !got.from().equals(node)
-                        && nodes.contains(got.from()));
+                        && story.facts.isNode(got.from()));
     }
 }

@@ -30,7 +30,7 @@ public final class LossStory {
         // lost one.
         boolean merged = write != null
                 && write.command() instanceof Command.Add
-                && unnoted.applies()
+                && unnoted.nodesNoteNothing()
                 && unnoted.tellMergedAdditions(write.command().key(), SimTime.NEVER);
         if (!merged) {
             follow(change, paths, story);

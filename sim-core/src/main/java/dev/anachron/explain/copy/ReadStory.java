@@ -281,15 +281,17 @@ public final class ReadStory {
         long answeredNanos = exchange.answeredNanos();
         ReplicaState state = paths.copies.states.get(server);
         UnnotedLosses unnoted = new UnnotedLosses(story);
-        if (story.trace().events().hasNoted(Fact.Role.class)) {
+        if (story.facts.hasNoted(Fact.Role.class)) {
             rules.tellClockOfRead(server, exchange);
             rules.servingRule(answer).ifPresent(rules::tell);
         }
         if (FormerLeader.tell(server, answeredNanos, story)) {
             return List.of(server);
-        } else if (state == null || unnoted.applies()) {
+        } else if (state == null || unnoted.nodesNoteNothing()) {
             Operation write = change.operation();
-            if (write != null && unnoted.applies() && unnoted.tellUnreached(write, answer)) {
+            if (write != null
+                    && unnoted.nodesNoteNothing()
+                    && unnoted.tellUnreached(write, answer)) {
                 rules.servingRule(answer).ifPresent(rules::tell);
                 unnoted.tellUnsaved(write, answeredNanos);
             } else {
@@ -309,7 +311,7 @@ public final class ReadStory {
             });
         } else if (!paths.tellLosses(server::equals)
                 && state.applied().position() < change.version().position()
-                && story.trace().events().hasNoted(Fact.Apply.class)) {
+                && story.facts.hasNoted(Fact.Apply.class)) {
             RoleSpan role = story.timeline().role(server, answeredNanos);
             if (role != null && role.leads()) {
                 story.state(role.began());
@@ -359,7 +361,7 @@ public final class ReadStory {
         }
         if (asked.isEmpty()
                 && !paths.copies.holders().contains(server)
-                && story.part.shard().nodes().contains(server)) {
+                && story.facts.isNode(server)) {
             story.add(new ReplicationClaim.Lacked(
                     ownVersion().map(Noted::atNanos).orElse(answeredNanos), change, server));
         }
@@ -388,7 +390,7 @@ public final class ReadStory {
     private void tellWithoutChange(List<Operation> blamed) {
         String key = answer.command().key();
         UnnotedLosses unnoted = new UnnotedLosses(story);
-        if (unnoted.applies()) {
+        if (unnoted.nodesNoteNothing()) {
             unnoted.tellMerge(key, 0, exchange.answeredNanos(), reason -> true);
             blamed.stream()
                     .filter(operation -> operation.ok()

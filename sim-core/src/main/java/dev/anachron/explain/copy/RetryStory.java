@@ -27,7 +27,7 @@ final class RetryStory {
 
     private RetryStory() {}
 
-    /** Tells them if they explain a wrong answer, and then returns the conclusion. */
+    /** Tells the steps if they explain a wrong answer, and then returns the conclusion. */
     static Optional<Conclusion> tell(
             Operation answer,
             List<Operation> blamed,
@@ -41,28 +41,23 @@ final class RetryStory {
         long untilNanos = blamed.stream()
                 .mapToLong(Operation::latestEffectNanos)
                 .reduce(answer.returnedNanos(), Math::max);
-        return new Executions(
-                        answer.command().key(),
-                        Objects.requireNonNull(answer.servedBy()),
-                        untilNanos,
-                        story.trace())
-                .repeated().stream()
-                        .filter(attempts -> history.find(attempts.operation)
-                                .filter(request -> VersionConflicts.overwrites(request.command())
-                                        ? isShownAgain(attempts, answer, blamed, surplus)
-                                        : surplus)
-                                .isPresent())
-                        .min(Comparator.comparing(attempts -> blamed.stream()
-                                .noneMatch(other -> other.id() == attempts.operation)))
-                        .map(attempts -> tell(
-                                attempts,
-                                history.find(attempts.operation).orElseThrow(),
-                                answer,
-                                blamed,
-                                story));
+        Executions executions = new Executions(
+                answer.command().key(),
+                Objects.requireNonNull(answer.servedBy()),
+                untilNanos,
+                story.trace());
+        return executions.repeated().stream()
+                .filter(attempts -> history.find(attempts.operation)
+                        .filter(request -> VersionConflicts.overwrites(request.command())
+                                ? isShownAgain(attempts, answer, blamed, surplus)
+                                : surplus)
+                        .isPresent())
+                .min(Comparator.comparing(attempts ->
+                        blamed.stream().noneMatch(other -> other.id() == attempts.operation)))
+                .map(attempts -> tellExecutions(attempts, answer, blamed, story));
     }
 
-    /** A second write of the same value only matters if a read returned that second version. */
+    /** Whether a read returned the version of a repetition. Only then does a second write of the same value matter. */
     private static boolean isShownAgain(
             Attempts request, Operation answer, List<Operation> blamed, boolean anyRead) {
         return (anyRead ? blamed.stream() : Stream.of(answer))
@@ -72,12 +67,9 @@ final class RetryStory {
                                 .anyMatch(again -> again.version().equals(read.version())));
     }
 
-    private static Conclusion tell(
-            Attempts attempts,
-            Operation operation,
-            Operation answer,
-            List<Operation> blamed,
-            StoryBuilder story) {
+    private static Conclusion tellExecutions(
+            Attempts attempts, Operation answer, List<Operation> blamed, StoryBuilder story) {
+        Operation operation = story.part.history().find(attempts.operation).orElseThrow();
         Execution first = attempts.executions.get(0);
         Execution second = attempts.executions.get(1);
         story.add(new ReplicationClaim.Executed(
@@ -135,7 +127,7 @@ final class RetryStory {
                 });
     }
 
-    /** Without an answer so far, the request itself may have been late. */
+    /** Tells where the answer ended; or the request itself, if no node had answered before the retry. */
     private static void tellMissingAnswer(Attempts attempts, long retryNanos, StoryBuilder story) {
         MessageEnds ends = new MessageEnds(story, retryNanos);
         boolean answered = attempts.answers.stream().anyMatch(sent -> sent.atNanos() < retryNanos);

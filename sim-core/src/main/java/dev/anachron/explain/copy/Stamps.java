@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class Stamps {
     private Stamps() {}
 
-    /** The last write with this version up to a moment. */
+    /** The stamp of the last write with this version up to a moment. */
     static Optional<Stamp> of(Version version, long untilNanos, Trace trace) {
         Noted last = null;
         for (Noted noted : trace.events().noted(Fact.Written.class)) {
@@ -39,6 +39,7 @@ final class Stamps {
         return Optional.ofNullable(last).map(noted -> of(noted, trace));
     }
 
+    /** The stamp of the write that a node noted. */
     static Stamp of(Noted noted, Trace trace) {
         // A fact has the time at which its handler ended, which may have waited for a disk.
         long beganNanos = CausalGraph.causes(trace.events(), List.of(noted)).values().stream()
@@ -54,7 +55,7 @@ final class Stamps {
                 trace);
     }
 
-    /** Of an acknowledged write or deletion; from its answer if no node noted it. */
+    /** The stamp of an acknowledged write or deletion; from its answer if no node noted it. */
     static Stamp of(Operation write, Trace trace) {
         return of(write.version(), write.returnedNanos(), trace)
                 .orElseGet(() -> ofAnswer(write, trace));
@@ -111,7 +112,7 @@ final class Stamps {
                         && request.timestampNanos() > 0
                         && request.timestampNanos() <= write.version().position() * SimTime.MICRO
                         && request.command().equals(write.command()))
-                .reduce((earlier, later) -> later)
+                .reduce((_, later) -> later)
                 .orElse(null);
     }
 

@@ -9,7 +9,6 @@ import dev.anachron.explain.builder.StoryBuilder;
 import dev.anachron.explain.evidence.Exchange;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;
-import dev.anachron.trace.Events;
 import dev.anachron.trace.Reason;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent;
@@ -26,12 +25,9 @@ import java.util.stream.Stream;
 record UnnotedLosses(StoryBuilder story) {
 
     /** Whether the nodes note neither versions nor a log. */
-    boolean applies() {
-        Events events = story.trace().events();
-        return !events.hasNoted(Fact.Written.class)
-                && !events.hasNoted(Fact.Apply.class)
-                && !events.hasNoted(Fact.Append.class)
-                && !events.hasNoted(Fact.Role.class);
+    boolean nodesNoteNothing() {
+        return Stream.of(Fact.Written.class, Fact.Apply.class, Fact.Append.class, Fact.Role.class)
+                .noneMatch(story.facts::hasNoted);
     }
 
     /** Tells of a crash of the change's node before it had saved anything; returns whether there was one. */
@@ -47,7 +43,7 @@ record UnnotedLosses(StoryBuilder story) {
                     || (event instanceof Saved saved && saved.node().equals(node))) {
                 break;
             } else if (event instanceof Sent sent && sent.from().equals(node)) {
-                boolean toNode = story.part.shard().nodes().contains(sent.to());
+                boolean toNode = story.facts.isNode(sent.to());
                 silent &= !toNode;
                 answered |= !toNode;
             } else if (event instanceof ProcessChanged crash
@@ -78,10 +74,10 @@ record UnnotedLosses(StoryBuilder story) {
         if (changes(key, untilNanos).anyMatch(change -> change.command() instanceof Command.Add)) {
             return tellMergedAdditions(key, untilNanos);
         }
-        List<NodeId> nodes = story.part.shard().nodes();
+
         Optional<Reason> first = story.facts
                 .refusals(sinceNanos, untilNanos)
-                .filter(reason -> nodes.contains(reason.party())
+                .filter(reason -> story.facts.isNode(reason.party())
                         && !reason.party().equals(reason.node())
                         && concerned.test(reason))
                 .findFirst();
@@ -124,7 +120,7 @@ record UnnotedLosses(StoryBuilder story) {
         NodeId node = answer.servedBy();
         long atNanos = Exchange.of(answer, story.trace()).answeredNanos();
         if (node == null
-                || !story.part.shard().nodes().contains(node)
+                || !story.facts.isNode(node)
                 || new ChangeSpread(List.of(change), atNanos, story.part).reached(node)) {
             return false;
         }

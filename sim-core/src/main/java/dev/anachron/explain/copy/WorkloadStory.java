@@ -28,7 +28,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The story of a broken promise of a workload, or of transactions whose nodes note no steps. It needs no facts: it tells the operations of the verdict, and what became of the
+ * The story of a broken promise of a workload, or of transactions whose nodes note no steps. The story needs no facts: it tells the operations of the verdict, and what became of the
  * messages that the first one led to.
  */
 public final class WorkloadStory {
@@ -37,20 +37,20 @@ public final class WorkloadStory {
     private WorkloadStory() {}
 
     public static List<Claim> of(List<Operation> blamed, StoryBuilder story) {
-        List<Operation> told = blamed.stream()
+        List<Operation> answered = blamed.stream()
                 .filter(operation -> operation.ok() && operation.servedBy() != null)
                 .sorted(Comparator.comparingInt(Operation::id))
                 .toList();
-        if (told.isEmpty()) {
+        if (answered.isEmpty()) {
             return List.of();
         }
-        Operation first = told.getFirst();
-        Operation last = told.getLast();
+        Operation first = answered.getFirst();
+        Operation last = answered.getLast();
         Value item = first.command() instanceof Command.Insert insert ? insert.item() : null;
-        told.forEach(operation -> tell(operation, item, story));
+        answered.forEach(operation -> tell(operation, item, story));
         followMessages(first, last, story);
         boolean missed = last.command() instanceof Command.Read && !first.isRead();
-        boolean sameId = told.size() == 2 && last.command() instanceof Command.Generate;
+        boolean sameId = answered.size() == 2 && last.command() instanceof Command.Generate;
         if ((missed || sameId) && isUnreached(first, last, story)) {
             story.add(new NodeClaim.Unreached(last.returnedNanos(), last, first));
         }

@@ -38,12 +38,12 @@ public final class Contents extends SimpleDescriptionVisitor {
         };
     }
 
-    /** For a fact that has an entry. */
+    /** The entry of a fact that is known to have one. */
     public static Fact.Append entry(Noted noted) {
         return Objects.requireNonNull(entry(noted.fact()));
     }
 
-    /** Whether the contents include that of an entry, and not for another position. */
+    /** Whether the contents include the content of an entry, without naming another position for it. */
     public boolean has(Fact.Append entry) {
         return parts.stream()
                 .anyMatch(part -> part.content().equals(entry.content())
@@ -108,6 +108,8 @@ public final class Contents extends SimpleDescriptionVisitor {
         this.serial = serial;
         return this;
     }
+
+    // Named fields are neither entries nor commands, so the remaining methods skip them.
 
     @Override
     public Description put(String name, Version other) {

@@ -28,17 +28,26 @@ public final class Copies implements ClusterTimeline.Observer {
     private final Presence presence;
     private final long endNanos;
     private final SortedSet<NodeId> holders = new TreeSet<>();
-    private final Set<NodeId> gotten = new TreeSet<>();
+    private final Set<NodeId> everKeepers = new TreeSet<>();
+
+    /** The looks at the disks of nodes that are down at the end of the run. */
+    private final List<Insight> onDisks;
+
+    /** The nodes that are reading their disks, and whether they had the change before. */
+    private final Map<NodeId, Boolean> starting = new TreeMap<>();
+
+    private @Nullable Noted lastLoss;
 
     /** By node, the fact with which it first had the change. */
     public final SortedMap<NodeId, Noted> gains = new TreeMap<>();
 
-    /** How nodes lost it, with the event of each loss. */
+    /** How nodes lost the change, by the event of each loss. */
     public final Map<Insight, ReplicationClaim> losses = new LinkedHashMap<>();
 
-    /** The first leader of a later epoch that did not have it. */
+    /** The first leader of a later epoch that did not have the change. */
     public ReplicationClaim.@Nullable ElectedWithout usurper;
 
+    /** The fact with which that leader began to lead. */
     public @Nullable Noted election;
 
     /** The nodes' states at the last moment. */
@@ -49,7 +58,7 @@ public final class Copies implements ClusterTimeline.Observer {
         /** Sees a fact, before {@link #has} is asked about its node. */
         void take(Noted noted, ReplicaState state, boolean had);
 
-        /** Whether it has the change, or a write that overwrote it. */
+        /** Whether a node has the change, or a write that overwrote it. */
         boolean has(ReplicaState state);
 
         /** A node that was down starts again. */
@@ -66,9 +75,6 @@ public final class Copies implements ClusterTimeline.Observer {
         Noted made();
     }
 
-    /** The nodes that are reading their disks, and whether they had the change before. */
-    private final Map<NodeId, Boolean> starting = new TreeMap<>();
-
     /** Reads the trace up to a moment. */
     public Copies(Change change, Dossier part, long untilNanos) {
         this.change = change;
@@ -80,10 +86,6 @@ public final class Copies implements ClusterTimeline.Observer {
         this.onDisks = part.trace().aftermath().onDisks();
         this.states = part.timeline().replay(untilNanos, this);
     }
-
-    private final List<Insight> onDisks;
-
-    private @Nullable Noted lastLoss;
 
     private static boolean isSameStep(Noted dropped, Noted kept) {
         return dropped.node().equals(kept.node())
@@ -112,7 +114,7 @@ public final class Copies implements ClusterTimeline.Observer {
             }
             gains.putIfAbsent(node, noted);
             if (isKeeper(state)) {
-                gotten.add(node);
+                everKeepers.add(node);
             }
         } else if (!starts && holders.remove(node)) {
             losses.put(noted, presence.loss(change, noted));
@@ -165,7 +167,7 @@ public final class Copies implements ClusterTimeline.Observer {
 
     /** Whether a node ever had the change itself. */
     public boolean got(NodeId node) {
-        return gotten.contains(node);
+        return everKeepers.contains(node);
     }
 
     public Presence presence() {

@@ -19,27 +19,28 @@ public final class EntryPresence implements Copies.Presence {
     private final Change change;
     private final Version entry;
 
-    /** Tells the entry from another one that got its number after a disk had lost it; null if no node noted it. */
+    /** The entry's content, which tells it from another entry that got its number after a disk had lost it; null if no node noted it. */
     private final @Nullable Described content;
 
     private final Set<NodeId> executed = new TreeSet<>();
     private final Set<NodeId> executedBeforeRestart = new TreeSet<>();
 
-    /** The last entries of the snapshots that include it. */
+    /** The last entries of the snapshots that include the entry. */
     private final Set<Version> snapshots = new TreeSet<>();
 
     private @Nullable Noted appended;
     private @Nullable Noted applied;
 
-    /** The first execution of another entry in its place. */
+    /** The first execution of another entry at the same index. */
     public @Nullable Noted inPlace;
 
     EntryPresence(Change change, Trace trace) {
         this.change = change;
         this.entry = change.version();
-        Operation told = change.operation();
+        Operation operation = change.operation();
         List<Noted> before = trace.of(Noted.class)
-                .takeWhile(noted -> told == null || noted.atNanos() <= told.returnedNanos())
+                .takeWhile(
+                        noted -> operation == null || noted.atNanos() <= operation.returnedNanos())
                 .filter(noted -> content(noted.fact()) != null)
                 .toList();
         // An execution names its command, but a copy in another log may have been altered on its
@@ -47,13 +48,13 @@ public final class EntryPresence implements Copies.Presence {
         List<Noted> executions = before.stream()
                 .filter(noted -> noted.fact() instanceof Fact.Apply)
                 .toList();
-        List<Noted> sure = told == null || executions.isEmpty() ? before : executions;
+        List<Noted> sure = operation == null || executions.isEmpty() ? before : executions;
         this.content = sure.isEmpty()
                 ? null
-                : content(sure.get(told == null ? 0 : sure.size() - 1).fact());
+                : content((operation == null ? sure.getFirst() : sure.getLast()).fact());
     }
 
-    /** For an entry whose content is known. */
+    /** Follows an entry whose content is known. */
     public EntryPresence(Fact.Append known) {
         this.change = new Change(known.entry(), null, null);
         this.entry = known.entry();
@@ -71,7 +72,7 @@ public final class EntryPresence implements Copies.Presence {
                 : null;
     }
 
-    private boolean is(Version version, Described other) {
+    private boolean isEntry(Version version, Described other) {
         // An entry without an epoch was accepted in some ballot.
         return (version.equals(entry)
                         || (entry.epoch() == 0
@@ -85,10 +86,10 @@ public final class EntryPresence implements Copies.Presence {
         NodeId node = noted.node();
         switch (noted.fact()) {
             case Fact.Append append
-            when appended == null && is(append.entry(), append.content()) -> appended = noted;
+            when appended == null && isEntry(append.entry(), append.content()) -> appended = noted;
             case Fact.Apply apply
             when apply.entry().position() == entry.position() -> {
-                if (is(apply.entry(), apply.content())
+                if (isEntry(apply.entry(), apply.content())
                         || (apply.content().equals(content)
                                 && new Contents(apply.content()).client().isPresent())) {
                     executed.add(node);
@@ -122,8 +123,8 @@ public final class EntryPresence implements Copies.Presence {
     }
 
     public boolean isLogged(ReplicaState state) {
-        Fact.Append there = state.entry(entry.position());
-        return there != null && is(there.entry(), there.content());
+        Fact.Append logged = state.entry(entry.position());
+        return logged != null && isEntry(logged.entry(), logged.content());
     }
 
     @Override

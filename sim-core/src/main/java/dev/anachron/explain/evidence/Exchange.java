@@ -98,28 +98,28 @@ public record Exchange(
 
     /** Whether a fault altered the message with which the operation ended. */
     public boolean wasAltered(Trace trace) {
-        return completed != null
-                && trace.of(Delivered.class)
-                        .takeWhile(message -> message.atNanos() <= completed.atNanos())
-                        .anyMatch(message -> message.number() == completed.cause()
-                                && message.disturbance() != null
-                                && message.disturbance().effect() == Disturbance.Effect.ALTERED);
+        return answers(trace)
+                .anyMatch(message -> message.disturbance() != null
+                        && message.disturbance().effect() == Disturbance.Effect.ALTERED);
     }
 
     /** The versions that the answer named to its client. */
     public VersionVector context(Trace trace) {
+        return answers(trace)
+                .map(got ->
+                        got.message() instanceof Routed routed ? routed.response() : got.message())
+                .map(message ->
+                        message instanceof Response.Done done ? done.context() : VersionVector.NONE)
+                .reduce(VersionVector.NONE, (_, later) -> later);
+    }
+
+    /** The message with which the operation ended, if there is one. */
+    private Stream<Delivered> answers(Trace trace) {
         return completed == null
-                ? VersionVector.NONE
+                ? Stream.empty()
                 : trace.of(Delivered.class)
-                        .takeWhile(got -> got.atNanos() <= completed.atNanos())
-                        .filter(got -> got.number() == completed.cause())
-                        .map(got -> got.message() instanceof Routed routed
-                                ? routed.response()
-                                : got.message())
-                        .map(message -> message instanceof Response.Done done
-                                ? done.context()
-                                : VersionVector.NONE)
-                        .reduce(VersionVector.NONE, (_, later) -> later);
+                        .takeWhile(message -> message.atNanos() <= completed.atNanos())
+                        .filter(message -> message.number() == completed.cause());
     }
 
     /** What the replicas answered that the node had asked. */

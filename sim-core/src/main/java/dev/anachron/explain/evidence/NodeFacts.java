@@ -22,6 +22,15 @@ public record NodeFacts(Dossier part) {
         return part.shard().nodes().size();
     }
 
+    /** Whether a party is a node of this shard, and no client or router. */
+    public boolean isNode(NodeId party) {
+        return part.shard().nodes().contains(party);
+    }
+
+    public boolean hasNoted(Class<? extends Fact> kind) {
+        return part.trace().events().hasNoted(kind);
+    }
+
     /** The events of one kind, up to and including a moment. */
     public <E extends TraceEvent> Stream<E> upTo(Class<E> kind, long atNanos) {
         return part.trace().of(kind).takeWhile(event -> event.atNanos() <= atNanos);
@@ -68,7 +77,7 @@ public record NodeFacts(Dossier part) {
         return upTo(Delivered.class, noted.atNanos())
                 .filter(message -> message.number() == noted.cause())
                 .findFirst()
-                .filter(message -> part.shard().nodes().contains(message.from()));
+                .filter(message -> isNode(message.from()));
     }
 
     public Stream<NodeId> byzantineAt(long nanos) {
@@ -77,7 +86,7 @@ public record NodeFacts(Dossier part) {
                 .map(fault -> fault.began().description())
                 .filter(fault -> fault.type() == FaultType.BYZANTINE && fault.lies())
                 .flatMap(fault -> fault.parties().stream())
-                .filter(part.shard().nodes()::contains)
+                .filter(this::isNode)
                 .distinct();
     }
 

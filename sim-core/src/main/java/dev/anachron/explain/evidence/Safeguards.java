@@ -25,12 +25,12 @@ public final class Safeguards {
                         reason.kind() != Reason.Kind.ACTS && !theirs.contains(reason.why()))
                 .findFirst()
                 .flatMap(reason -> input(reason, run)
-                        .filter(own -> input(reason, other)
-                                .filter(same -> same.atNanos() == own.atNanos())
+                        .filter(handled -> input(reason, other)
+                                .filter(same -> same.atNanos() == handled.atNanos())
                                 .isPresent())
-                        .map(own -> Reasons.claim(
+                        .map(handled -> Reasons.claim(
                                 reason,
-                                own instanceof Delivered message
+                                handled instanceof Delivered message
                                                 && message.from().equals(reason.party())
                                         ? message.message().type()
                                         : "")));

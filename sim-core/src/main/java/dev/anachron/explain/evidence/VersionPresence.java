@@ -31,7 +31,9 @@ public final class VersionPresence implements Copies.Presence {
     /** The latest write of each version of the object. A disk that has lost a version may give its number to another write. */
     private final Map<Version, Fact.Written> writes = new TreeMap<>();
 
+    /** The versions that include the change. */
     private final NavigableSet<Version> including = new TreeSet<>();
+    /** The versions that overwrote the change. */
     private final NavigableSet<Version> overwriting = new TreeSet<>();
 
     /** By node, the versions into which it has merged the change. */
@@ -48,13 +50,14 @@ public final class VersionPresence implements Copies.Presence {
     public VersionPresence(Change change, Dossier part) {
         this.change = change;
         this.order = WriteOrder.of(part);
-        Operation told = change.operation();
+        Operation operation = change.operation();
         this.made = part.trace()
                 .of(Noted.class)
-                .takeWhile(noted -> told == null || noted.atNanos() <= told.returnedNanos())
+                .takeWhile(
+                        noted -> operation == null || noted.atNanos() <= operation.returnedNanos())
                 .filter(noted -> noted.fact() instanceof Fact.Written written
                         && written.version().equals(change.version()))
-                .reduce((earlier, later) -> told == null ? earlier : later)
+                .reduce((earlier, later) -> operation == null ? earlier : later)
                 .orElse(null);
     }
 
@@ -63,7 +66,7 @@ public final class VersionPresence implements Copies.Presence {
         return made == null ? "" : ((Fact.Written) made.fact()).command().key();
     }
 
-    /** Whether replicas merge it into what they have, so that no later version drops it. */
+    /** Whether replicas merge the change into what they have, so that no later version drops it. */
     public boolean merges() {
         return made != null
                 && made.fact() instanceof Fact.Written written
@@ -137,8 +140,9 @@ public final class VersionPresence implements Copies.Presence {
 
     /** Whether a node has the change itself, or a version that includes it. */
     boolean includes(ReplicaState state) {
-        NavigableSet<Version> own = merged.get(state.node());
-        return state.holdsAny(key(), including) || (own != null && state.holdsAny(key(), own));
+        NavigableSet<Version> mergedInto = merged.get(state.node());
+        return state.holdsAny(key(), including)
+                || (mergedInto != null && state.holdsAny(key(), mergedInto));
     }
 
     /** Whether a version includes the change or overwrote it. */

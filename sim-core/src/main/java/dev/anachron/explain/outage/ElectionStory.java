@@ -63,15 +63,16 @@ public record ElectionStory(StoryBuilder story, Interval time) {
                         claim instanceof OutageClaim.Unheard silence && silence.delay() != null);
     }
 
+    /** Why one leader gave way to the next. */
     private Stretch change(RoleSpan led, RoleSpan next) {
         List<Claim> claims = new ArrayList<>();
         NodeId rival = next.node();
         if (led.ended() instanceof Noted end && end.atNanos() <= next.fromNanos()) {
             List<Input> inputs = story.inputsBefore(end);
             if (!inputs.isEmpty()) {
-                claims.add(new OutageClaim.SteppedDown(end.atNanos(), end, inputs.get(0)));
+                claims.add(new OutageClaim.SteppedDown(end.atNanos(), end, inputs.getFirst()));
                 // The news of a later epoch may come through a third node.
-                rival = inputs.get(0) instanceof Delivered message
+                rival = inputs.getFirst() instanceof Delivered message
                         ? story.timeline().roles().stream()
                                 .filter(role -> role.role().stands()
                                         && role.epoch() > led.epoch()
@@ -81,14 +82,12 @@ public record ElectionStory(StoryBuilder story, Interval time) {
                                 .orElse(message.from())
                         : led.node();
             }
-            if (inputs.size() > 1 && inputs.get(0) instanceof TimerFired) {
-                Optional.of(RollCalls.ofLeader(
-                                story,
-                                led.node(),
-                                new Interval(inputs.get(1).atNanos(), end.atNanos()),
-                                story.nodes()))
-                        .filter(RollCall::hasObstacle)
-                        .ifPresent(claims::add);
+            if (inputs.size() > 1 && inputs.getFirst() instanceof TimerFired) {
+                Interval timeout = new Interval(inputs.get(1).atNanos(), end.atNanos());
+                RollCall call = RollCalls.ofLeader(story, led.node(), timeout, story.nodes());
+                if (call.hasObstacle()) {
+                    claims.add(call);
+                }
             }
         }
         // The node that misses the leader first need not be the one that takes over.
@@ -97,31 +96,26 @@ public record ElectionStory(StoryBuilder story, Interval time) {
                         .flatMap(node -> bid(node, led, next).stream())
                         .min(Comparator.comparingLong(TimerFired::atNanos)))
                 .ifPresent(bid -> claims.addAll(unheard(bid, led)));
-        return new Stretch(
-                new Interval(
-                        claims.stream()
-                                .mapToLong(claim -> claim.atNanos()
-                                        - (claim instanceof OutageClaim.Unheard silence
-                                                ? silence.nanos()
-                                                : 0))
-                                .min()
-                                .orElse(next.fromNanos()),
-                        next.fromNanos()),
-                claims);
+        long beganNanos = claims.stream()
+                .mapToLong(claim -> claim.atNanos()
+                        - (claim instanceof OutageClaim.Unheard silence ? silence.nanos() : 0))
+                .min()
+                .orElse(next.fromNanos());
+        return new Stretch(new Interval(beganNanos, next.fromNanos()), claims);
     }
 
     /** The timer with which a rival's last series of candidacies began. */
     private Optional<TimerFired> bid(NodeId rival, RoleSpan led, RoleSpan next) {
+        long untilNanos = led.ended() instanceof Noted
+                ? Math.min(led.toNanos(), next.fromNanos())
+                : next.fromNanos();
         RoleSpan first = null;
         boolean stood = false;
         for (RoleSpan role : story.timeline().roles()) {
             if (role.node().equals(rival)
                     && !rival.equals(led.node())
                     && role.fromNanos() > led.fromNanos()
-                    && role.fromNanos()
-                            <= (led.ended() instanceof Noted
-                                    ? Math.min(led.toNanos(), next.fromNanos())
-                                    : next.fromNanos())) {
+                    && role.fromNanos() <= untilNanos) {
                 boolean stands = role.role().stands() || role.leads();
                 first = stands && !stood ? role : first;
                 stood = stands;
@@ -132,17 +126,16 @@ public record ElectionStory(StoryBuilder story, Interval time) {
                 .map(input -> input instanceof TimerFired fired ? fired : null);
     }
 
+    /** For how long a follower had not heard its leader when a timer fired, and why. */
     private List<Claim> unheard(TimerFired fired, RoleSpan led) {
         NodeId node = fired.node();
-        Interval silence = new Interval(
-                story.trace()
-                        .of(Delivered.class)
-                        .takeWhile(delivered -> delivered.atNanos() < fired.atNanos())
-                        .filter(delivered -> delivered.from().equals(led.node())
-                                && delivered.to().equals(node))
-                        .mapToLong(Delivered::atNanos)
-                        .reduce(Math.min(led.fromNanos(), fired.atNanos()), Math::max),
-                fired.atNanos());
+        long heardNanos = story.facts
+                .upTo(Delivered.class, fired.atNanos() - 1)
+                .filter(message ->
+                        message.from().equals(led.node()) && message.to().equals(node))
+                .mapToLong(Delivered::atNanos)
+                .reduce(Math.min(led.fromNanos(), fired.atNanos()), Math::max);
+        Interval silence = new Interval(heardNanos, fired.atNanos());
         // The silence explains no timeout if the last message came from a node that led no more,
         // or if a restart has set the follower's timer anew.
         if (story.timeline().roles().stream()
@@ -153,36 +146,25 @@ public record ElectionStory(StoryBuilder story, Interval time) {
                         .crashes(node, 0)
                         .anyMatch(down ->
                                 down.overlapNanos(silence.fromNanos(), silence.toNanos()) > 0)) {
-            return List.copyOf(StretchStory.stopped(
-                            story,
-                            List.of(led.node()),
-                            new Interval(
-                                    led.fromNanos(), Math.min(led.toNanos(), fired.atNanos()) + 1))
-                    .stream()
-                    .toList());
+            long endNanos = Math.min(led.toNanos(), fired.atNanos());
+            return stop(led, new Interval(led.fromNanos(), endNanos + 1)).stream()
+                    .toList();
         }
         RollCall call = RollCalls.ofLeader(story, led.node(), silence, List.of(node));
-        Optional<Claim> obstacle = StretchStory.stopped(
-                        story,
-                        List.of(led.node()),
-                        led.toNanos() > silence.fromNanos() && led.toNanos() < silence.toNanos()
-                                ? new Interval(silence.fromNanos(), led.toNanos() + 1)
-                                : silence)
-                .<Claim>map(stopped -> stopped)
+        boolean endedInSilence = led.toNanos() > heardNanos && led.toNanos() < fired.atNanos();
+        Optional<Claim> obstacle = stop(
+                        led, endedInSilence ? new Interval(heardNanos, led.toNanos() + 1) : silence)
                 .or(() -> Optional.of(call).filter(RollCall::hasObstacle));
         boolean sent = !call.peers().isEmpty();
-        return Stream.concat(
-                        Stream.of(new OutageClaim.Unheard(
-                                fired.atNanos(),
-                                node,
-                                led.node(),
-                                silence.nanos(),
-                                sent,
-                                sent || obstacle.isPresent()
-                                        ? null
-                                        : delay(led.node(), node, silence.fromNanos()))),
-                        obstacle.stream())
-                .toList();
+        Part delay = sent || obstacle.isPresent() ? null : delay(led.node(), node, heardNanos);
+        Claim unheard = new OutageClaim.Unheard(
+                fired.atNanos(), node, led.node(), silence.nanos(), sent, delay);
+        return Stream.concat(Stream.of(unheard), obstacle.stream()).toList();
+    }
+
+    /** The claim that a leader was down or paused at the end of an interval. */
+    private Optional<Claim> stop(RoleSpan led, Interval interval) {
+        return StretchStory.stopped(story, List.of(led.node()), interval).map(Claim.class::cast);
     }
 
     /** What kept the leader from sending its next message to a node; null if that was not the leader's own doing. */

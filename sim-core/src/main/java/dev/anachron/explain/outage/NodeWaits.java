@@ -56,10 +56,10 @@ record NodeWaits(StoryBuilder story) {
             }
         }
         open.values().forEach(reason -> add(reason, stretch.toNanos(), stretch, waits));
-        Set<String> told = new TreeSet<>();
+        Set<String> reasonsTold = new TreeSet<>();
         waits.sort(Comparator.comparingLong(wait -> -wait.time.nanos()));
         List<RollCall> calls = waits.stream()
-                .filter(wait -> told.add(wait.reason.why()))
+                .filter(wait -> reasonsTold.add(wait.reason.why()))
                 .limit(WAITS_AT_MOST)
                 .flatMap(wait -> rollCallUpToAnswer(wait, reasons).stream())
                 .flatMap(call ->
@@ -72,7 +72,7 @@ record NodeWaits(StoryBuilder story) {
                 .toList();
     }
 
-    /** If two nodes need each other and refuse for different reasons, chance decides whose wait is longer, so both are told. */
+    /** The wait of the node that refused a call. If two nodes need each other and refuse for different reasons, chance decides whose wait is longer, so both are told. */
     private Optional<RollCall> otherSide(RollCall call, List<Wait> waits, List<Reason> reasons) {
         return onlyRefusal(call)
                 .flatMap(refusal -> waits.stream()
@@ -102,6 +102,7 @@ record NodeWaits(StoryBuilder story) {
                 .flatMap(shortened -> rollCall(shortened, reasons));
     }
 
+    /** Adds the part of a wait that lies in the stretch. Does nothing for other reasons than waits. */
     private void add(@Nullable Reason reason, long untilNanos, Interval stretch, List<Wait> waits) {
         if (reason == null
                 || reason.kind() != Reason.Kind.WAITS
@@ -115,13 +116,9 @@ record NodeWaits(StoryBuilder story) {
                         && (reason.party().equals(reason.node())
                                 || role.role().kind() != RoleKind.PROPOSER))
                 .findFirst();
-        long endNanos = Stream.concat(
-                        story
-                                .timeline()
-                                .crashes(reason.node(), reason.atNanos())
-                                .findFirst()
-                                .stream(),
-                        next.stream())
+        Stream<? extends Span<?>> crash =
+                story.timeline().crashes(reason.node(), reason.atNanos()).limit(1);
+        long endNanos = Stream.concat(crash, next.stream())
                 .mapToLong(Span::fromNanos)
                 .reduce(untilNanos, Math::min);
         Interval time = new Interval(reason.atNanos(), endNanos).within(stretch);
@@ -130,7 +127,7 @@ record NodeWaits(StoryBuilder story) {
         }
     }
 
-    /** The messages are those of the handler that began to wait. A leader's next message to a follower asks for its whole log. */
+    /** The roll call of a wait; empty if it explains nothing. Its messages are those of the handler that began to wait. A leader's next message to a follower asks for its whole log. */
     private Optional<RollCall> rollCall(Wait wait, List<Reason> reasons) {
         Reason reason = wait.reason;
         RoleSpan role = story.timeline().role(reason.node(), wait.time.fromNanos());
@@ -148,15 +145,10 @@ record NodeWaits(StoryBuilder story) {
         earlier.forEach(peer -> unasked.remove(peer.node()));
         Interval time = new Interval(
                 replicates ? wait.time.fromNanos() : reason.atNanos(), wait.time.toNanos());
+        Predicate<Sent> asks = sent -> sent.cause() == reason.cause()
+                || (replicates && asking.contains(sent.message().type()));
         List<Peer> peers = new RollCalls(
-                        story,
-                        reason.node(),
-                        time,
-                        sent -> (sent.cause() == reason.cause()
-                                        || (replicates
-                                                && asking.contains(
-                                                        sent.message().type())))
-                                && unasked.remove(sent.to()))
+                        story, reason.node(), time, asks.and(sent -> unasked.remove(sent.to())))
                 .peers(sent -> replicates && sent.cause() == reason.cause());
         if (reason.needed() == 0
                 && peers.stream()
@@ -190,7 +182,7 @@ record NodeWaits(StoryBuilder story) {
                 tooFew));
     }
 
-    /** The handler's messages then belong to that round, such as the promises of Paxos. They explain the party's wait only if they fail. */
+    /** Whether the handler of a wait also began a round of its own. Its messages then belong to that round, such as the promises of Paxos. They explain the party's wait only if they fail. */
     private static boolean beganOwnRound(Reason wait, List<Reason> reasons) {
         return !wait.party().equals(wait.node())
                 && reasons.stream()
@@ -199,7 +191,7 @@ record NodeWaits(StoryBuilder story) {
                                 && reason.needed() > 0);
     }
 
-    /** A wait ends with the answer to its party. An entry that was applied before the stretch may have ended it, too. */
+    /** Shortens a wait to the answer to its party. An entry that was applied before the stretch may have ended it, too. */
     private Wait upToAnswer(Wait wait) {
         Reason reason = wait.reason;
         long fromNanos = wait.time.fromNanos();

@@ -91,29 +91,33 @@ public record OutageStory(
                 .forEach(story::add);
         story.faults().driftingClocks().forEach(story::add);
         // Retries keep a queue long after the fault that began it.
-        List<Claim> claims = story.end(
-                queued && story.steps().has(Path.Queue.class) ? 0 : time.fromNanos(),
+        long sinceNanos = queued && story.steps().has(Path.Queue.class) ? 0 : time.fromNanos();
+        Operation whole = slow.filter(this::spans).orElse(null);
+        Claim outage = new OutageClaim.Outage(
                 time.toNanos(),
-                new OutageClaim.Outage(
-                        time.toNanos(),
-                        time.fromNanos(),
-                        client,
-                        shard(),
-                        kind,
-                        replicas,
-                        slow.filter(this::spans).orElse(null),
-                        stretches,
-                        time.toNanos() >= story.trace().endNanos()
-                                && requests()
-                                        .noneMatch(request -> request.ok()
-                                                && request.returnedNanos() >= time.toNanos()),
-                        !late.isEmpty(),
-                        Refusals.reached(client, time, story.trace())));
-        outlasting().filter(_ -> slow.filter(this::spans).isEmpty()).ifPresent(claims::add);
+                time.fromNanos(),
+                client,
+                shard(),
+                kind,
+                replicas,
+                whole,
+                stretches,
+                lastsToEnd(),
+                !late.isEmpty(),
+                Refusals.reached(client, time, story.trace()));
+        List<Claim> claims = story.end(sinceNanos, time.toNanos(), outage);
+        outlasting().filter(_ -> whole == null).ifPresent(claims::add);
         return claims;
     }
 
-    /** Answers to later requests end an outage, although an earlier request may wait much longer. */
+    private boolean lastsToEnd() {
+        return time.toNanos() >= story.trace().endNanos()
+                && requests()
+                        .noneMatch(request ->
+                                request.ok() && request.returnedNanos() >= time.toNanos());
+    }
+
+    /** The request that waited clearly longer than the outage lasted. Answers to later requests end an outage, although an earlier request may wait much longer. */
     private Optional<Outlasted> outlasting() {
         return requests()
                 .filter(request -> time.contains(request.invokedNanos()))
@@ -137,7 +141,7 @@ public record OutageStory(
                 && request.returnedNanos() == time.toNanos();
     }
 
-    /** Follows the request that waited longest in it, on the connection that this request used. */
+    /** Follows the request that waited longest in a stretch, on the connection that this request used. */
     private Stretch tell(Interval stretch) {
         ToLongFunction<Operation> waited = operation ->
                 stretch.overlapNanos(operation.invokedNanos(), operation.returnedNanos());
@@ -153,7 +157,7 @@ public record OutageStory(
                 .tell(longest);
     }
 
-    /** A client retries until a new leader can answer, so its timer is only a symptom. */
+    /** Whether most of the time went to retries during a failover. A client retries until a new leader can answer, so its timer is only a symptom. */
     private boolean retriedDuringFailover(TimeSpent spent) {
         CriticalPaths.Part longest = spent.parts().getFirst();
         Interval secondHalf = new Interval(time.toNanos() - time.nanos() / 2, time.toNanos());
@@ -181,22 +185,22 @@ public record OutageStory(
                 .sorted(Comparator.comparingLong(interval -> -interval.nanos()))
                 .limit(EXAMINED_AT_MOST)
                 .toList();
-        Map<List<Object>, List<Stretch>> told = new LinkedHashMap<>();
+        Map<List<Object>, List<Stretch>> byGist = new LinkedHashMap<>();
         long toldNanos = 0;
         for (int i = 0; i < longest.size() && toldNanos < COVERED * time.nanos(); i++) {
             Stretch stretch = tell(longest.get(i));
             toldNanos += stretch.time().nanos();
             stretch.claims().stream()
                     .findFirst()
-                    .ifPresent(first -> told.computeIfAbsent(gist(first), _ -> new ArrayList<>())
+                    .ifPresent(first -> byGist.computeIfAbsent(gist(first), _ -> new ArrayList<>())
                             .add(stretch));
         }
-        return told.values().stream()
+        return byGist.values().stream()
                 .sorted(Comparator.comparingLong(alike -> -alike.stream()
                         .mapToLong(stretch -> stretch.time().nanos())
                         .sum()))
                 .limit(STRETCHES_AT_MOST)
-                .map(alike -> alike.getFirst())
+                .map(List::getFirst)
                 .toList();
     }
 
@@ -233,17 +237,17 @@ public record OutageStory(
         return found.stream().filter(spent -> operation.latencyNanos() > 0).findFirst();
     }
 
-    /** Two stretches may call the roll of the same requests. */
+    /** Whether the story has this roll call already. Two stretches may call the roll of the same requests. */
     private boolean repeats(Claim claim) {
         return claim instanceof RollCall call
                 && story.steps()
                         .all(RollCall.class)
-                        .anyMatch(told -> told.atNanos() == call.atNanos()
-                                && told.caller().equals(call.caller())
-                                && told.what().equals(call.what()));
+                        .anyMatch(earlier -> earlier.atNanos() == call.atNanos()
+                                && earlier.caller().equals(call.caller())
+                                && earlier.what().equals(call.what()));
     }
 
-    /** The leader may have stepped down before the client asked, but after its last answer. */
+    /** Tells why the leader stepped down, if it did. It may have done so before the client asked, but after its last answer. */
     private void tellSteppingDown() {
         long sinceNanos = requests()
                 .filter(Operation::ok)
@@ -270,7 +274,7 @@ public record OutageStory(
                 });
     }
 
-    /** A client that waits out its timeout makes the outage outlast the fault. */
+    /** Tells of the last request that the client gave up. A client that waits out its timeout makes the outage outlast the fault. */
     private void tellGivingUp() {
         // An open client asks again while a request waits.
         boolean open = requests().anyMatch(request -> !request.client().equals(client.owner()));
@@ -324,12 +328,12 @@ public record OutageStory(
         return inputs;
     }
 
-    /** An election that began after the answer had left did not delay it. */
+    /** Tells of the candidacies and new leaders. An election that began after the answer had left did not delay it. */
     private void tellElections(long answeredNanos) {
         List<RoleSpan> bids = story.timeline().roles().stream()
                 .filter(role -> role.role().stands() && time.contains(role.fromNanos()))
                 .toList();
-        if (!bids.isEmpty() && bids.get(0).fromNanos() > answeredNanos) {
+        if (!bids.isEmpty() && bids.getFirst().fromNanos() > answeredNanos) {
             return;
         }
         // A pre-vote, or a search for a leader, begins no epoch.
@@ -345,11 +349,11 @@ public record OutageStory(
                 begun.stream().map(RoleSpan::node).distinct().sorted().toList();
         if (begun.stream().map(RoleSpan::epoch).distinct().count() > 2) {
             story.add(new OutageClaim.Candidacies(
-                    begun.get(0).fromNanos(),
+                    begun.getFirst().fromNanos(),
                     time.toNanos(),
                     nodes,
                     begun.size(),
-                    begun.get(0).role().kind() == RoleKind.PROPOSER));
+                    begun.getFirst().role().kind() == RoleKind.PROPOSER));
             Set<Integer> requests = candidatesRequests();
             Reasons refusals = new Reasons();
             Reasons.between(story.trace(), time.fromNanos(), time.toNanos()).stream()
@@ -362,10 +366,10 @@ public record OutageStory(
                     .filter(refused -> refused.count() > 1)
                     .forEach(story::add);
         } else if (!bids.isEmpty()) {
-            List<Input> inputs = story.inputsBefore(bids.get(0).began());
+            List<Input> inputs = story.inputsBefore(bids.getFirst().began());
             // A timer that sets itself again is a period, and no timeout.
             if (inputs.size() > 1
-                    && inputs.get(0) instanceof TimerFired fired
+                    && inputs.getFirst() instanceof TimerFired fired
                     && story.timeline()
                                     .stoppedNanos(fired.node(), fired.dueNanos(), fired.atNanos())
                             == 0
@@ -374,15 +378,13 @@ public record OutageStory(
                         fired.atNanos(), fired.node(), fired.atNanos() - setter.atNanos()));
             }
         }
-        StoryBuilder.last(
-                        story.timeline().leaderships().stream()
-                                .filter(led -> time.contains(led.fromNanos()))
-                                .toList(),
-                        2)
-                .forEach(led -> story.state(led.began()));
+        List<RoleSpan> leaders = story.timeline().leaderships().stream()
+                .filter(led -> time.contains(led.fromNanos()))
+                .toList();
+        StoryBuilder.last(leaders, 2).forEach(led -> story.state(led.began()));
     }
 
-    /** A story of transactions covers all shards, of which only one may have been silent. */
+    /** The name of the shard that did not answer. A story of transactions covers all shards, of which only one may have been silent. */
     private String shard() {
         return story.part.parts().stream()
                 .filter(part -> Outages.all(part).stream()

@@ -16,6 +16,7 @@ import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Dropped;
+import dev.anachron.trace.TraceEvent.FaultChanged;
 import dev.anachron.trace.TraceEvent.Input;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
 import dev.anachron.trace.TraceEvent.Sent;
@@ -51,6 +52,7 @@ final class RollCalls {
     /** The ids of messages that repeat a request to a peer whose result has already arrived, as in PBFT. */
     private final Set<Long> repeated = new TreeSet<>();
 
+    /** One message of the caller, and what became of it and of its answer. */
     private static final class Call {
         final Sent sent;
 
@@ -241,18 +243,20 @@ final class RollCalls {
         return new Peer(
                 call.sent,
                 fate,
-                disturbance == null
-                                || fate == ReplyStatus.ANSWERED
-                                || fate == ReplyStatus.RECEIVED
-                                || (fate == ReplyStatus.DOWN
-                                        && disturbance.effect() == Disturbance.Effect.LOST)
-                        ? null
-                        : story.faults().strike(disturbance.fault()),
+                disturbance == null ? null : blamedFault(fate, disturbance),
                 refused || fate == ReplyStatus.LATE ? why : "",
                 refused ? answer : null,
                 fate == ReplyStatus.LATE ? call.delay : null,
                 call.handled != null && call.handled.atNanos() < time.toNanos(),
                 fate.compareTo(ReplyStatus.LATE) > 0 ? resumed(call) : null);
+    }
+
+    /** The fault behind a disturbance; null if the disturbance did not decide the message's fate. */
+    private @Nullable FaultChanged blamedFault(ReplyStatus fate, Disturbance disturbance) {
+        boolean harmless = fate == ReplyStatus.ANSWERED
+                || fate == ReplyStatus.RECEIVED
+                || (fate == ReplyStatus.DOWN && disturbance.effect() == Disturbance.Effect.LOST);
+        return harmless ? null : story.faults().strike(disturbance.fault());
     }
 
     /** The end of a pause between a message and the peer's reaction. A step has the time of its request, so without this a paused peer would seem to act. */

@@ -16,12 +16,12 @@ public final class ClockStory {
 
     static List<Claim> of(Noted first, Noted second, StoryBuilder story) {
         for (Noted last : List.of(first, second)) {
-            List<Noted> own = story.facts
+            List<Noted> events = story.facts
                     .upTo(last.atNanos())
                     .filter(noted ->
                             noted.node().equals(last.node()) && noted.fact() instanceof Fact.Event)
                     .toList();
-            StoryBuilder.last(own, EVENTS_OF_A_NODE).forEach(story::state);
+            StoryBuilder.last(events, EVENTS_OF_A_NODE).forEach(story::state);
         }
         NodeClaim.Misordered.Relation relation =
                 event(first).time().isBefore(event(second).time())

@@ -42,7 +42,7 @@ final class GeneralsStory {
         }
     }
 
-    /** Empty unless the facts are decisions that were made by oral messages. */
+    /** The story; empty unless the facts are decisions that were made by oral messages. */
     static List<Claim> of(List<Noted> facts, StoryBuilder story) {
         return !facts.isEmpty() && facts.getFirst().fact() instanceof Fact.Chosen chosen
                 ? new GeneralsStory(chosen.proposal().position(), story).tell(facts)
@@ -61,14 +61,12 @@ final class GeneralsStory {
         long endNanos = decisions.getLast().atNanos();
         story.add(passed(sent.getFirst().atNanos(), List.of(commander), null));
         tellTraitors(endNanos);
+        Set<NodeId> liars = story.trace().aftermath().liars();
+        boolean withoutFaults = story.trace().of(FaultChanged.class).findAny().isEmpty();
         long traitors = story.steps()
                 .all(GeneralsClaim.Passed.class)
-                .filter(passed -> !passed.isLoyal()
-                        && (story.trace().aftermath().liars().contains(passed.general())
-                                || story.trace()
-                                        .of(FaultChanged.class)
-                                        .findAny()
-                                        .isEmpty()))
+                .filter(passed ->
+                        !passed.isLoyal() && (withoutFaults || liars.contains(passed.general())))
                 .count();
         if (3 * traitors >= story.nodes().size()) {
             story.add(
@@ -97,17 +95,14 @@ final class GeneralsStory {
                 decidedNanos.putIfAbsent(noted.node(), noted.atNanos());
             }
         }
-        Set<NodeId> told = new TreeSet<>();
+        Set<NodeId> toldTraitors = new TreeSet<>();
         for (Delivered heard : delivered) {
             List<NodeId> path = Stream.concat(path(heard.message()).stream(), Stream.of(heard.to()))
                     .toList();
-            if (path.size() <= longest
-                    && heard.atNanos()
-                            < Math.min(
-                                    untilNanos,
-                                    decidedNanos.getOrDefault(heard.to(), untilNanos))) {
+            long doneNanos = decidedNanos.getOrDefault(heard.to(), untilNanos);
+            if (path.size() <= longest && heard.atNanos() < Math.min(untilNanos, doneNanos)) {
                 GeneralsClaim.Passed passed = passed(heard.atNanos(), path, heard);
-                if (!passed.isLoyal() && told.add(heard.to())) {
+                if (!passed.isLoyal() && toldTraitors.add(heard.to())) {
                     story.add(passed);
                 }
             }
@@ -148,9 +143,9 @@ final class GeneralsStory {
     }
 
     private List<NodeId> allBut(Stream<NodeId> generals) {
-        List<NodeId> some = generals.toList();
+        List<NodeId> excluded = generals.toList();
         return story.part.shard().nodes().stream()
-                .filter(node -> !some.contains(node))
+                .filter(node -> !excluded.contains(node))
                 .toList();
     }
 

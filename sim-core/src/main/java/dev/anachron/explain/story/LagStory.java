@@ -29,8 +29,8 @@ final class LagStory {
         long calmNanos = story.trace().lastEffectiveFaultNanos().orElse(0);
         story.facts
                 .refusals(Math.max(behind.sinceNanos(), calmNanos), endNanos)
-                .filter(reason -> reason.node().equals(behind.node())
-                        && story.part.shard().nodes().contains(reason.party()))
+                .filter(reason ->
+                        reason.node().equals(behind.node()) && story.facts.isNode(reason.party()))
                 .reduce((_, later) -> later)
                 .ifPresent(reason -> story.add(new NodeClaim.Refusal(reason.atNanos(), reason)));
         story.add(new NodeClaim.Lagging(

@@ -27,9 +27,9 @@ record LeaderAtFault(List<Claim> story, Claim fault, Dossier run) {
 
     private static boolean beginsFault(Claim step) {
         return (step instanceof EventClaim.Fault fault && fault.event().began())
-                || (step instanceof EventClaim.Processes some
-                        && (some.change() == ProcessChanged.Change.CRASHED
-                                || some.change() == ProcessChanged.Change.PAUSED));
+                || (step instanceof EventClaim.Processes processes
+                        && (processes.change() == ProcessChanged.Change.CRASHED
+                                || processes.change() == ProcessChanged.Change.PAUSED));
     }
 
     private void insert() {
@@ -66,15 +66,14 @@ record LeaderAtFault(List<Claim> story, Claim fault, Dossier run) {
     }
 
     private static boolean isAbout(Claim step, NodeId node) {
-        return (step instanceof EventClaim.Fault fault
-                        && fault.event().description().parties().contains(node))
-                || (step instanceof EventClaim.Processes some && some.nodes().contains(node))
-                || (step instanceof EventClaim.Answered answered
-                        && answered.server().equals(node))
-                || (step instanceof ReplicationClaim.Executed executed
-                        && executed.node().equals(node))
-                || (step instanceof ReplicationClaim.Made made
-                        && made.noted().node().equals(node));
+        return switch (step) {
+            case EventClaim.Fault fault -> fault.event().description().parties().contains(node);
+            case EventClaim.Processes processes -> processes.nodes().contains(node);
+            case EventClaim.Answered answered -> answered.server().equals(node);
+            case ReplicationClaim.Executed executed -> executed.node().equals(node);
+            case ReplicationClaim.Made made -> made.noted().node().equals(node);
+            default -> false;
+        };
     }
 
     private static boolean tells(Claim step, Noted role) {

@@ -59,7 +59,7 @@ public final class StormStory {
                 .values()) {
             for (Link link : links) {
                 Input last = links.getFirst().input();
-                inputs.add(0, link.input());
+                inputs.addFirst(link.input());
                 if (inputs.size() > 1
                         && link.input().process().equals(last.process())
                         && type(link.input()).equals(type(last))) {
@@ -85,9 +85,9 @@ public final class StormStory {
 
     /** The type of a message, or the name with which a timer describes itself. */
     public static String type(Input input) {
-        if (input instanceof Delivered delivered) {
-            return delivered.message().type();
-        }
-        return Timer.nameOf(((TimerFired) input).timer());
+        return switch (input) {
+            case Delivered delivered -> delivered.message().type();
+            case TimerFired fired -> Timer.nameOf(fired.timer());
+        };
     }
 }

@@ -32,8 +32,6 @@ import java.util.stream.Stream;
 
 /** The cause of a story in few words, without types of messages and numbers of entries. */
 record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blamed) {
-    /** The mistakes whose details need the notation of logs or messages. */
-    private static final Map<Class<?>, String> SUMMARIES = new LinkedHashMap<>();
 
     /** The kinds of claims whose sentences in the story are plain enough. */
     private static final List<Class<?>> PLAIN = List.of(
@@ -60,28 +58,15 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
             TransactionClaim.SkewedSnapshot.class,
             TransactionClaim.SplitSnapshot.class);
 
-    static {
-        SUMMARIES.put(ConsensusClaim.Forgot.class, "A node forgot in a crash what it had stored.");
-        SUMMARIES.put(ConsensusClaim.VotedForOlderLog.class, "A node voted for an older log.");
-        SUMMARIES.put(ConsensusClaim.Miscounted.class, "A node counted an invalid reply.");
-        SUMMARIES.put(ConsensusClaim.Removed.class, "A node removed an entry without a reason.");
-        SUMMARIES.put(
-                ConsensusClaim.KeptConflictingEntry.class,
-                "A node kept an entry that its leader lacked.");
-        SUMMARIES.put(ConsensusClaim.BrokePromise.class, "An acceptor broke its promise.");
-        SUMMARIES.put(ConsensusClaim.SameBallot.class, "One ballot was used twice.");
-        SUMMARIES.put(ConsensusClaim.Unready.class, "A new leader answered before it caught up.");
-        SUMMARIES.put(ReplicationClaim.Executed.class, "A request was executed more than once.");
-    }
-
     /** The mechanism with what completes it, and then ever shorter wordings. The last has one sentence. */
     Stream<Cause> wordings(boolean withRules) {
         Claim mechanism = mechanism().orElse(null);
-        List<Cause> own = mechanism == null ? List.of() : wordings(mechanism);
-        if (mechanism == null || own.isEmpty()) {
+        List<Cause> full = mechanism == null ? List.of() : wordings(mechanism);
+        if (mechanism == null || full.isEmpty()) {
             return Stream.empty();
         }
-        List<Cause> plain = isQuoted(mechanism) && narrator.namesEntry(mechanism) ? List.of() : own;
+        List<Cause> plain =
+                isQuoted(mechanism) && narrator.namesEntry(mechanism) ? List.of() : full;
         if (!withRules) {
             return plain.stream();
         }
@@ -99,17 +84,17 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
         // A rule alone, such as the period of gossip, would seem to explain an age that a fault
         // caused.
         boolean ruleSuffices =
-                !own.getFirst().ofDesign() && !(story.has(Conclusion.Stale.class) && nameFault());
+                !full.getFirst().ofDesign() && !(story.has(Conclusion.Stale.class) && nameFault());
         return Stream.of(
                         rules.stream()
                                 .flatMap(rule -> plain.stream().map(cause -> cause.then(rule))),
                         clock.flatMap(error -> plain.stream().map(cause -> cause.then(error))),
                         plain.stream(),
                         rules.stream().filter(rule -> ruleSuffices))
-                .flatMap(some -> some);
+                .flatMap(causes -> causes);
     }
 
-    /** A mechanism that takes two sentences also has a wording in one. */
+    /** The wordings of one mechanism. If it takes two sentences, there is also a wording in one. */
     private List<Cause> wordings(Claim mechanism) {
         return switch (mechanism) {
             case ReplicationClaim.Overlap sets -> disjointQuorums(sets);
@@ -121,14 +106,10 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
                                 + " brought a removed item back.");
             case CoordinationClaim.NotDeleted _ ->
                 inTwoSentences(mechanism, "The node of a released lock stayed in the queue.");
+            case ReplicationClaim.Rule rule -> List.of(Cause.design(sentence(rule)));
             default -> {
                 String text = sentence(mechanism);
-                yield text.isEmpty()
-                        ? List.of()
-                        : List.of(
-                                mechanism instanceof ReplicationClaim.Rule
-                                        ? Cause.design(text)
-                                        : Cause.event(text));
+                yield text.isEmpty() ? List.of() : List.of(Cause.event(text));
             }
         };
     }
@@ -219,10 +200,18 @@ record CauseSentences(Narrator narrator, Claims story, Predicate<FaultType> blam
             case RollCall call -> missingPeers(call);
             case TransactionClaim.Deadlock _ ->
                 "Transactions waited for each other's locks in a deadlock.";
-            default ->
-                isQuoted(claim)
-                        ? narrator.words(claim)
-                        : SUMMARIES.getOrDefault(claim.getClass(), "");
+            // The details of these mistakes need the notation of logs or messages.
+            case ConsensusClaim.Forgot _ -> "A node forgot in a crash what it had stored.";
+            case ConsensusClaim.VotedForOlderLog _ -> "A node voted for an older log.";
+            case ConsensusClaim.Miscounted _ -> "A node counted an invalid reply.";
+            case ConsensusClaim.Removed _ -> "A node removed an entry without a reason.";
+            case ConsensusClaim.KeptConflictingEntry _ ->
+                "A node kept an entry that its leader lacked.";
+            case ConsensusClaim.BrokePromise _ -> "An acceptor broke its promise.";
+            case ConsensusClaim.SameBallot _ -> "One ballot was used twice.";
+            case ConsensusClaim.Unready _ -> "A new leader answered before it caught up.";
+            case ReplicationClaim.Executed _ -> "A request was executed more than once.";
+            default -> isQuoted(claim) ? narrator.words(claim) : "";
         };
     }
 

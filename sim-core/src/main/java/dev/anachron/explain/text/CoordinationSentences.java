@@ -62,6 +62,7 @@ record CoordinationSentences(Notation say) {
         return say.name(((Fact.Lease) lease.fact()).client());
     }
 
+    /** How little of a session's timeout had really passed. */
     private String tooEarly(CoordinationClaim.EndedEarly early) {
         Fact.SessionEnds end = (Fact.SessionEnds) early.end().fact();
         long passedNanos = early.atNanos() - early.sinceNanos();

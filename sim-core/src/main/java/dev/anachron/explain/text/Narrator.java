@@ -42,9 +42,11 @@ public final class Narrator {
     public Evidence sentence(Claim claim) {
         notation.beginSentence();
         String text = (ShortAnswer.concludes(claim) ? "So " : "") + words(claim);
-        Operation operation = claim instanceof Claim.OfOperation about
-                ? about.operation()
-                : claim instanceof Conclusion.Lost lost ? lost.change().operation() : null;
+        Operation operation = switch (claim) {
+            case Claim.OfOperation about -> about.operation();
+            case Conclusion.Lost lost -> lost.change().operation();
+            default -> null;
+        };
         return new Evidence(
                 operation == null ? -1 : operation.id(), claim.atNanos(), text, notation.named());
     }
@@ -90,7 +92,7 @@ public final class Narrator {
         return new CauseSentences(this, story, blamed).wordings(withRules);
     }
 
-    /** Whether those wordings say what a fault did. */
+    /** Whether the wordings of {@link #causes} say what a fault did. */
     public boolean causesNameFault(Claims story, Predicate<FaultType> blamed) {
         return new CauseSentences(this, story, blamed).nameFault();
     }

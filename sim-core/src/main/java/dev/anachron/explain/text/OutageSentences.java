@@ -35,6 +35,7 @@ import java.util.stream.Stream;
 record OutageSentences(Notation say) {
     private static final int PARTS_AT_MOST = 4;
 
+    /** The words for a timer of this name. */
     private static String timer(String name) {
         return switch (name) {
             case "RetryDue" -> "retry timer";
@@ -104,7 +105,7 @@ record OutageSentences(Notation say) {
                         || slow.command() instanceof Command.Read)) {
             return say.withClient(slow) + " took " + SimTime.length(slow.latencyNanos());
         }
-        String own = "its " + outage.kind().plural();
+
         boolean all = outage.kind() == Outage.Kind.ALL;
         String onTime = outage.late() && slow == null ? " on time" : "";
         String shard = outage.shard().isEmpty()
@@ -116,23 +117,24 @@ record OutageSentences(Notation say) {
                                         ? name + " was"
                                         : "the " + outage.kind().plural() + " of " + name + " were")
                                 + " not served" + onTime + shard
-                        : name + " got no answer" + onTime + shard + (all ? "" : " to " + own))
+                        : name + " got no answer" + onTime + shard
+                                + (all ? "" : " to its " + outage.kind().plural()))
                 + (outage.replicas().isEmpty()
                         ? ""
                         : " on the keys of " + say.names(outage.replicas()))
                 + " for " + length + (outage.lasted() ? ", until the run ended" : "");
     }
 
-    /** Parts under a twentieth of the whole are summed up. */
+    /** The sentence for a critical path. Parts under a twentieth of the whole are summed up. */
     private String sum(OutageClaim.TimeSpent spent) {
         long nanos = spent.operation().latencyNanos();
-        List<Part> told = spent.parts().stream()
+        List<Part> shown = spent.parts().stream()
                 .filter(part ->
                         20 * part.nanos() >= nanos || part.equals(spent.parts().getFirst()))
                 .limit(PARTS_AT_MOST)
                 .toList();
-        long restNanos = nanos - told.stream().mapToLong(Part::nanos).sum();
-        return "The answer took " + told.stream().map(this::part).collect(Collectors.joining(", "))
+        long restNanos = nanos - shown.stream().mapToLong(Part::nanos).sum();
+        return "The answer took " + shown.stream().map(this::part).collect(Collectors.joining(", "))
                 + (restNanos == 0
                         ? ""
                         : ", and " + Quantiles.Sample.of(restNanos).text() + " for the rest");
@@ -179,7 +181,7 @@ record OutageSentences(Notation say) {
                 + (others.isEmpty() ? "" : "; " + others);
     }
 
-    /** Peers with the same fate are named together. */
+    /** What became of the messages to some peers. Peers with the same fate are named together. */
     private String fates(RollCall call, Stream<Peer> peers, String between) {
         Map<String, List<Peer>> alike = new LinkedHashMap<>();
         peers.forEach(
@@ -256,14 +258,14 @@ record OutageSentences(Notation say) {
         };
     }
 
-    /** A delay at the peer itself, or on its link, needs no names. */
+    /** The words for the longest part of a delay. A delay at the peer itself, or on its link, needs no names. */
     private String delay(Part delay, Peer peer, boolean many) {
         String length = SimTime.length(delay.nanos()) + (many ? " each" : "");
-        boolean own = delay.parties().contains(peer.node());
-        if (own && delay.parties().contains(peer.message().from())) {
+        boolean atPeer = delay.parties().contains(peer.node());
+        if (atPeer && delay.parties().contains(peer.message().from())) {
             return length + " on the network";
         }
-        return own && delay.kind() == Kind.DISK ? length + " for writing to disk" : part(delay);
+        return atPeer && delay.kind() == Kind.DISK ? length + " for writing to disk" : part(delay);
     }
 
     private String answer(Response response) {

@@ -112,8 +112,8 @@ final class AbortStory {
     }
 
     /** Tells of votes that were given but did not arrive in time, if votes took half of a wait; false if not. */
-    boolean tellMissingVotes(List<TransactionAttempt> own, long waitedNanos) {
-        List<JournalEntry> aborts = own.stream()
+    boolean tellMissingVotes(List<TransactionAttempt> attempts, long waitedNanos) {
+        List<JournalEntry> aborts = attempts.stream()
                 .filter(attempt -> attempt.first(Prepared.class).isPresent())
                 .flatMap(attempt -> attempt.all(Aborted.class))
                 .filter(abort ->

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The story of transactions that no journal has: the steps that their nodes noted. Its verdict is its conclusion. */
+/** The story of transactions that no journal has: the steps that their nodes noted. The verdict serves as the conclusion. */
 public final class TransactionStory {
     private TransactionStory() {}
 
@@ -74,23 +74,23 @@ public final class TransactionStory {
     }
 
     /** The steps of a transaction up to its last abort; but those after it, if another one read an aborted write. */
-    private static List<Reported> otherAttempts(List<Reported> own, List<Operation> involved) {
-        int retry = own.size();
+    private static List<Reported> otherAttempts(List<Reported> steps, List<Operation> involved) {
+        int retry = steps.size();
         while (retry > 0
-                && ((Fact.Progress) own.get(retry - 1).noted().fact()).stage() != Stage.ABORTED) {
+                && ((Fact.Progress) steps.get(retry - 1).noted().fact()).stage() != Stage.ABORTED) {
             retry--;
         }
-        if (retry == 0 || retry == own.size() || !own.getFirst().operation().ok()) {
+        if (retry == 0 || retry == steps.size() || !steps.getFirst().operation().ok()) {
             return List.of();
         }
-        Reported first = own.getFirst();
+        Reported first = steps.getFirst();
         boolean seen = involved.stream()
                 .flatMap(TransactionStory::actions)
                 .anyMatch(read -> TransactionNames.writer(read).equals(name(first.noted()))
                         && actions(first.operation())
                                 .noneMatch(write -> write.kind().writes()
                                         && write.writer().equals(read.writer())));
-        return seen ? own.subList(retry, own.size()) : own.subList(0, retry);
+        return seen ? steps.subList(retry, steps.size()) : steps.subList(0, retry);
     }
 
     private static String name(Noted noted) {

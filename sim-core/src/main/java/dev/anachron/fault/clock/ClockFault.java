@@ -63,7 +63,7 @@ public record ClockFault(List<String> targets, Trouble trouble, Back back) imple
                                     + " default after `jump` and `strobe`), gradually, or not at"
                                     + " all (the default after `drift` and `frozen`).")),
             true,
-            arguments -> of(arguments.groups().getFirst(), arguments.settings()));
+            arguments -> of(arguments.targets(), arguments.settings()));
 
     /** The kind of error. */
     public sealed interface Trouble {}

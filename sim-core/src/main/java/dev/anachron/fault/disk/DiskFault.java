@@ -66,8 +66,7 @@ public record DiskFault(List<String> targets, Trouble trouble) implements Fault 
                             "false",
                             "No checksum finds what is rotten: it is just missing.")),
             true,
-            arguments ->
-                    new DiskFault(arguments.groups().getFirst(), trouble(arguments.settings())));
+            arguments -> new DiskFault(arguments.targets(), trouble(arguments.settings())));
 
     /** The kind of error. */
     public sealed interface Trouble {}

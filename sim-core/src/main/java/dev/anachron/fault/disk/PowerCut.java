@@ -22,7 +22,7 @@ public record PowerCut(List<String> targets) implements Fault {
             FaultKind.Shape.TARGETS,
             List.of(),
             true,
-            arguments -> new PowerCut(arguments.groups().getFirst()));
+            arguments -> new PowerCut(arguments.targets()));
 
     @Override
     public FaultType type() {

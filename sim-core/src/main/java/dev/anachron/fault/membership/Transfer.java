@@ -19,7 +19,7 @@ public record Transfer(List<String> targets) implements Fault {
             FaultKind.Shape.TARGETS,
             List.of(),
             false,
-            arguments -> new Transfer(arguments.groups().getFirst()));
+            arguments -> new Transfer(arguments.targets()));
 
     @Override
     public FaultType type() {

@@ -23,7 +23,7 @@ public record Crash(List<String> targets) implements Fault {
             FaultKind.Shape.TARGETS,
             List.of(),
             true,
-            arguments -> new Crash(arguments.groups().getFirst()));
+            arguments -> new Crash(arguments.targets()));
 
     @Override
     public FaultType type() {

@@ -54,7 +54,7 @@ public record Failovers(List<String> targets, int behind, long withinNanos, long
                                     + " from then to the next round.")),
             true,
             arguments -> new Failovers(
-                    arguments.groups().getFirst(),
+                    arguments.targets(),
                     (int) arguments.settings().number("behind"),
                     arguments.settings().duration("within"),
                     arguments.settings().duration("rest")));

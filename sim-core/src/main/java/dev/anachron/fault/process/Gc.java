@@ -49,7 +49,7 @@ public record Gc(
                     Pause.TIMERS_FIRST),
             true,
             arguments -> new Gc(
-                    arguments.groups().getFirst(),
+                    arguments.targets(),
                     arguments.settings().latency("every"),
                     arguments.settings().latency("pause"),
                     arguments.settings().flag(Pause.TIMERS_FIRST.name()),

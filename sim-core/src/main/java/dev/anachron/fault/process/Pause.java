@@ -38,7 +38,7 @@ public record Pause(List<String> targets, boolean withinHandler, boolean timersF
                     TIMERS_FIRST),
             true,
             arguments -> new Pause(
-                    arguments.groups().getFirst(),
+                    arguments.targets(),
                     arguments.settings().has("within"),
                     arguments.settings().flag(TIMERS_FIRST.name())));
 

@@ -19,7 +19,7 @@ public record Restart(List<String> targets) implements Fault {
             FaultKind.Shape.TARGETS,
             List.of(),
             false,
-            arguments -> new Restart(arguments.groups().getFirst()));
+            arguments -> new Restart(arguments.targets()));
 
     @Override
     public FaultType type() {

@@ -30,7 +30,7 @@ public record RollingRestart(List<String> targets, long downNanos, long everyNan
                     Setting.duration("every", "2s", "How long from one stop to the next.")),
             true,
             arguments -> new RollingRestart(
-                    arguments.groups().getFirst(),
+                    arguments.targets(),
                     arguments.settings().duration("down"),
                     arguments.settings().duration("every")));
 

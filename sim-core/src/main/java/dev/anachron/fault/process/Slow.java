@@ -22,8 +22,7 @@ public record Slow(List<String> targets, double times) implements Fault {
             FaultKind.Shape.ON_TARGETS,
             List.of(Setting.decimal("times", "10", "How many times as long they take.")),
             true,
-            arguments ->
-                    new Slow(arguments.groups().getFirst(), arguments.settings().decimal("times")));
+            arguments -> new Slow(arguments.targets(), arguments.settings().decimal("times")));
 
     public Slow {
         if (times <= 1) {

@@ -28,7 +28,7 @@ public record Timeout(List<String> targets, String timer) implements Fault {
                             + " `Heartbeat`.")),
             false,
             arguments -> new Timeout(
-                    arguments.groups().getFirst(),
+                    arguments.targets(),
                     arguments.settings().has("timer") ? arguments.settings().word("timer") : ""));
 
     @Override

@@ -42,7 +42,7 @@ public record Upgrade(
                                     + " with 0ms they do not.")),
             true,
             arguments -> new Upgrade(
-                    arguments.groups().getFirst(),
+                    arguments.targets(),
                     arguments.settings().has(VERSION) ? arguments.settings().word(VERSION) : OLD,
                     arguments.settings().duration("down"),
                     arguments.settings().duration("every"),
