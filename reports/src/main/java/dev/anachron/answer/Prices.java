@@ -1,5 +1,6 @@
 package dev.anachron.answer;
 
+import dev.anachron.check.requests.RequestWaits;
 import dev.anachron.base.PureMath;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.requests.RequestAccount;
@@ -114,7 +115,7 @@ record Prices(String answers, String latency) {
                             && theirStep.command().equals(step.command()))
                     .findFirst()
                     .orElse(null);
-            long nanos = RequestAccount.waitNanos(step, own.dossier().endNanos());
+            long nanos = RequestWaits.waitNanos(step, own.dossier().endNanos());
             if (same != null
                     && theirs.remove(same)
                     && same.ok()

@@ -1,5 +1,6 @@
 package dev.anachron.comparison;
 
+import dev.anachron.check.requests.RequestWaits;
 import dev.anachron.base.BinarySearch;
 import dev.anachron.base.Interval;
 import dev.anachron.base.SimTime;
@@ -89,7 +90,7 @@ public final class Phases {
     public Phase of(Operation request) {
         return of(
                 request.invokedNanos(),
-                request.invokedNanos() + RequestAccount.waitNanos(request, run.endNanos()));
+                request.invokedNanos() + RequestWaits.waitNanos(request, run.endNanos()));
     }
 
     /** The answered requests that a row of this run counts. */

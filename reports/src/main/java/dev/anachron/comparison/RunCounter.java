@@ -1,5 +1,6 @@
 package dev.anachron.comparison;
 
+import dev.anachron.check.requests.RequestWaits;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.lost.Losses;
@@ -87,7 +88,7 @@ final class RunCounter {
     }
 
     private long waitNanos(Operation request) {
-        return RequestAccount.waitNanos(request, run.endNanos());
+        return RequestWaits.waitNanos(request, run.endNanos());
     }
 
     private record WaitsDraft(

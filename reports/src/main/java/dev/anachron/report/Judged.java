@@ -121,7 +121,7 @@ public record Judged(
 
         /** The failures that the number leaves out, if they are many. */
         public Optional<String> failuresLeftOut() {
-            return Measures.named(measure).flatMap(result::failuresLeftOutBy);
+            return Measures.named(measure).flatMap(named -> named.failuresLeftOut(result));
         }
 
         /** Copies this measure with the marked result of another run. */

@@ -1,5 +1,6 @@
 package dev.anachron.check;
 
+import java.util.Optional;
 /** A number that scenarios may put expectations on, for example {@code stale-reads}. */
 public interface Measure {
     String name();
@@ -12,7 +13,12 @@ public interface Measure {
         return "";
     }
 
-    /** The greatest possible number, in its unit. */
+    /** The client, group or region to which the measure is restricted; empty for all clients. */
+default String clients() {
+return "";
+}
+
+/** The greatest possible number, in its unit. */
     default double most() {
         return unit().equals("%") ? 100 : Double.POSITIVE_INFINITY;
     }
@@ -25,12 +31,12 @@ public interface Measure {
     /** The bare number for a run; {@code NaN} if there is nothing to measure. Results show a {@link #measurement}. */
     double measure(Dossier run);
 
-    /** Whether the run ended before the time that it measures did. The empty name means all clients. */
+    /** Whether the run ended before the measured time did. The empty name means all clients. */
     default boolean isLowerBound(Dossier run, String clients) {
         return false;
     }
 
-    /** The failures that could flatter it. Failed writes flatter even staleness, since reads then miss nothing. */
+    /** The failures that could flatter the number. Failed writes flatter even staleness, since reads then miss nothing. */
     default FailureCount concerning(FailureCount reads, FailureCount writes) {
         return reads.orWorse(writes);
     }
@@ -40,7 +46,7 @@ public interface Measure {
         return false;
     }
 
-    /** Whether it covers only the measuring window, and not the whole run. */
+    /** Whether the measure covers only the measuring window, and not the whole run. */
     default boolean followsWindow() {
         return false;
     }
@@ -52,16 +58,19 @@ public interface Measure {
 
     /** Adds the marks to a number that is already known. */
     default Measurement marking(double number, Dossier run) {
-        String clients = this instanceof SelectedMeasure selected ? selected.clients() : "";
+        
         return new Measurement(
                 number,
-                Double.isFinite(number) && isLowerBound(run, clients),
-                concerning(
-                        FailureCount.of(run, true, clients), FailureCount.of(run, false, clients)));
+                Double.isFinite(number) && isLowerBound(run, clients()), concerning(FailureCount.of(run, true, clients()), FailureCount.of(run, false, clients())));
     }
 
-    /** One of the things that it counted, among the operations of these clients; empty for all clients. */
+    /** One of the things that the measure counted, among the operations of these clients; empty for all clients. */
     default Violation violation(Dossier run, String clients) {
         return Violation.Plain.NONE;
     }
+
+/** The words for the failures behind a result, if they are many and this measure does not count them. */
+default Optional<String> failuresLeftOut(Measurement result) {
+return result.failures().areMany() && !countsFailures() ? Optional.of(result.failures().text()) : Optional.empty();
+}
 }

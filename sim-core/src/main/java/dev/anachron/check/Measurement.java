@@ -38,12 +38,6 @@ public record Measurement(double value, boolean atLeast, FailureCount failures) 
                 && (!atLeast || comparison.test(Double.POSITIVE_INFINITY));
     }
 
-    /** The words for its failures, if they are many and the measure does not count them. */
-    public Optional<String> failuresLeftOutBy(Measure measure) {
-        return failures.areMany() && !measure.countsFailures()
-                ? Optional.of(failures.text())
-                : Optional.empty();
-    }
 
     /** The text of the value with its mark: {@code at least 3 s}. */
     public String marked(String number) {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 public final class Operations {
     private Operations() {}
 
-    /** What it adds to a counter; 0 for other commands. */
+    /** What an operation adds to a counter; 0 for other commands. */
     public static long delta(Operation operation) {
         return delta(operation.command());
     }
@@ -31,7 +31,7 @@ public final class Operations {
                 : null;
     }
 
-    /** The number that it returned; 0 for any other answer. */
+    /** The number that an operation returned; 0 for any other answer. */
     public static long sum(Operation operation) {
         return number(operation.value());
     }
@@ -48,7 +48,7 @@ public final class Operations {
                 : operation.value();
     }
 
-    /** Whether it is a dequeue that need not take the first item. */
+    /** Whether the operation is a dequeue that need not take the first item. */
     public static boolean takesAnyItem(Operation operation) {
         return operation.command() instanceof Command.Dequeue dequeue
                 && dequeue.takes() != Command.Dequeue.Takes.FIRST;
@@ -63,4 +63,9 @@ public final class Operations {
         }
         return command instanceof Command.Append append ? append.item() : null;
     }
+
+/** Whether the operation had a condition, and its client was told that the condition was not met. */
+public static boolean isRefused(Operation operation) {
+return operation.command().conditional() && operation.value().equals(Value.of(false));
+}
 }

@@ -51,7 +51,7 @@ public record SerialOrder(boolean realTime, List<Operation> operations) {
         return operation.process() != Operation.BEFORE_ALL;
     }
 
-    /** The model that it proves. */
+    /** The model that this order proves. */
     public String model() {
         return realTime ? LINEARIZABLE : SEQUENTIAL;
     }
@@ -68,12 +68,12 @@ public record SerialOrder(boolean realTime, List<Operation> operations) {
         Map<String, Value> copy = new TreeMap<>();
         for (int i = 0; i < order.size(); i++) {
             Operation operation = order.get(i);
-            Value after = step(run, copy, operation);
+            Value after = SerialOrderSearch.step(run, copy, operation);
             if (after == null
                     || operation.outcome() == Outcome.FAIL
                     || order.subList(0, i).stream()
                             .anyMatch(earlier -> earlier.equals(operation)
-                                    || mustPrecede(operation, earlier, realTime))) {
+                                    || SerialOrderSearch.mustPrecede(operation, earlier, realTime))) {
                 return false;
             }
             copy.put(operation.command().key(), after);
@@ -81,20 +81,5 @@ public record SerialOrder(boolean realTime, List<Operation> operations) {
         return all.stream().filter(Operation::ok).allMatch(order::contains);
     }
 
-    /** The object's value after the operation; null if a single copy would have given another answer. */
-    static @Nullable Value step(Dossier run, Map<String, Value> copy, Operation operation) {
-        return SingleCopy.step(
-                run.kind(operation),
-                copy.getOrDefault(operation.command().key(), Value.NIL),
-                operation.command(),
-                operation.ok() ? operation.value() : null);
-    }
 
-    static boolean mustPrecede(Operation first, Operation second, boolean realTime) {
-        return isOfClient(first)
-                ? first.precedes(second)
-                        && (realTime || first.sameClient(second))
-                        && isOfClient(second)
-                : isOfClient(second) || first.id() < second.id();
-    }
 }

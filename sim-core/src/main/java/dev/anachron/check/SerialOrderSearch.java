@@ -1,5 +1,6 @@
 package dev.anachron.check;
 
+import org.jspecify.annotations.Nullable;
 import dev.anachron.base.Value;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
@@ -54,11 +55,11 @@ final class SerialOrderSearch {
         }
         for (int i : open) {
             Operation next = operations.get(i);
-            Value after = SerialOrder.step(run, state.copy, next);
+            Value after = step(run, state.copy, next);
             if (after == null
                     || needed.stream()
                             .anyMatch(other -> !other.equals(next)
-                                    && SerialOrder.mustPrecede(other, next, realTime))) {
+                                    && mustPrecede(other, next, realTime))) {
                 continue;
             }
             Map<String, Value> copy = new TreeMap<>(state.copy);
@@ -74,4 +75,19 @@ final class SerialOrderSearch {
         }
         return false;
     }
+
+    /** The object's value after the operation; null if a single copy would have given another answer. */
+    static @Nullable Value step(Dossier run, Map<String, Value> copy, Operation operation) {
+        return SingleCopy.step(
+                run.kind(operation),
+                copy.getOrDefault(operation.command().key(), Value.NIL),
+                operation.command(),
+                operation.ok() ? operation.value() : null);
+    }
+
+/** The changes that give initial values come first, in their own order. */
+static boolean mustPrecede(Operation first, Operation second, boolean realTime) {
+boolean secondIsInitial = second.process() == Operation.BEFORE_ALL;
+return first.process() == Operation.BEFORE_ALL ? !secondIsInitial || first.id() < second.id() : !secondIsInitial && first.precedes(second) && (realTime || first.sameClient(second));
+}
 }

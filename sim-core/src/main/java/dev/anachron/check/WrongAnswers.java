@@ -1,5 +1,6 @@
 package dev.anachron.check;
 
+import dev.anachron.check.staleness.Commit;
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
@@ -35,10 +36,10 @@ public final class WrongAnswers {
         History history = part.history();
         WriteOrder order = WriteOrder.of(part);
         long sinceNanos = staleSinceNanos(answer, part);
-        List<CommitTimes.Commit> lacking =
+        List<Commit> lacking =
                 answer.isRead() ? CommitTimes.of(part).missed(answer) : List.of();
         // A sum does not tell which addition it lacks, unless it lacks all or has an older version.
-        List<CommitTimes.Commit> missed = lacking.stream()
+        List<Commit> missed = lacking.stream()
                 .filter(commit -> commit.atNanos() >= sinceNanos)
                 .filter(commit -> !(commit.command() instanceof Command.Add)
                         || answer.version().compareTo(commit.entry()) < 0)
@@ -113,7 +114,7 @@ public final class WrongAnswers {
                     blamed);
         }
         if (!missed.isEmpty()) {
-            CommitTimes.Commit commit = missed.getFirst();
+            Commit commit = missed.getFirst();
             Change change = new Change(commit.entry(), commit.command(), null);
             return new WrongAnswer(
                     answer,
@@ -145,7 +146,7 @@ public final class WrongAnswers {
     private static boolean lacks(
             Operation answer,
             Operation change,
-            List<CommitTimes.Commit> missed,
+            List<Commit> missed,
             List<Operation> earlier,
             Dossier part) {
         return switch (change.command()) {
@@ -165,7 +166,7 @@ public final class WrongAnswers {
     private static boolean isOlder(
             Operation answer,
             Operation change,
-            List<CommitTimes.Commit> missed,
+            List<Commit> missed,
             List<Operation> earlier,
             Dossier part) {
         // Clients know that a write is newer than a value which one of them had got before it

@@ -82,7 +82,7 @@ final class FinalValues {
                     items.isEmpty()
                             ? CommandWords.named(lost.getFirst().command()) + " is lost: " + name
                                     + " returned " + Value.brief(read.value()) + "."
-                            : NothingLost.named(items) + " lost: " + name + " does not have "
+                            : Losses.itemsAre(items) + " lost: " + name + " does not have "
                                     + (items.size() == 1 ? "it." : "them."),
                     List.of(Evidence.of(lost.getFirst()), Evidence.of(read)));
         }

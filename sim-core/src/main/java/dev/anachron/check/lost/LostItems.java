@@ -1,5 +1,6 @@
 package dev.anachron.check.lost;
 
+import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.base.Command;
 import dev.anachron.base.Counts;
 import dev.anachron.base.Value;
@@ -68,7 +69,7 @@ final class LostItems {
                 Operation out = item.out.getFirst();
                 return Verdict.invalid(
                         entry.getKey().item().text() + " came out, but had never been put in.",
-                        List.of(NothingLost.evidence(out, words.text(out))));
+                        List.of(Evidence.of(out, words.text(out))));
             }
             long acknowledged =
                     item.in.stream().filter(in -> in.ok() && drained.test(in)).count();
@@ -90,7 +91,7 @@ final class LostItems {
                             + (kept == 1 ? "the only item" : "all " + kept + " items")
                             + " that had been acknowledged came out." + twice);
         }
-        String named = NothingLost.named(lost.stream().map(Name::item).toList());
+        String named = Losses.itemsAre(lost.stream().map(Name::item).toList());
         if (certain <= unknown) {
             return Verdict.unknown(named + " missing, but the outcome of "
                     + Counts.of(unknown, "attempt")
@@ -99,6 +100,6 @@ final class LostItems {
         Operation in = Objects.requireNonNull(items.get(lost.getFirst())).in.getFirst();
         return Verdict.invalid(
                 named + " lost: acknowledged, but never taken out." + twice,
-                List.of(NothingLost.evidence(in, words.text(in))));
+                List.of(Evidence.of(in, words.text(in))));
     }
 }

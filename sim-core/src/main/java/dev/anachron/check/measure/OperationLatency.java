@@ -1,5 +1,6 @@
 package dev.anachron.check.measure;
 
+import dev.anachron.check.requests.RequestWaits;
 import dev.anachron.base.Digits;
 import dev.anachron.check.ClientMeasure;
 import dev.anachron.check.Dossier;
@@ -156,7 +157,7 @@ public record OperationLatency(
         }
         Quantiles answered = counted(account);
         Quantiles all = answered.with(account.unfinished().stream()
-                .mapToLong(operation -> RequestAccount.waitNanos(operation, run.endNanos())));
+                .mapToLong(operation -> RequestWaits.waitNanos(operation, run.endNanos())));
         if (percentile == null) {
             return all.count() > CLEARLY_MORE * answered.count()
                     || all.meanMillis() > CLEARLY_MORE * answered.meanMillis();

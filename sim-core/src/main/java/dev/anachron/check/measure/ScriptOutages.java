@@ -72,7 +72,7 @@ final class ScriptOutages implements ClientOutages {
     private record Missed(long callNanos, long untilNanos) {}
 
     private boolean isSameTrouble(Operation missed, long nextNanos) {
-        return !missed.ok() || Outages.isSameTrouble(missed, nextNanos, run);
+        return !missed.ok() || OutageRules.isSameTrouble(missed, nextNanos, run);
     }
 
     /** A step represents a second or its own duration, but no time after the next step began. */
@@ -81,7 +81,7 @@ final class ScriptOutages implements ClientOutages {
                 step.invokedNanos(),
                 Math.min(
                         nextNanos,
-                        Math.max(step.returnedNanos(), step.invokedNanos() + Outages.PAUSE_NANOS)));
+                        Math.max(step.returnedNanos(), step.invokedNanos() + OutageRules.PAUSE_NANOS)));
     }
 
     @Override

@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
  */
 final class WorkloadOutages implements ClientOutages {
     private static final Dossier.Question<LongSummaryStatistics> TIMELY_ANSWER_NANOS =
-            run -> Outages.withoutIdleClients(run)
+            run -> OutageRules.withoutIdleClients(run)
                     .filter(client -> client.ok() && !Deadline.isMissed(client, run))
                     .mapToLong(Operation::returnedNanos)
                     .summaryStatistics();
@@ -63,7 +63,7 @@ final class WorkloadOutages implements ClientOutages {
         boolean estimates = asksRarely() && requests.stream().anyMatch(Operation::ok);
         for (RequestSeries series : all) {
             for (Misses misses : series.misses(
-                    (missed, next) -> Outages.isSameTrouble(missed, next.invokedNanos(), run)
+                    (missed, next) -> OutageRules.isSameTrouble(missed, next.invokedNanos(), run)
                             || next.invokedNanos() < troubleEndNanos(missed, series.part))) {
                 long answerNanos = Math.min(
                         series.answerAfter(misses.last()),
@@ -132,7 +132,7 @@ final class WorkloadOutages implements ClientOutages {
         if (last.ok() && misses.series().answerAfter(last) > workload.toNanos()) {
             // Answers that are late until the client stops asking show no recovery.
             long endNanos = askingEndNanos(last.client().owner());
-            boolean atEnd = endNanos - last.returnedNanos() < Outages.PAUSE_NANOS
+            boolean atEnd = endNanos - last.returnedNanos() < OutageRules.PAUSE_NANOS
                     && recoveryNanos(last, misses.series().part) >= endNanos;
             return new Interval(fromNanos, Math.max(answerNanos, atEnd ? endNanos : 0));
         } else if (answerNanos != SimTime.NEVER) {
@@ -169,7 +169,7 @@ final class WorkloadOutages implements ClientOutages {
                 && time.nanos() >= ClientDeadline.nanos(misses.last(), run.load())
                 && !(misses.last().ok() && misses.last().equals(misses.first()))
                 && part.answer(TIMELY_ANSWER_NANOS).getMax() <= time.toNanos()
-                && !Outages.isDown(part, time.toNanos());
+                && !OutageRules.isDown(part, time.toNanos());
     }
 
     /** Rare requests are a sample that misses some outages, so each moment between two counts like the nearer one. */
@@ -190,8 +190,8 @@ final class WorkloadOutages implements ClientOutages {
         return List.of(
                 new Interval(callNanos, endedNanos),
                 new Interval(
-                                Outages.isDown(part, callNanos) ? callNanos : fromNanos,
-                                Outages.isDown(part, last.invokedNanos()) ? endedNanos : toNanos)
+                                OutageRules.isDown(part, callNanos) ? callNanos : fromNanos,
+                                OutageRules.isDown(part, last.invokedNanos()) ? endedNanos : toNanos)
                         .within(workload));
     }
 

@@ -32,18 +32,6 @@ record Accesses(
         this(new ArrayList<>(), new ArrayList<>(), new LinkedHashSet<>(), ofTransactions);
     }
 
-    static Collection<Accesses> of(Dossier run) {
-        if (IsolationChecker.judges(run.history())) {
-            return new TransactionAccesses(run.history()).byObject();
-        }
-        List<Accesses> all = new ArrayList<>();
-        for (History object : run.byObject()) {
-            Accesses accesses = new Accesses(false);
-            object.operations().forEach(accesses::add);
-            all.add(accesses);
-        }
-        return all;
-    }
 
     void add(Operation operation) {
         if (operation.isRead()) {
@@ -57,7 +45,7 @@ record Accesses(
         }
     }
 
-    /** One that finds nothing is a read. Any other may remove its item, of which the queue may have more. */
+    /** A dequeue that finds nothing is a read. Any other may remove its item, of which the queue may have more. */
     private void addDequeue(Operation dequeue) {
         String key = dequeue.command().key();
         if (dequeue.ok() && Value.isEmpty(dequeue.value())) {

@@ -1,8 +1,11 @@
 package dev.anachron.check.observed;
 
+import java.util.Collection;
+import dev.anachron.history.History;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Dossier.Question;
 import dev.anachron.check.ObjectKind;
+import dev.anachron.check.txn.IsolationChecker;
 import dev.anachron.history.Operation;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +28,7 @@ record ObservedObject(Accesses accesses, DataType type, List<ObservedRead> reads
 
     private static List<ObservedObject> find(Dossier run) {
         List<ObservedObject> objects = new ArrayList<>();
-        for (Accesses accesses : Accesses.of(run)) {
+        for (Accesses accesses : accessesByObject(run)) {
             DataType type = type(accesses, run);
             if (type != null) {
                 List<ObservedRead> reads = new ArrayList<>(accesses.reads().size());
@@ -41,7 +44,20 @@ record ObservedObject(Accesses accesses, DataType type, List<ObservedRead> reads
         return objects;
     }
 
-    private static @Nullable DataType type(Accesses accesses, Dossier run) {
+        private static Collection<Accesses> accessesByObject(Dossier run) {
+        if (IsolationChecker.judges(run.history())) {
+            return new TransactionAccesses(run.history()).byObject();
+        }
+        List<Accesses> all = new ArrayList<>();
+        for (History object : run.byObject()) {
+            Accesses accesses = new Accesses(false);
+            object.operations().forEach(accesses::add);
+            all.add(accesses);
+        }
+        return all;
+    }
+
+private static @Nullable DataType type(Accesses accesses, Dossier run) {
         ObjectKind kind = accesses.kind(run);
         if (kind instanceof ObjectKind.Counter) {
             return new Counter(accesses, run);

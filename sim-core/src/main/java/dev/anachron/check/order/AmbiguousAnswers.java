@@ -5,7 +5,6 @@ import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.check.ObjectKind;
 import dev.anachron.check.Operations;
-import dev.anachron.check.order.Answers.Lack;
 import dev.anachron.history.Operation;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -66,8 +65,8 @@ final class AmbiguousAnswers {
     }
 
     /** Examines dependencies that include all changes of unknown outcome. */
-    AmbiguousAnswers(Dependencies whole, Propagation.Rule rule) {
-        this.prefixes = rule == Propagation.Rule.EARLIER_CHANGES;
+    AmbiguousAnswers(Dependencies whole, PredecessorRule rule) {
+        this.prefixes = rule == PredecessorRule.EARLIER_CHANGES;
         this.on = whole;
         this.writers = whole.writers();
         this.kinds = new Kind[whole.objects()];

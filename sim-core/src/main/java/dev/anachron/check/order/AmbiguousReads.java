@@ -1,5 +1,6 @@
 package dev.anachron.check.order;
 
+import java.util.Optional;
 import dev.anachron.check.SearchResult;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
@@ -16,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * {@link Serialization}. If every serialization that a model demands is found, the model holds. If
  * one of them does not exist, the model is broken.
  *
- * <p>Causal models depend on which change each read saw. For them, this class tries a few plausible
- * choices. A choice without a breach proves that the model holds; a choice with a breach proves
+ * <p>Causal models depend on which change each read saw. For them, this class tries a plausible
+ * choice. A choice without a breach proves that the model holds; a choice with a breach proves
  * nothing.
  */
 public final class AmbiguousReads {
@@ -30,7 +31,10 @@ public final class AmbiguousReads {
     /** The work for the views of all sessions together, of which there may be hundreds. */
     private static final long VIEWS_WORK = 300_000_000;
 
-    private AmbiguousReads() {}
+    /** The dependencies after a plausible choice of the change that each ambiguous read of a register saw. */
+private static final Function<Dependencies, Optional<Dependencies>> CHOICE = on -> Optional.ofNullable(byViews(on.whole())).map(seen -> Dependencies.choosing(on.history(), seen));
+
+private AmbiguousReads() {}
 
     /**
      * Tries to settle an open verdict.
@@ -62,12 +66,7 @@ public final class AmbiguousReads {
     /** Tries to settle an open verdict by a search, if the history allows one. */
     static Verdict settleBy(
             Dependencies on, Verdict first, @Nullable String doubt, Supplier<Verdict> search) {
-        boolean open = first.status() == Status.UNKNOWN
-                && doubt != null
-                && !on.knowledge().byStore()
-                && on.knowledge().severalValues() < 0
-                && on.size() <= OPERATIONS;
-        Verdict found = open ? search.get() : first;
+        Verdict found = isWorthSearching(on, first, doubt) ? search.get() : first;
         return found.status() == Status.UNKNOWN ? first : found;
     }
 
@@ -88,28 +87,21 @@ public final class AmbiguousReads {
             return Verdict.valid(
                     "For every read, there are changes with the sum that it returned.");
         }
-        boolean open = first.status() == Status.UNKNOWN
-                && on.knowledge().doubt() != null
-                && !on.knowledge().opaque()
-                && on.knowledge().severalValues() < 0
-                && !on.knowledge().byStore()
-                && on.size() <= OPERATIONS;
-        for (Dependencies chosen : open ? on.choices() : List.<Dependencies>of()) {
-            if (Reads.thinAir(chosen) == null) {
-                Verdict verdict = decide.apply(chosen);
-                if (verdict.status() == Status.VALID) {
-                    return verdict;
-                }
-            }
-        }
-        return first;
-    }
+        if (!isWorthSearching(on, first, on.knowledge().doubt()) || on.knowledge().opaque()) {
+return first;
+}
+return on.shared(CHOICE).filter(chosen -> Reads.thinAir(chosen) == null).map(decide).filter(verdict -> verdict.status() == Status.VALID).orElse(first);
+}
+
+private static boolean isWorthSearching(Dependencies on, Verdict first, @Nullable String doubt) {
+return first.status() == Status.UNKNOWN && doubt != null && !on.knowledge().byStore() && on.knowledge().severalValues() < 0 && on.size() <= OPERATIONS;
+}
 
     /**
      * Which change each operation saw, by their numbers in the history, according to one view of
      * each session. Null if some session has none.
      */
-    static @Nullable Map<Integer, Integer> byViews(Dependencies whole) {
+    private static @Nullable Map<Integer, Integer> byViews(Dependencies whole) {
         Map<Integer, Integer> seen = new LinkedHashMap<>();
         long workLeft = VIEWS_WORK;
         for (Serialization goal : Serialization.ofViews(whole)) {
@@ -119,15 +111,15 @@ public final class AmbiguousReads {
                 return null;
             }
             workLeft -= work.spent();
-            record(goal, search.path(), seen);
+            addSources(goal, search.path(), seen);
         }
         return seen;
     }
 
-    private static void record(Serialization goal, IntList path, Map<Integer, Integer> seen) {
+    private static void addSources(Serialization goal, IntList path, Map<Integer, Integer> seen) {
         Dependencies whole = goal.order().dependencies();
         int[] last = new int[whole.objects()];
-        Arrays.fill(last, Dependencies.INITIAL);
+        Arrays.fill(last, Source.INITIAL);
         for (int at = 0; at < path.size(); at++) {
             int now = path.get(at);
             int from = last[whole.object(now)];

@@ -1,5 +1,6 @@
 package dev.anachron.check.order;
 
+import java.util.function.Function;
 import dev.anachron.base.BinarySearch;
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
@@ -16,7 +17,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Which changes an answer certainly includes, and which it certainly lacks. */
 final class Answers {
-    private static final int[] NOTHING = {};
+    /** The answers without the ambiguous ones. Two guarantees share them. */
+static final Function<Dependencies, Answers> CERTAIN = on -> new Answers(on, null);
+
+private static final int[] NOTHING = {};
 
     private final Dependencies on;
     private final @Nullable AmbiguousAnswers ambiguous;
@@ -32,18 +36,6 @@ final class Answers {
     /** By object and value, the changes that may have left it, in the order of their invocation. */
     private final Map<List<Object>, List<Operation>> byValue = new LinkedHashMap<>();
 
-    /** The changes that a read should include and cannot include all together. */
-    static final class Lack {
-        final int[] changes;
-
-        /** Further operations that the proof needs. */
-        final int[] grounds;
-
-        Lack(int[] changes, int[] grounds) {
-            this.changes = changes;
-            this.grounds = grounds;
-        }
-    }
 
     /**
      * Examines the answers of a history.
@@ -61,7 +53,7 @@ final class Answers {
         if (on.knowledge().byStore()) {
             indexValues();
         }
-        if (on.sumsByStore() && on.storeGivesSums()) {
+        if (on.versionsGiveSums()) {
             for (int i = 0; i < on.storeBefore.length; i++) {
                 if (!on.isRegister(on.object(on.storeAfter[i]))) {
                     include(on.storeBefore[i], on.storeAfter[i]);
@@ -119,7 +111,7 @@ final class Answers {
             return NOTHING;
         } else if (source >= 0) {
             return certain(index) ? new int[] {source} : NOTHING;
-        } else if (source == Dependencies.UNKNOWN && ambiguous != null) {
+        } else if (source == Source.UNKNOWN && ambiguous != null) {
             return ambiguous.saw(index);
         } else if (operation.command() instanceof Command.Dequeue) {
             return Value.isEmpty(operation.value()) ? NOTHING : included[index];
@@ -178,7 +170,7 @@ final class Answers {
     @Nullable
     Lack lack(int read, int[] due) {
         int source = on.source(read);
-        if (source == Dependencies.UNKNOWN && ambiguous != null) {
+        if (source == Source.UNKNOWN && ambiguous != null) {
             return ambiguous.lack(read, due);
         }
         for (int change : on.shown(read)) {
@@ -188,7 +180,7 @@ final class Answers {
             if (on.shows(read) ? shownBy[change] != read + 1 : older(read, change)) {
                 return new Lack(
                         new int[] {change},
-                        IntStream.of(source).filter(operation -> operation >= 0).toArray());
+                        source >= 0 ? new int[] {source} : NOTHING);
             }
         }
         return null;
@@ -196,7 +188,7 @@ final class Answers {
 
     private boolean older(int read, int change) {
         int source = on.source(read);
-        boolean older = source == Dependencies.INITIAL
+        boolean older = source == Source.INITIAL
                 || (source >= 0 && (on.madeBefore(source, change) || on.reversed(change, source)));
         return older && !looksNewer(read, change);
     }

@@ -23,7 +23,7 @@ import java.util.function.IntUnaryOperator;
  * </pre>
  */
 public final class ClientOrder {
-    private static final int NONE = Dependencies.NONE;
+    private static final int NONE = Source.NONE;
 
     private final int[][] steps;
     private final boolean[] open;
@@ -154,12 +154,12 @@ public final class ClientOrder {
         return client[first] == client[second] && answered[first] < begun[second];
     }
 
-    /** The client's last answer before an operation began; {@link Dependencies#NONE} for none. */
+    /** The client's last answer before an operation began; {@link Source#NONE} for none. */
     int lastBefore(int operation) {
         return lastAnswer[client[operation]][begun[operation]];
     }
 
-    /** The client's answer before that of an answered operation; {@link Dependencies#NONE} for none. */
+    /** The client's answer before that of an answered operation; {@link Source#NONE} for none. */
     int previousAnswer(int operation) {
         return lastAnswer[client[operation]][answered[operation]];
     }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * the first.
  */
 public final class Cycle {
-    /** The edge of a {@link Step} that follows from the order of a session alone. */
+    /** The edge of a {@link PathStep} that follows from the order of a session alone. */
     public static final int SESSION = -1;
 
     /** After this many visited operations, the first cycle found is good enough. */
@@ -31,7 +31,7 @@ public final class Cycle {
      *
      * @param edge the edge of the order that demands it, or {@link #SESSION}
      */
-    public record Step(int from, int to, int edge) {}
+    public record PathStep(int from, int to, int edge) {}
 
     private Cycle(Order order) {
         this.order = order;
@@ -43,9 +43,9 @@ public final class Cycle {
     }
 
     /** The shortest cycle that a bounded search finds in an order that has one. */
-    public static List<Step> shortest(Order order) {
+    public static List<PathStep> shortest(Order order) {
         Cycle cycle = new Cycle(order);
-        List<Step> best = List.of();
+        List<PathStep> best = List.of();
         int tries = 0;
         for (int edge : candidates(order)) {
             if (!cycle.mayStart(edge)) {
@@ -55,10 +55,10 @@ public final class Cycle {
                 break;
             }
             int limit = best.isEmpty() ? Integer.MAX_VALUE : cost(best) - 1;
-            List<Step> back = cycle.path(order.to(edge), order.from(edge), order.edges(), limit);
+            List<PathStep> back = cycle.path(order.to(edge), order.from(edge), order.edges(), limit);
             if (back != null) {
-                List<Step> steps = new ArrayList<>();
-                steps.add(new Step(order.from(edge), order.to(edge), edge));
+                List<PathStep> steps = new ArrayList<>();
+                steps.add(new PathStep(order.from(edge), order.to(edge), edge));
                 steps.addAll(back);
                 best = cycle.withoutJunctions(steps);
             }
@@ -74,12 +74,12 @@ public final class Cycle {
     }
 
     /** Joins a step that ends at a junction with the next one. */
-    private List<Step> withoutJunctions(List<Step> steps) {
-        List<Step> joined = new ArrayList<>();
-        for (Step step : steps) {
+    private List<PathStep> withoutJunctions(List<PathStep> steps) {
+        List<PathStep> joined = new ArrayList<>();
+        for (PathStep step : steps) {
             if (order.isJunction(step.from())) {
-                Step first = joined.removeLast();
-                joined.add(new Step(first.from(), step.to(), first.edge()));
+                PathStep first = joined.removeLast();
+                joined.add(new PathStep(first.from(), step.to(), first.edge()));
             } else {
                 joined.add(step);
             }
@@ -87,7 +87,7 @@ public final class Cycle {
         return joined;
     }
 
-    private static int cost(List<Step> steps) {
+    private static int cost(List<PathStep> steps) {
         return (int) steps.stream().filter(step -> step.edge() != SESSION).count();
     }
 
@@ -203,9 +203,9 @@ public final class Cycle {
      * The shortest path between two operations over the first {@code edges} edges of an order; null
      * if there is none.
      */
-    public static @Nullable List<Step> path(Order order, int from, int to, int edges) {
+    public static @Nullable List<PathStep> path(Order order, int from, int to, int edges) {
         Cycle search = new Cycle(order);
-        List<Step> steps = search.path(from, to, edges, Integer.MAX_VALUE);
+        List<PathStep> steps = search.path(from, to, edges, Integer.MAX_VALUE);
         return steps == null ? null : search.withoutJunctions(steps);
     }
 
@@ -213,7 +213,7 @@ public final class Cycle {
      * A breadth-first search in which steps within a session are free: however many they are, a
      * sentence tells them as one.
      */
-    private @Nullable List<Step> path(int from, int to, int edges, int limit) {
+    private @Nullable List<PathStep> path(int from, int to, int edges, int limit) {
         IntList touched = new IntList();
         Deque<Integer> queue = new ArrayDeque<>();
         distance[from] = 0;
@@ -254,15 +254,15 @@ public final class Cycle {
                 }
             }
         }
-        List<Step> steps = found ? stepsBack(from, to) : null;
+        List<PathStep> steps = found ? stepsBack(from, to) : null;
         for (int i = 0; i < touched.size(); i++) {
             distance[touched.get(i)] = Integer.MAX_VALUE;
         }
         return steps;
     }
 
-    private List<Step> stepsBack(int from, int to) {
-        Deque<Step> steps = new ArrayDeque<>();
+    private List<PathStep> stepsBack(int from, int to) {
+        Deque<PathStep> steps = new ArrayDeque<>();
         int now = to;
         while (now != from) {
             int end = now;
@@ -274,7 +274,7 @@ public final class Cycle {
             } else {
                 now = order.from(edge);
             }
-            steps.addFirst(new Step(now, end, own(edge) ? SESSION : edge));
+            steps.addFirst(new PathStep(now, end, own(edge) ? SESSION : edge));
         }
         return List.copyOf(steps);
     }

@@ -1,5 +1,9 @@
 package dev.anachron.check.order;
 
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import dev.anachron.trace.Timestamps;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.base.VersionNotation;
@@ -42,28 +46,22 @@ import org.jspecify.annotations.Nullable;
  * <p>Callers must not modify the arrays that they get.
  */
 public final class Dependencies {
-    /** The source of a plain change, whose answer does not depend on other changes. */
-    public static final int NONE = -1;
+/** In place of the number of an operation: there is none. */
+public static final int NONE = Source.NONE;
 
-    /** The source of a read that found the initial state. */
-    public static final int INITIAL = -2;
 
-    /** The source of a read whose answer does not tell which change it saw. */
-    public static final int UNKNOWN = -3;
 
-    /** The source of a read of a value that was never written. */
-    public static final int THIN_AIR = -4;
 
-    /**
-     * The source of a read of a list, a text or a set that tells all changes it saw:
-     * {@link #shown}.
-     */
-    public static final int SHOWN = -6;
 
     private static final int[] NOTHING = {};
+private static final Function<Dependencies, Dependencies> WHOLE = on -> whole(on.history());
+private static final Function<Dependencies, Dependencies> BY_ANSWERS = on -> choosing(on.history(), Collections.emptyMap());
+private static final Function<Dependencies, Boolean> STORE_GIVES_SUMS = on -> !on.versions.wentBack() && Replay.givesSums(on.run);
+private static final Function<Dependencies, Boolean> SOURCES_BY_STORE = on -> on.history().operations().stream()
+.anyMatch(operation -> Effect.deletes(operation.command()) || operation.value().equals(Value.of(false)));
 
     private static final Question<Dependencies> QUESTION =
-            run -> new DependenciesBuilder(run).build();
+            run -> new Dependencies(SourceFinder.of(run, isByStore(run)));
 
     private static final Question<Boolean> BY_STORE = run -> run.history().operations().stream()
                     .anyMatch(operation ->
@@ -71,113 +69,102 @@ public final class Dependencies {
             && Replay.explains(run);
 
     final Operation[] operations;
-    final int[] object;
-    final boolean[] change;
-    final int[] source;
-    final int[][] shown;
-    final boolean[] inOrder;
-    final int[] chain;
-    final int[] place;
-    final int[][] chains;
-    final int[] after;
-    final int sessions;
-    final int objects;
-    private final ClientOrder clientOrder;
-    private final int[] previousChange;
-    final int[] storeBefore;
-    final int[] storeAfter;
-    final List<RepeatedChange> repeats;
-    private final Dossier run;
-    private final List<ObjectKind> kinds;
-    private final long[] firstChangeNanos;
-    final Knowledge knowledge;
-    private final VersionOrder versions;
-    private final History history;
-    private final Supplier<VersionNotation> notation;
-    private @Nullable Writers writers;
-    private @Nullable Dependencies whole;
-    private @Nullable Dependencies byAnswers;
-    private @Nullable Boolean gives;
-    private @Nullable Boolean sourcesByStore;
-    private @Nullable Answers answers;
-    private @Nullable Verdict byWriters;
-    private @Nullable List<Dependencies> choices;
+private final int[] object;
+final boolean[] change;
+private final int[] source;
+private final int[][] shown;
+private final boolean[] inOrder;
+private final int[] chain;
+private final int[] place;
+private final int[] after;
+private final int[][] chains;
+private final int sessions;
+private final ClientOrder clientOrder;
+private final int[] previousChange;
 
-    /**
-     * What the answers leave open.
-     *
-     * @param byStore whether the order in which the store applied changes is known
-     * @param shown whether some reads show several changes at once, as those of lists and sets do
-     * @param opaque whether some read may have seen several changes without telling which
-     * @param severalValues the first read that returned several values of one register;
-     *     {@link #NONE} if none did
-     * @param ofReads why it is uncertain what reads saw, as a sentence; null if it is certain
-     * @param ofChanges why it is uncertain what changes found whose answer depends on it, as a
-     *     sentence; null if it is certain
-     * @param ofRefusals why it is uncertain what refused compare-and-sets found, as a sentence;
-     *     null if it is certain
-     */
-    public record Knowledge(
-            boolean byStore,
-            boolean shown,
-            boolean opaque,
-            int severalValues,
-            @Nullable String ofReads,
-            @Nullable String ofChanges,
-            @Nullable String ofRefusals) {
-        /**
-         * Why a verdict that finds no breach is uncertain, as a sentence; null if it is certain.
-         */
-        public @Nullable String doubt() {
-            return ofSources() == null ? ofRefusals : ofSources();
-        }
+/** The order of the store as edges: the change in {@code storeBefore} precedes that in {@code storeAfter}. */
+final int[] storeBefore;
 
-        /**
-         * The doubt for models to which refused compare-and-sets do not matter; null if there is
-         * none.
-         */
-        public @Nullable String ofSources() {
-            return ofReads == null ? ofChanges : ofReads;
-        }
-    }
+final int[] storeAfter;
+final VersionOrder versions;
+private final Dossier run;
+private final ObjectKind[] kinds;
+private final long[] firstChangeNanos;
+private final Knowledge knowledge;
+private final Map<Function<Dependencies, ?>, Object> sharedResults = new LinkedHashMap<>();
+private @Nullable Writers writers;
 
-    Dependencies(DependenciesBuilder from) {
-        this.operations = from.kept.toArray(new Operation[0]);
-        this.notation = from.notation;
-        this.object = from.object.toArray();
-        this.change = from.change;
-        this.source = from.source;
-        this.shown = from.shown;
-        this.inOrder = from.byObject(ObjectChanges::inOrder);
-        this.chain = from.chain;
-        this.place = from.place;
-        this.chains = from.chains;
-        this.after = from.after;
-        this.sessions = from.sessions;
-        this.objects = from.objects;
-        this.storeBefore = from.storeBefore.toArray();
-        this.storeAfter = from.storeAfter.toArray();
-        this.run = from.run;
-        this.kinds = from.kinds();
-        this.firstChangeNanos =
-                from.firstChangeNanos.stream().mapToLong(nanos -> nanos).toArray();
-        this.knowledge = from.knowledge();
-        this.history = from.history;
-        this.versions = from.versions;
-        this.clientOrder = ClientOrder.of(from.kept);
-        this.previousChange = previousChanges();
-        this.repeats = knowledge.byStore()
-                ? List.copyOf(RepeatedChange.in(this, from.versions))
-                : List.of();
-    }
+
+private Dependencies(SourceFinder found) {
+this.run = found.run;
+this.versions = found.versions;
+this.knowledge = found.knowledge();
+this.operations = found.kept.toArray(new Operation[0]);
+this.object = found.object.toArray();
+this.change = found.change;
+this.source = found.source;
+this.shown = found.shown;
+this.storeBefore = found.storeOrder.before.toArray();
+this.storeAfter = found.storeOrder.after.toArray();
+this.kinds = new ObjectKind[found.byObject.size()];
+this.inOrder = new boolean[kinds.length];
+this.firstChangeNanos = new long[kinds.length];
+for (int i = 0; i < kinds.length; i++) {
+ObjectChanges changes = found.byObject.get(i);
+kinds[i] = changes.kind;
+inOrder[i] = changes.inOrder();
+firstChangeNanos[i] = changes.firstChangeNanos;
+}
+Map<String, Integer> connections = new LinkedHashMap<>();
+this.chain = new int[operations.length];
+Arrays.setAll(chain, i -> connections.computeIfAbsent(operations[i].client().name(), _ -> connections.size()));
+this.sessions = connections.size();
+this.place = new int[operations.length];
+this.after = new int[operations.length];
+this.chains = buildChains();
+beginAfterContents();
+this.clientOrder = ClientOrder.of(found.kept);
+this.previousChange = previousChanges();
+}
+
+/** Appends each operation to its connection's chain, but moves one of unknown outcome to a new chain. */
+private int[][] buildChains() {
+List<IntList> all = new ArrayList<>();
+while (all.size() < sessions) {
+all.add(new IntList());
+}
+Arrays.fill(after, NONE);
+for (int i = 0; i < size(); i++) {
+if (!operations[i].ok()) {
+IntList session = all.get(chain[i]);
+after[i] = session.size() == 0 ? NONE : session.last();
+chain[i] = all.size();
+all.add(new IntList());
+}
+all.get(chain[i]).add(i);
+place[i] = all.get(chain[i]).size();
+}
+return all.stream().map(IntList::toArray).toArray(int[][]::new);
+}
+
+/** What objects held before the history began comes before everything else, even for models without real time. */
+private void beginAfterContents() {
+int contents = 0;
+while (contents < size() && operations[contents].process() == Operation.BEFORE_ALL) {
+contents++;
+}
+for (int i = contents; contents > 0 && i < size(); i++) {
+if (place[i] == 1 && after[i] == NONE) {
+after[i] = contents - 1;
+}
+}
+}
 
     private int[] previousChanges() {
         int[] previous = new int[size()];
-        int[] last = new int[objects];
+        int[] last = new int[objects()];
         Arrays.fill(previous, NONE);
-        for (int[] own : chains) {
-            Arrays.fill(last, NONE);
-            for (int operation : own) {
+        for (int[] members : chains) { Arrays.fill(last, NONE); for (int operation : members) {
                 if (change[operation]) {
                     int before = last[object[operation]];
                     previous[operation] = before < 0 ? changeBefore(operation) : before;
@@ -200,13 +187,21 @@ public final class Dependencies {
         return run.answer(QUESTION);
     }
 
-    /** What the answers certainly include and lack. Two guarantees share this. */
-    Answers answers() {
-        if (answers == null) {
-            answers = new Answers(this, null);
-        }
-        return answers;
-    }
+/** The dependencies that the answers alone tell, including the changes of unknown outcome that no operation is known to have seen. */
+static Dependencies whole(History history) {
+return new Dependencies(SourceFinder.keepingUnseen(history));
+}
+
+/** The result of a function that several checkers need, computed once. The function must be a constant. */
+<T> T shared(Function<Dependencies, T> function) {
+@SuppressWarnings("unchecked") // a function is mapped to its own result
+T result = (T) sharedResults.get(function);
+if (result == null) {
+result = function.apply(this);
+sharedResults.put(function, result);
+}
+return result;
+}
 
     /** Tells {@link Knowledge#byStore} without computing the dependencies. */
     public static boolean isByStore(Dossier run) {
@@ -231,49 +226,32 @@ public final class Dependencies {
     /** Which chains change which object. */
     public Writers writers() {
         if (writers == null) {
-            writers = new Writers(this);
+            writers = new Writers(chains, object, change, objects());
         }
         return writers;
     }
 
-    /**
-     * The dependencies of this history, including the changes of unknown outcome that no operation is known to
-     * have seen.
-     */
-    Dependencies whole() {
-        if (whole == null) {
-            whole = new DependenciesBuilder(history).keepingUnseen().build();
-        }
-        return whole;
-    }
+/** These dependencies without versions, and with all changes of unknown outcome. */
+Dependencies whole() {
+return shared(WHOLE);
+}
 
     /** The dependencies of this history as far as the answers alone tell them, without versions. */
     public Dependencies byAnswers() {
-        if (byAnswers == null) {
-            byAnswers = new DependenciesBuilder(history).build();
-        }
-        return byAnswers;
+        return shared(BY_ANSWERS);
     }
 
-    /**
-     * The verdict by a run's versions, unless the answers alone show a breach: a version does not tell that a set has lost
-     * an item. So versions that do not give the answers prove nothing, either.
-     */
-    public Verdict byVersionsAndAnswers(Function<Dependencies, Verdict> judge) {
-        Verdict first = judge.apply(this);
-        if (first.status() == Status.INVALID || !answersTellMore()) {
-            return first;
-        }
-        Verdict answered = judge.apply(byAnswers());
-        boolean unproven = first.status() == Status.VALID
-                && answered.status() == Status.UNKNOWN
-                && sumsByStore()
-                && !storeGivesSums();
-        return unproven || SessionSearch.contests(answered) ? answered : first;
-    }
+/**
+ * The dependencies without versions, after a choice for the answers that do not tell which change they saw.
+ *
+ * @param seen from an operation to the change that it saw, both by their numbers in the history
+ */
+static Dependencies choosing(History history, Map<Integer, Integer> seen) {
+return new Dependencies(SourceFinder.choosing(history, seen));
+}
 
     /** Whether the answers may show a breach that the versions of a run do not show. */
-    private boolean answersTellMore() {
+    boolean answersTellMore() {
         return knowledge.byStore()
                 && (knowledge.ofSources() != null
                         || versions.wentBack()
@@ -283,19 +261,12 @@ public final class Dependencies {
 
     /** Whether versions tell which change an answer saw although its value does not. */
     boolean sourcesByStore() {
-        if (sourcesByStore == null) {
-            sourcesByStore = knowledge.byStore()
-                    && history.operations().stream()
-                            .anyMatch(operation -> Effect.deletes(operation.command())
-                                    || operation.value().equals(Value.of(false)));
-        }
-        return sourcesByStore;
+        return knowledge.byStore() && shared(SOURCES_BY_STORE);
     }
 
     /** Whether versions tell what was read of a counter, a list or a set. */
     boolean sumsByStore() {
-        for (int i = 0; knowledge.byStore() && i < objects; i++) {
-            if (!isRegister(i)) {
+        for (int i = 0; knowledge.byStore() && i < objects(); i++) { if (!isRegister(i)) {
                 return true;
             }
         }
@@ -309,43 +280,19 @@ public final class Dependencies {
 
     /** Whether the store's order of changes gives every answer about counters, lists and sets. */
     boolean storeGivesSums() {
-        if (gives == null) {
-            gives = !versions.wentBack() && Replay.givesSums(run);
-        }
-        return gives;
+        return shared(STORE_GIVES_SUMS);
     }
 
-    /**
-     * Plausible choices of the change that each ambiguous read of a register saw, by the answers
-     * alone.
-     */
-    List<Dependencies> choices() {
-        if (choices == null) {
-            Map<Integer, Integer> seen = AmbiguousReads.byViews(whole());
-            choices = seen == null
-                    ? List.of()
-                    : List.of(new DependenciesBuilder(history).choosing(seen).build());
-        }
-        return choices;
-    }
 
-    /** Whether each session has a view in the order of all writers. Two guarantees share this search. */
-    Verdict byWriters() {
-        if (byWriters == null) {
-            byWriters =
-                    new Serializations(AmbiguousReads.STEPS).all(Serialization.ofWrites(whole()));
-        }
-        return byWriters;
-    }
 
     /** The whole history, including the operations that are left out here. */
     public History history() {
-        return history;
+        return run.history();
     }
 
     /** How the store's versions are written. Finding that out reads the trace, so only the sentence of a violation asks. */
     public VersionNotation notation() {
-        return notation.get();
+        return Timestamps.notation(run.trace());
     }
 
     public int size() {
@@ -422,7 +369,7 @@ public final class Dependencies {
     }
 
     public int objects() {
-        return objects;
+        return kinds.length;
     }
 
     /**
@@ -439,13 +386,9 @@ public final class Dependencies {
     }
 
     public ObjectKind kind(int object) {
-        return kinds.get(object);
+        return kinds[object];
     }
 
-    /** The changes that the store is known to have applied twice. */
-    public List<RepeatedChange> repeats() {
-        return repeats;
-    }
 
     /** Whether the store is known to keep a later change of an object before an earlier one. */
     public boolean reversed(int earlier, int later) {
@@ -476,10 +419,7 @@ public final class Dependencies {
         return change[index];
     }
 
-    /**
-     * The change that the operation saw; or {@link #NONE}, {@link #INITIAL}, {@link #UNKNOWN},
-     * {@link #THIN_AIR}, {@link #SHOWN}.
-     */
+    /** The change that the operation saw, or a constant of {@link Source}. */
     public int source(int index) {
         return source[index];
     }
@@ -489,7 +429,7 @@ public final class Dependencies {
      * state.
      */
     public boolean binds(int index) {
-        return source[index] >= 0 || source[index] == INITIAL;
+        return source[index] >= 0 || source[index] == Source.INITIAL;
     }
 
     /**
@@ -498,7 +438,7 @@ public final class Dependencies {
      */
     public boolean missed(int read) {
         boolean nothing =
-                source[read] == INITIAL || (source[read] == SHOWN && shown[read].length == 0);
+                source[read] == Source.INITIAL || (source[read] == Source.SHOWN && shown[read].length == 0);
         return nothing
                 && !change[read]
                 && firstChangeNanos[object[read]] <= operations[read].returnedNanos();
@@ -506,12 +446,12 @@ public final class Dependencies {
 
     /** Whether a read saw at least one change. */
     public boolean found(int read) {
-        return source[read] >= 0 || (source[read] == SHOWN && shown[read].length > 0);
+        return source[read] >= 0 || (source[read] == Source.SHOWN && shown[read].length > 0);
     }
 
     /** Whether the answer tells all changes that the read saw. */
     public boolean shows(int index) {
-        return source[index] == SHOWN;
+        return source[index] == Source.SHOWN;
     }
 
     /**
@@ -519,7 +459,7 @@ public final class Dependencies {
      * others.
      */
     public int[] shown(int index) {
-        return source[index] == SHOWN ? shown[index] : NOTHING;
+        return source[index] == Source.SHOWN ? shown[index] : NOTHING;
     }
 
     /** Whether reads of the object also show the order of its changes. */

@@ -1,5 +1,6 @@
 package dev.anachron.check.order;
 
+import dev.anachron.check.Operations;
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.history.Operation;
@@ -15,9 +16,7 @@ public final class Effect {
      * nothing.
      */
     public static @Nullable Value of(Operation operation) {
-        return operation.ok()
-                        && operation.command().conditional()
-                        && operation.value().equals(Value.of(false))
+        return operation.ok() && Operations.isRefused(operation)
                 ? null
                 : ifDone(operation.command());
     }

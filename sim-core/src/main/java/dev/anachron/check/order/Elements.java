@@ -160,8 +160,4 @@ public final class Elements {
         return different == all.length ? all : null;
     }
 
-    /** Whether a read also shows the order of the changes. */
-    boolean inOrder() {
-        return kind.appends();
-    }
 }

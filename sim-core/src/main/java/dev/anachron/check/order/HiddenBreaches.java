@@ -56,7 +56,7 @@ public final class HiddenBreaches {
         for (int index : session) {
             Operation operation = on.operation(index);
             String key = operation.command().key();
-            boolean ambiguous = on.source(index) == Dependencies.UNKNOWN;
+            boolean ambiguous = on.source(index) == Source.UNKNOWN;
             Set<String> before = ambiguous ? found : unclear;
             if (operation.isRead()
                     && earlier.contains(key)

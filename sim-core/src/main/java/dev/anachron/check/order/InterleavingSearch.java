@@ -72,7 +72,7 @@ public final class InterleavingSearch {
         this.current = new int[on.objects()];
         this.read = new boolean[on.objects()];
         this.done = new int[on.chains().length];
-        Arrays.fill(current, Dependencies.INITIAL);
+        Arrays.fill(current, Source.INITIAL);
         for (int i = 0; i < size; i++) {
             read[on.object(i)] |= binds(i);
             count(i, 1);

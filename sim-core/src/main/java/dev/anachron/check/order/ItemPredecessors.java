@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * predecessor. It needs no search, since it looks only for items that no client removes.
  */
 final class ItemPredecessors {
-    private final Propagation.Rule rule;
+    private final PredecessorRule rule;
     private final Set<Value> removed = new LinkedHashSet<>();
     private final Map<Value, List<Insertion>> insertions = new LinkedHashMap<>();
 
@@ -53,12 +53,12 @@ final class ItemPredecessors {
     /** An insertion that follows the first few items that its client knows. */
     private record Insertion(Operation operation, int predecessors) {}
 
-    private ItemPredecessors(Propagation.Rule rule) {
+    private ItemPredecessors(PredecessorRule rule) {
         this.rule = rule;
     }
 
     /** The first breach; null if none is certain. */
-    static @Nullable Verdict missing(History history, Propagation.Rule rule) {
+    static @Nullable Verdict missing(History history, PredecessorRule rule) {
         return history.byKey().values().stream()
                 .filter(object -> ItemHistories.isSet(object, ObjectKind.of(object.operations())))
                 .flatMap(set -> new ItemPredecessors(rule).breaches(set).limit(1))
@@ -101,7 +101,7 @@ final class ItemPredecessors {
             }
             items = List.of(insert.item());
         }
-        if (step.answer() && operation.isRead() == (rule == Propagation.Rule.READ_CHANGES)) {
+        if (step.answer() && operation.isRead() == (rule == PredecessorRule.READ_CHANGES)) {
             items.stream()
                     .filter(item -> !removed.contains(item))
                     .forEach(item -> own.add(number(item), item, operation));

@@ -1,5 +1,7 @@
 package dev.anachron.check.order;
 
+import dev.anachron.check.Operations;
+import dev.anachron.base.SimTime;
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
@@ -22,7 +24,9 @@ final class ObjectChanges {
     static final int AMBIGUOUS = -5;
 
     private final Map<Value, Integer> byValue = new LinkedHashMap<>();
-    private final Map<Value, Integer> second = new LinkedHashMap<>();
+    
+/** By a value that was left before, the second change that left it. */
+private final Map<Value, Integer> second = new LinkedHashMap<>();
     /** By a value that was left before, the clients that left it again. */
     private final Map<Value, Set<NodeId>> repeaters = new LinkedHashMap<>();
 
@@ -30,16 +34,22 @@ final class ObjectChanges {
     final ObjectKind kind;
     private final Elements elements;
 
+/** When the first change was invoked. */
+long firstChangeNanos = SimTime.NEVER;
+
     ObjectChanges(ObjectKind kind) {
         this.kind = kind;
         this.elements = new Elements(kind);
-        byValue.put(Value.NIL, Dependencies.INITIAL);
+        byValue.put(Value.NIL, Source.INITIAL);
     }
 
     void add(int index, Operation operation, Version version) {
         Command command = operation.command();
-        boolean refused = command.conditional() && operation.value().equals(Value.of(false));
-        elements.add(index, command);
+        boolean refused = Operations.isRefused(operation);
+elements.add(index, command);
+if (!operation.isRead() && !refused) {
+firstChangeNanos = Math.min(firstChangeNanos, operation.invokedNanos());
+}
         if (command.readsOnly() || refused) {
             return;
         }
@@ -71,8 +81,7 @@ final class ObjectChanges {
 
     /** Whether reads also show the order of the changes. */
     boolean inOrder() {
-        Elements shown = elements();
-        return shown != null && shown.inOrder();
+        return kind.appends() && elements.tell();
     }
 
     /** Why reads of the object do not tell which changes they saw, as a sentence. */
@@ -84,18 +93,18 @@ final class ObjectChanges {
     }
 
     /**
-     * The change that left the value; or {@link #AMBIGUOUS}, or a constant of {@link Dependencies}.
+     * The change that left the value; or {@link #AMBIGUOUS}, or a constant of {@link Source}.
      */
     int ofValue(Value value) {
         if (second.containsKey(value) || value instanceof Value.Siblings) {
             return AMBIGUOUS;
         }
-        return byValue.getOrDefault(value, Dependencies.THIN_AIR);
+        return byValue.getOrDefault(value, Source.THIN_AIR);
     }
 
     /** The first of several changes that left a value, if a reader made all of them after its read; else {@link #AMBIGUOUS}. */
     int onlyAfter(Operation read, Value value, List<Operation> operations) {
-        int first = byValue.getOrDefault(value, Dependencies.INITIAL);
+        int first = byValue.getOrDefault(value, Source.INITIAL);
         boolean later = first >= 0
                 && read.precedesInSession(operations.get(first))
                 && repeaters.getOrDefault(value, new LinkedHashSet<>()).stream()
@@ -109,19 +118,19 @@ final class ObjectChanges {
     }
 
     int ofVersion(Version version) {
-        return byVersion.getOrDefault(version, Dependencies.UNKNOWN);
+        return byVersion.getOrDefault(version, Source.UNKNOWN);
     }
 
     /** The change that the store applied last before a version, or the initial state. */
     int before(Version version) {
         Map.Entry<Version, Integer> before = byVersion.lowerEntry(version);
-        return before == null ? Dependencies.INITIAL : before.getValue();
+        return before == null ? Source.INITIAL : before.getValue();
     }
 
     /** {@code c1 write x=1 or c2 write x=1}. */
     String both(Value value, List<Operation> operations, OperationWords words) {
-        int first = byValue.getOrDefault(value, Dependencies.INITIAL);
-        int other = second.getOrDefault(value, Dependencies.INITIAL);
+        int first = byValue.getOrDefault(value, Source.INITIAL);
+        int other = second.getOrDefault(value, Source.INITIAL);
         String firstText =
                 first < 0 ? "the initial state" : operations.get(first).text();
         String two = other < 0 ? "another change" : operations.get(other).text();

@@ -1,5 +1,6 @@
 package dev.anachron.check.order;
 
+import java.util.function.Function;
 import dev.anachron.check.AbstractChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
@@ -17,7 +18,7 @@ public abstract class OrderChecker extends AbstractChecker {
     /** The verdict on a history in which no read returned a value that was never written. */
     public abstract Verdict decide(Dependencies dependencies);
 
-    /** Whether it needs to know what each client had heard of, which takes {@link Clocks}. */
+    /** Whether the checker needs to know what each client had heard of, which takes {@link Clocks}. */
     public boolean needsClocks() {
         return true;
     }
@@ -65,7 +66,7 @@ public abstract class OrderChecker extends AbstractChecker {
     public Verdict check(Dossier run) {
         Dependencies on = Dependencies.of(run);
         if (asked == Asked.STORED) {
-            return on.byVersionsAndAnswers(this::check);
+            return byVersionsAndAnswers(on, this::check);
         }
         Verdict asStored = check(on);
         if (!on.sumsByStore()) {
@@ -77,7 +78,21 @@ public abstract class OrderChecker extends AbstractChecker {
         return decides ? unlessAnswersDiffer(on, asStored) : check(on.byAnswers());
     }
 
-    /** Versions only suggest which deletion a read of nothing saw, and what an unmet condition found. So they prove no violation. */
+    /**
+ * The verdict by a run's versions, unless the answers alone show a breach: a version does not tell that a set has lost
+ * an item. So versions that do not give the answers prove nothing, either.
+ */
+public static Verdict byVersionsAndAnswers(Dependencies on, Function<Dependencies, Verdict> judge) {
+Verdict first = judge.apply(on);
+if (first.status() == Status.INVALID || !on.answersTellMore()) {
+return first;
+}
+Verdict answered = judge.apply(on.byAnswers());
+boolean unproven = first.status() == Status.VALID && answered.status() == Status.UNKNOWN && on.sumsByStore() && !on.storeGivesSums();
+return unproven || SessionSearch.contests(answered) ? answered : first;
+}
+
+/** Versions only suggest which deletion a read of nothing saw, and what an unmet condition found. So they prove no violation. */
     private Verdict unlessAnswersDiffer(Dependencies on, Verdict asStored) {
         if (asked != Asked.ANY || !on.sourcesByStore()) {
             return asStored;

@@ -1,7 +1,6 @@
 package dev.anachron.check.order;
 
-import dev.anachron.check.order.Cycle.Step;
-import dev.anachron.check.order.Propagation.Rule;
+import dev.anachron.check.order.Cycle.PathStep;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +13,7 @@ import java.util.function.IntConsumer;
  */
 final class Predecessors {
     private final Dependencies on;
-    private final Rule rule;
+    private final PredecessorRule rule;
     private final Answers answers;
     private final Marks changes;
     private final Marks operations;
@@ -53,7 +52,7 @@ final class Predecessors {
         }
     }
 
-    Predecessors(Dependencies on, Rule rule, Answers answers) {
+    Predecessors(Dependencies on, PredecessorRule rule, Answers answers) {
         this.on = on;
         this.rule = rule;
         this.answers = answers;
@@ -104,7 +103,7 @@ final class Predecessors {
 
     /** Reaches the predecessors that a change has by itself, or by an earlier operation of its client. */
     private void follow(int operation, int change, int object) {
-        if (rule == Rule.READ_CHANGES) {
+        if (rule == PredecessorRule.READ_CHANGES) {
             for (int source : answers.saw(operation)) {
                 reach(source, change, operation, object);
             }
@@ -123,15 +122,15 @@ final class Predecessors {
     }
 
     /** The steps from a predecessor to the change that was seen. This ends the session's searches. */
-    List<Step> path(int predecessor, int seen) {
+    List<PathStep> path(int predecessor, int seen) {
         forget();
         search(seen, _ -> {});
-        List<Step> steps = new ArrayList<>();
+        List<PathStep> steps = new ArrayList<>();
         int now = predecessor;
         while (now != seen) {
             int next = later[now];
             if (through[now] >= 0 && through[now] != next) {
-                steps.add(new Step(now, through[now], Cycle.SESSION));
+                steps.add(new PathStep(now, through[now], Cycle.SESSION));
                 now = through[now];
             } else {
                 // many changes of one counter or set in the store's order are one step
@@ -139,7 +138,7 @@ final class Predecessors {
                     next = later[next];
                 }
             }
-            steps.add(new Step(now, next, Cycle.SESSION));
+            steps.add(new PathStep(now, next, Cycle.SESSION));
             now = next;
         }
         return steps;

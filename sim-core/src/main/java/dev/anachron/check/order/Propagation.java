@@ -2,8 +2,7 @@ package dev.anachron.check.order;
 
 import dev.anachron.base.Command;
 import dev.anachron.check.Verdict;
-import dev.anachron.check.order.Answers.Lack;
-import dev.anachron.check.order.Cycle.Step;
+import dev.anachron.check.order.Cycle.PathStep;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -64,13 +63,6 @@ public final class Propagation {
     private long work;
     private boolean tested;
 
-    /** Which changes are the predecessors of a change, together with their own predecessors. */
-    public enum Rule {
-        /** The predecessors of a change are the changes that its client made before it. */
-        EARLIER_CHANGES,
-        /** The predecessors of a change are the changes that its client had read before it. */
-        READ_CHANGES
-    }
 
     /**
      * The result for a history.
@@ -84,19 +76,19 @@ public final class Propagation {
     private record Due(int change, int seen, int witness, int through) {}
 
     private Propagation(
-            Dependencies on, Rule rule, @Nullable AmbiguousAnswers ambiguous, long budget) {
+            Dependencies on, PredecessorRule rule, @Nullable AmbiguousAnswers ambiguous, long budget) {
         this.budget = budget;
         this.on = on;
         Writers writers = on.writers();
         this.ambiguous = ambiguous;
-        this.answers = ambiguous == null ? on.answers() : new Answers(on, ambiguous);
+        this.answers = ambiguous == null ? on.shared(Answers.CERTAIN) : new Answers(on, ambiguous);
         this.predecessors = new Predecessors(on, rule, answers);
         this.slots = new int[on.size()];
         this.due = new Due[writers.slots() + on.size()];
         for (int slot = 0; slot < writers.slots(); slot++) {
             for (int change : writers.changes(slot)) {
                 // Only monotonic writes lets a client's later item stand for its earlier ones.
-                boolean alone = rule == Rule.READ_CHANGES
+                boolean alone = rule == PredecessorRule.READ_CHANGES
                         && !on.knowledge().byStore()
                         && !on.isRegister(on.object(change))
                         && !(on.operation(change).command() instanceof Command.Add);
@@ -106,15 +98,15 @@ public final class Propagation {
     }
 
     /**
-     * Judges all reads.
-     *
+ * Judges all reads: first by the changes that each shows itself, then by what its client had seen.
+ *
      * @param demanded the order of changes that the model demands, without a cycle
      */
-    public static Result of(Order demanded, Rule rule, long budget) {
+    public static Result of(Order demanded, PredecessorRule rule, long budget) {
         Dependencies on = demanded.dependencies();
-        if (IntStream.range(0, on.clientOrder().clients())
-                .noneMatch(client -> readsSeveral(on, client))) {
-            return new Result(null, false);
+Verdict shown = ShownPredecessors.missing(demanded, rule);
+if (shown != null || IntStream.range(0, on.clientOrder().clients()).noneMatch(client -> readsSeveral(on, client))) {
+return new Result(shown, false);
         }
         Propagation certain = new Propagation(on, rule, null, budget);
         Verdict verdict = certain.lacking();
@@ -234,7 +226,7 @@ public final class Propagation {
                     read, changes, change -> dueIn(slots[change]).through());
         }
         if (lack != null) {
-            List<List<Step>> ways = Arrays.stream(lack.changes)
+            List<List<PathStep>> ways = Arrays.stream(lack.changes)
                     .mapToObj(change -> way(dueIn(slots[change]), read))
                     .toList();
             return Witness.lacking(on, ways, lack.grounds);
@@ -255,10 +247,10 @@ public final class Propagation {
     }
 
     /** The steps from a change to the read in which it is due. */
-    private List<Step> way(Due due, int read) {
-        List<Step> steps = predecessors.path(due.change(), due.seen());
-        steps.add(new Step(due.seen(), due.witness(), Cycle.SESSION));
-        steps.add(new Step(due.witness(), read, Cycle.SESSION));
+    private List<PathStep> way(Due due, int read) {
+        List<PathStep> steps = predecessors.path(due.change(), due.seen());
+        steps.add(new PathStep(due.seen(), due.witness(), Cycle.SESSION));
+        steps.add(new PathStep(due.witness(), read, Cycle.SESSION));
         return steps;
     }
 

@@ -39,7 +39,7 @@ public final class Reads {
      */
     public static @Nullable Verdict thinAir(Dependencies on) {
         for (int i = 0; i < on.size(); i++) {
-            if (on.source(i) == Dependencies.THIN_AIR) {
+            if (on.source(i) == Source.THIN_AIR) {
                 return Witness.thinAir(on, i);
             }
         }

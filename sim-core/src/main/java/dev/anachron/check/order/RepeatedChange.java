@@ -1,5 +1,6 @@
 package dev.anachron.check.order;
 
+import org.jspecify.annotations.Nullable;
 import dev.anachron.base.Version;
 
 import java.util.ArrayList;
@@ -19,34 +20,36 @@ import java.util.Set;
  */
 public record RepeatedChange(int change, int later, int seen) {
     /**
-     * Finds reads that returned a change under a newer version than that of its client's next
+     * Finds the first read that returned a change under a newer version than that of its client's next
      * change. A version that another change got does not count: some replicas answer with the newest
-     * version that they know, whichever value they keep.
+     * version that they know, whichever value they keep. Null if there is no such read.
      */
-    static List<RepeatedChange> in(Dependencies on, VersionOrder versions) {
+    public static @Nullable RepeatedChange firstIn(Dependencies on) {
+if (!on.knowledge().byStore()) {
+return null;
+}
+VersionOrder versions = on.versions;
         int[] next = new int[on.size()];
         Arrays.fill(next, Dependencies.NONE);
         for (int client = 0; client < on.clientOrder().clients(); client++) {
             findNext(on, client, next);
         }
-        Set<Version> told = new LinkedHashSet<>();
+        Set<Version> acknowledged = new LinkedHashSet<>();
         for (int change = 0; change < next.length; change++) {
             if (on.isChange(change) && on.operation(change).ok()) {
-                told.add(versions.version(on.operation(change)));
+                acknowledged.add(versions.version(on.operation(change)));
             }
         }
-        List<RepeatedChange> repeats = new ArrayList<>();
         for (int read = 0; read < next.length; read++) {
-            int seen = on.operation(read).isRead() ? on.source(read) : Dependencies.NONE;
-            boolean another = told.contains(versions.version(on.operation(read)));
-            if (seen >= 0 && next[seen] >= 0 && !another) {
-                RepeatedChange repeat = new RepeatedChange(seen, next[seen], read);
-                if (repeat.happened(on, versions)) {
-                    repeats.add(repeat);
-                }
-            }
-        }
-        return repeats;
+int seen = on.operation(read).isRead() ? on.source(read) : Dependencies.NONE;
+if (seen >= 0 && next[seen] >= 0 && !acknowledged.contains(versions.version(on.operation(read)))) {
+RepeatedChange repeat = new RepeatedChange(seen, next[seen], read);
+if (repeat.happened(on, versions)) {
+return repeat;
+}
+}
+}
+return null;
     }
 
     /** Notes for each change the first acknowledged one of its object that the client began after the answer. */
@@ -67,11 +70,11 @@ public record RepeatedChange(int change, int later, int seen) {
     }
 
     private boolean happened(Dependencies on, VersionOrder versions) {
-        Version told = versions.version(on.operation(change));
+        Version acknowledged = versions.version(on.operation(change));
         Version next = versions.version(on.operation(later));
-        return !told.equals(Version.NONE)
+        return !acknowledged.equals(Version.NONE)
                 && !next.equals(Version.NONE)
-                && versions.precedes(told, next)
+                && versions.precedes(acknowledged, next)
                 && versions.precedes(next, versions.version(on.operation(seen)));
     }
 }

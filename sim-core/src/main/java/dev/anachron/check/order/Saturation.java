@@ -98,7 +98,7 @@ public final class Saturation {
      */
     public Outcome run(int rounds, int edges) {
         for (int read : reads) {
-            if (on.source(read) == Dependencies.INITIAL) {
+            if (on.source(read) == Source.INITIAL) {
                 beforeAll(read);
             }
         }
@@ -168,7 +168,7 @@ public final class Saturation {
                             && now.precedes(last, earlier))) {
                 continue;
             }
-            if (source == Dependencies.INITIAL) {
+            if (source == Source.INITIAL) {
                 order.add(read, last, read);
             } else if (last != source && !now.precedes(last, source)) {
                 order.add(last, source, read);

@@ -1,5 +1,6 @@
 package dev.anachron.check.order;
 
+import java.util.function.Function;
 import dev.anachron.base.Value;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
@@ -36,7 +37,10 @@ public final class SessionSearch {
     private static final Verdict EXPLAINED =
             Verdict.valid("For every read, some allowed changes give its answer.");
 
-    private final Guarantee guarantee;
+    /** Whether each session has a view in the order of all writers. Two guarantees share this search. */
+private static final Function<Dependencies, Verdict> BY_WRITERS = on -> new Serializations(AmbiguousReads.STEPS).all(Serialization.ofWrites(on.whole()));
+
+private final Guarantee guarantee;
     private long left = OPERATIONS;
 
     private boolean open;
@@ -57,7 +61,7 @@ public final class SessionSearch {
                                 .allMatch(history -> hasSums(history, guarantee))
                         ? EXPLAINED
                         : new Serializations(STEPS).all(guarantee.views(on.whole()));
-            case MONOTONIC_WRITES, WRITTEN_VALUES -> on.byWriters();
+            case MONOTONIC_WRITES, WRITTEN_VALUES -> on.shared(BY_WRITERS);
         });
         return byViews.status() != Status.INVALID
                         || IntStream.range(0, on.objects()).allMatch(on::isRegister)
@@ -76,7 +80,7 @@ public final class SessionSearch {
 
     private Verdict judge(History history, List<Evidence> unexplained) {
         for (History object : history.byKey().values()) {
-            Verdict broken = hasSums(object, guarantee) ? null : ofObject(whole(object));
+            Verdict broken = hasSums(object, guarantee) ? null : ofObject(Dependencies.whole(object));
             if (broken != null) {
                 return broken;
             }
@@ -91,9 +95,6 @@ public final class SessionSearch {
                         true);
     }
 
-    private static Dependencies whole(History part) {
-        return new DependenciesBuilder(part).keepingUnseen().build();
-    }
 
     private @Nullable Verdict ofObject(Dependencies object) {
         if (object.size() == 0 || object.knowledge().shown()) {
@@ -129,7 +130,7 @@ public final class SessionSearch {
 
     private @Nullable Verdict byItems(Dependencies set) {
         for (Map.Entry<Value, List<Operation>> item : ItemHistories.of(set).entrySet()) {
-            Dependencies part = whole(set.history().with(item.getValue()));
+            Dependencies part = Dependencies.whole(set.history().with(item.getValue()));
             Verdict broken = byViews(part);
             if (broken != null && guarantee == Guarantee.READ_YOUR_WRITES) {
                 broken = byReads(part); // a view relates reads, which this guarantee does not

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Finds a read of a list, a text or a set that shows a change without its predecessor, or ahead of it.
  * Different reads need not include each other: that is the demand of other models.
  */
-public final class ShownPredecessors {
+final class ShownPredecessors {
     /** The steps for all reads; only long histories of many objects need more. */
     private static final long STEPS = 400_000_000;
 
@@ -35,7 +35,7 @@ public final class ShownPredecessors {
      *
      * @param demanded the order of changes that the rule demands, without a cycle
      */
-    public static @Nullable Verdict missing(Order demanded, Propagation.Rule rule) {
+    static @Nullable Verdict missing(Order demanded, PredecessorRule rule) {
         Dependencies on = demanded.dependencies();
         Verdict found =
                 on.knowledge().opaque() ? ItemPredecessors.missing(on.history(), rule) : null;
@@ -48,7 +48,7 @@ public final class ShownPredecessors {
         for (int client = 0; found == null && client < clients.clients(); client++) {
             int[] reads = clients.select(client, on::shows);
             if (reads.length > 0 && !shown.fitOneView(reads, rule)) {
-                found = rule == Propagation.Rule.EARLIER_CHANGES && !clients.anyOpen()
+                found = rule == PredecessorRule.EARLIER_CHANGES && !clients.anyOpen()
                         ? shown.ofWriters(reads)
                         : shown.ofOrder(reads);
                 found = found == null ? shown.acrossLists(reads) : found;
@@ -58,8 +58,8 @@ public final class ShownPredecessors {
     }
 
     /** This is enough, and takes one pass for all reads of a session. */
-    private boolean fitOneView(int[] reads, Propagation.Rule rule) {
-        Order view = rule == Propagation.Rule.EARLIER_CHANGES
+    private boolean fitOneView(int[] reads, PredecessorRule rule) {
+        Order view = rule == PredecessorRule.EARLIER_CHANGES
                 ? demanded.copy()
                 : demanded.copy().withObjects();
         ReadsOfGrowingObjects.between(view, reads);

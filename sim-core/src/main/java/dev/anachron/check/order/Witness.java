@@ -5,7 +5,7 @@ import dev.anachron.base.Value;
 import dev.anachron.check.TimedEvidence;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
-import dev.anachron.check.order.Cycle.Step;
+import dev.anachron.check.order.Cycle.PathStep;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.OperationWords;
@@ -32,9 +32,9 @@ public final class Witness {
     private final SortedSet<Integer> named = new TreeSet<>();
     private final Deque<Integer> open = new ArrayDeque<>();
 
-    private final IntFunction<List<Step>> given;
+    private final IntFunction<List<PathStep>> given;
 
-    private Witness(Order order, IntFunction<List<Step>> given) {
+    private Witness(Order order, IntFunction<List<PathStep>> given) {
         this.order = order;
         this.given = given;
         this.on = order.dependencies();
@@ -51,7 +51,7 @@ public final class Witness {
      *
      * @param given by edge, the steps from its start to its read; empty if the order has them
      */
-    static Verdict circular(Order order, IntFunction<List<Step>> given) {
+    static Verdict circular(Order order, IntFunction<List<PathStep>> given) {
         return new Witness(order, given).cycle(Cycle.shortest(order));
     }
 
@@ -61,7 +61,7 @@ public final class Witness {
      * @param ways for each change, the steps from it to the read
      * @param grounds further operations that the proof needs
      */
-    static Verdict lacking(Dependencies on, List<List<Step>> ways, int[] grounds) {
+    static Verdict lacking(Dependencies on, List<List<PathStep>> ways, int[] grounds) {
         Witness witness = new Witness(Order.empty(on), edge -> List.of());
         ways.forEach(way -> way.forEach(witness::name));
         for (int ground : grounds) {
@@ -114,8 +114,8 @@ public final class Witness {
                         + ", and is there " + shown.get(entry.getKey()) + " times");
     }
 
-    private Verdict cycle(List<Step> cycle) {
-        List<Step> reasoned = cycle.stream().filter(this::reasoned).toList();
+    private Verdict cycle(List<PathStep> cycle) {
+        List<PathStep> reasoned = cycle.stream().filter(this::reasoned).toList();
         cycle.forEach(this::name);
         reasoned.forEach(step -> open.add(step.edge()));
         String sentence = reasoned.size() == 1
@@ -125,7 +125,7 @@ public final class Witness {
         return verdict(sentence);
     }
 
-    private void name(Step step) {
+    private void name(PathStep step) {
         named.add(step.from());
         named.add(step.to());
     }
@@ -136,7 +136,7 @@ public final class Witness {
                 named.stream().map(operation -> evidence(on, operation)).toList());
     }
 
-    private boolean reasoned(Step step) {
+    private boolean reasoned(PathStep step) {
         return step.edge() >= 0 && order.why(step.edge()) >= 0;
     }
 
@@ -155,7 +155,7 @@ public final class Witness {
                     named.add(on.source(read));
                 }
                 nameMiddle(edge);
-                for (Step step : on.shows(read) ? known(edge) : reason(edge)) {
+                for (PathStep step : on.shows(read) ? known(edge) : reason(edge)) {
                     name(step);
                     if (reasoned(step)) {
                         open.add(step.edge());
@@ -166,7 +166,7 @@ public final class Witness {
     }
 
     /** If a read lacks a change that came before it, the steps from the change to the read. */
-    private List<Step> known(int edge) {
+    private List<PathStep> known(int edge) {
         int read = order.why(edge);
         return order.from(edge) == read ? way(order.to(edge), read, edge) : List.of();
     }
@@ -191,10 +191,10 @@ public final class Witness {
      * The steps that explain an edge. If the edge starts at its read, they lead from the change
      * that the read saw to the end of the edge; otherwise from the start of the edge to the read.
      */
-    private List<Step> reason(int edge) {
+    private List<PathStep> reason(int edge) {
         int read = order.why(edge);
         int source = on.source(read);
-        List<Step> steps = given.apply(edge);
+        List<PathStep> steps = given.apply(edge);
         if (on.shows(read) || !steps.isEmpty()) {
             return steps;
         }
@@ -204,15 +204,15 @@ public final class Witness {
         return source >= 0 ? way(source, order.to(edge), edge) : List.of();
     }
 
-    private List<Step> way(int from, int to, int edge) {
+    private List<PathStep> way(int from, int to, int edge) {
         return Objects.requireNonNullElse(Cycle.path(order, from, to, edge), List.of());
     }
 
     /** {@code c1 read x → nil, after it had read y → 1, which c2 wrote after it had read x → 1}. */
-    private String oneRead(List<Step> cycle, Step step) {
-        List<Step> back = turned(cycle, step);
+    private String oneRead(List<PathStep> cycle, PathStep step) {
+        List<PathStep> back = turned(cycle, step);
         int read = order.why(step.edge());
-        List<Step> story = new ArrayList<>();
+        List<PathStep> story = new ArrayList<>();
         if (step.from() == read) {
             story.addAll(reason(step.edge()));
             story.addAll(back);
@@ -237,26 +237,26 @@ public final class Witness {
     }
 
     /** The cycle without one step, from the end of this step to its start. */
-    private static List<Step> turned(List<Step> cycle, Step without) {
+    private static List<PathStep> turned(List<PathStep> cycle, PathStep without) {
         int at = cycle.indexOf(without);
-        List<Step> turned = new ArrayList<>(cycle.subList(at + 1, cycle.size()));
+        List<PathStep> turned = new ArrayList<>(cycle.subList(at + 1, cycle.size()));
         turned.addAll(cycle.subList(0, at));
         return turned;
     }
 
-    private String wholeCycle(List<Step> cycle) {
+    private String wholeCycle(List<PathStep> cycle) {
         return told(cycle) + ": this is a cycle.";
     }
 
-    private String severalReads(List<Step> cycle) {
+    private String severalReads(List<PathStep> cycle) {
         String reasons = cycle.stream()
                 .map(step -> reasoned(step) ? reasonTold(step) : told(List.of(step)))
                 .collect(Collectors.joining("; "));
         return reasons + ": no order allows all of this.";
     }
 
-    private String reasonTold(Step step) {
-        List<Step> reason = reason(step.edge());
+    private String reasonTold(PathStep step) {
+        List<PathStep> reason = reason(step.edge());
         String told = reason.isEmpty() ? text(order.why(step.edge())) : told(reason);
         if (order.from(step.edge()) == order.why(step.edge()) && !reason.isEmpty()) {
             told = text(order.why(step.edge())) + ", while " + told;
@@ -265,11 +265,11 @@ public final class Witness {
     }
 
     /** Tells the steps in one sentence, from the last to the first. */
-    private String told(List<Step> way) {
-        Step last = way.getLast();
+    private String told(List<PathStep> way) {
+        PathStep last = way.getLast();
         StringBuilder text = new StringBuilder(text(last.to()));
         for (int i = way.size() - 1; i >= 0; i--) {
-            Step step = way.get(i);
+            PathStep step = way.get(i);
             Operation before = on.operation(step.from());
             if (reasoned(step)) {
                 text.append(", which comes after ").append(brief(step.from())).append(" since ");
@@ -295,8 +295,8 @@ public final class Witness {
     }
 
     /** Whether the step leads to an answer that includes a change, perhaps among others. */
-    private boolean shows(Step step) {
-        return on.source(step.to()) == Dependencies.UNKNOWN
+    private boolean shows(PathStep step) {
+        return on.source(step.to()) == Source.UNKNOWN
                 ? Answers.reads(on, step.to())
                         && on.isChange(step.from())
                         && on.object(step.from()) == on.object(step.to())
@@ -309,7 +309,7 @@ public final class Witness {
      * Whether the step follows the client's own order. The store can have applied two changes of
      * one client in reverse; operations are numbered in the order of their invocation.
      */
-    private boolean ownOrder(Step step) {
+    private boolean ownOrder(PathStep step) {
         return on.clientOrder().precedes(step.from(), step.to())
                 || (step.from() < step.to()
                         && on.operation(step.from())

@@ -1,19 +1,18 @@
 package dev.anachron.check.order;
 
+import java.util.ArrayList;
+import java.util.List;
 /**
  * Which chains change which object. A <i>slot</i> is a pair of an object and a chain that changes
  * it. The slots of one object have consecutive numbers.
  */
 public final class Writers {
-    private final Dependencies on;
+    
     private final int[] firstOfObject;
     private final int[] chain;
     private final int[][] changes;
-    /** The places of all changes in their chains, slot by slot. */
-    private final int[] places;
-
-    /** By slot, the index in {@link #places} of its first change. */
-    private final int[] firstPlace;
+    /** By slot, the places of its changes in their chain. */
+private final int[][] places;
 
     /** By slot, how many of its changes the last lookup found. */
     private final int[] hint;
@@ -25,78 +24,47 @@ public final class Writers {
 
     private final int[] until;
 
-    Writers(Dependencies on) {
-        this.on = on;
-        IntList[] byObject = new IntList[on.objects()];
-        int[] lastSlot = new int[on.objects()];
-        int[] lastChain = new int[on.objects()];
-        int slots = 0;
-        for (int object = 0; object < byObject.length; object++) {
-            byObject[object] = new IntList();
-            lastChain[object] = Dependencies.NONE;
-        }
-        for (int[] own : on.chains()) {
-            for (int operation : own) {
-                int object = on.object(operation);
-                if (on.isChange(operation) && lastChain[object] != on.chain(operation)) {
-                    lastChain[object] = on.chain(operation);
-                    byObject[object].add(on.chain(operation));
-                    slots++;
-                }
-            }
-        }
-        this.firstOfObject = new int[byObject.length + 1];
-        this.chain = new int[slots];
-        this.changes = new int[slots][];
-        this.firstPlace = new int[slots + 1];
-        this.hint = new int[slots];
-        this.since = new int[slots];
-        this.until = new int[slots];
-        int slot = 0;
-        for (int object = 0; object < byObject.length; object++) {
-            firstOfObject[object] = slot;
-            for (int i = 0; i < byObject[object].size(); i++) {
-                chain[slot++] = byObject[object].get(i);
-            }
-        }
-        firstOfObject[byObject.length] = slot;
-        fill(lastSlot);
-        this.places = places();
-    }
+private record Slot(int chain, IntList changes, IntList places) {}
 
-    private void fill(int[] slotOfObject) {
-        IntList[] lists = new IntList[changes.length];
-        System.arraycopy(firstOfObject, 0, slotOfObject, 0, slotOfObject.length);
-        for (int[] own : on.chains()) {
-            for (int operation : own) {
-                int object = on.object(operation);
-                if (!on.isChange(operation)) {
-                    continue;
-                }
-                while (chain[slotOfObject[object]] != on.chain(operation)) {
-                    slotOfObject[object]++;
-                }
-                int slot = slotOfObject[object];
-                lists[slot] = lists[slot] == null ? new IntList() : lists[slot];
-                lists[slot].add(operation);
-            }
-        }
-        for (int slot = 0; slot < lists.length; slot++) {
-            changes[slot] = lists[slot].toArray();
-            firstPlace[slot + 1] = firstPlace[slot] + changes[slot].length;
-        }
-    }
+/**
+ * Finds the slots.
+ *
+ * @param object by operation, the number of its object
+ * @param isChange by operation, whether it modifies its object
+ */
+Writers(int[][] chains, int[] object, boolean[] isChange, int objects) {
+List<List<Slot>> byObject = new ArrayList<>();
+while (byObject.size() < objects) {
+byObject.add(new ArrayList<>());
+}
+for (int number = 0; number < chains.length; number++) {
+for (int at = 0; at < chains[number].length; at++) {
+int operation = chains[number][at];
+if (isChange[operation]) {
+List<Slot> slots = byObject.get(object[operation]);
+if (slots.isEmpty() || slots.getLast().chain != number) {
+slots.add(new Slot(number, new IntList(), new IntList()));
+}
+slots.getLast().changes.add(operation);
+slots.getLast().places.add(at + 1);
+}
+}
+}
+List<Slot> all = new ArrayList<>();
+this.firstOfObject = new int[objects + 1];
+for (int i = 0; i < objects; i++) {
+all.addAll(byObject.get(i));
+firstOfObject[i + 1] = all.size();
+}
+this.chain = all.stream().mapToInt(Slot::chain).toArray();
+this.changes = all.stream().map(slot -> slot.changes.toArray()).toArray(int[][]::new);
+this.places = all.stream().map(slot -> slot.places.toArray()).toArray(int[][]::new);
+this.hint = new int[all.size()];
+this.since = new int[all.size()];
+this.until = new int[all.size()];
+}
 
-    private int[] places() {
-        int[] all = new int[firstPlace[changes.length]];
-        int at = 0;
-        for (int[] own : changes) {
-            for (int change : own) {
-                all[at++] = on.place(change);
-            }
-        }
-        return all;
-    }
+
 
     /** The first slot of an object. */
     public int begin(int object) {
@@ -121,14 +89,14 @@ public final class Writers {
     }
 
     /**
-     * The last change of a slot up to a place in the chain; {@link Dependencies#NONE} if there is
+     * The last change of a slot up to a place in the chain; {@link Source#NONE} if there is
      * none. This is fast if the place grows from call to call.
      */
     public int lastUpTo(int slot, int place) {
-        return placeUpTo(slot, place) == 0 ? Dependencies.NONE : changes[slot][hint[slot] - 1];
+        return placeUpTo(slot, place) == 0 ? Source.NONE : changes[slot][hint[slot] - 1];
     }
 
-    /** The place of this change in the chain; 0 if there is none. */
+    /** The place in the chain of the change that {@link #lastUpTo} gives; 0 if there is none. */
     int placeUpTo(int slot, int place) {
         if (place < since[slot] || place >= until[slot]) {
             look(slot, place);
@@ -137,17 +105,16 @@ public final class Writers {
     }
 
     private void look(int slot, int place) {
-        int begin = firstPlace[slot];
-        int end = firstPlace[slot + 1];
-        int at = begin + hint[slot];
-        while (at < end && places[at] <= place) {
-            at++;
-        }
-        while (at > begin && places[at - 1] > place) {
-            at--;
-        }
-        hint[slot] = at - begin;
-        since[slot] = at == begin ? 0 : places[at - 1];
-        until[slot] = at == end ? Integer.MAX_VALUE : places[at];
+        int[] ofSlot = places[slot];
+int at = hint[slot];
+while (at < ofSlot.length && ofSlot[at] <= place) {
+at++;
+}
+while (at > 0 && ofSlot[at - 1] > place) {
+at--;
+}
+hint[slot] = at;
+since[slot] = at == 0 ? 0 : ofSlot[at - 1];
+until[slot] = at == ofSlot.length ? Integer.MAX_VALUE : ofSlot[at];
     }
 }

@@ -46,7 +46,6 @@ public record RequestAccount(
 
     private static final double FAR_LONGER = 1.5;
 
-    private static final Dossier.Retained<Long> OVERDUE_NANOS = RequestAccount::overdueNanos;
 
     /** With only reads and writes, kinds and measures divide the requests in the same way, and share their accounts. */
     private static final Dossier.Retained<Boolean> ONLY_READS_AND_WRITES =
@@ -139,11 +138,11 @@ public record RequestAccount(
                     || !run.counts(request)) {
                 continue;
             }
-            if (isPending(request, run)) {
+            if (RequestWaits.isPending(request, run)) {
                 open.add(request);
                 continue;
             }
-            Sample sample = sample(request, run);
+            Sample sample = RequestWaits.sample(request, run);
             samples.add(sample);
             if (request.ok()) {
                 answered.add(request);
@@ -158,7 +157,7 @@ public record RequestAccount(
         abandoned.addAll(overdue);
         int pending = open.size() - overdue.size();
         Quantiles sent = ended.plus(
-                overdue.stream().map(operation -> sample(operation, run)).toList());
+                overdue.stream().map(operation -> RequestWaits.sample(operation, run)).toList());
 
         return new RequestAccount(
                 kind,
@@ -189,46 +188,18 @@ public record RequestAccount(
 
         boolean backlog = open.size() > FEWEST
                 && MANY_PENDING_ONE_IN * open.size() >= ended + open.size()
-                && waitNanos(open.getFirst(), run.endNanos())
+                && RequestWaits.waitNanos(open.getFirst(), run.endNanos())
                         > FAR_LONGER * took.meanMillis() * SimTime.MILLI;
         return open.stream()
                 .filter(operation -> backlog
-                        || waitNanos(operation, run.endNanos())
+                        || RequestWaits.waitNanos(operation, run.endNanos())
                                 > FAR_LONGER * took.max().nanos())
                 .toList();
     }
 
-    static Sample sample(Operation operation, Dossier run) {
-        return operation.ok()
-                ? Sample.of(operation.latencyNanos())
-                : new Sample(waitNanos(operation, run.endNanos()), true);
-    }
 
-    public static boolean isPending(Operation operation, Dossier run) {
-        return operation.returnedNanos() == SimTime.NEVER
-                && waitNanos(operation, run.endNanos()) <= run.answer(OVERDUE_NANOS);
-    }
 
-    /** An open operation is overdue if it has waited longer than all others, or for a second and longer than 99 % of them. */
-    private static long overdueNanos(Dossier run) {
-        List<Sample> ended = new ArrayList<>();
-        long longestNanos = 0;
-        for (Operation request : run.history().operations()) {
-            if (request.returnedNanos() != SimTime.NEVER) {
-                ended.add(Sample.of(request.latencyNanos()));
-                longestNanos = Math.max(longestNanos, request.latencyNanos());
-            }
-        }
-        return longestNanos <= SimTime.SECOND
-                ? longestNanos
-                : Math.max(SimTime.SECOND, new Quantiles(ended).p99().nanos());
-    }
 
-    /** How long its client waited for it. */
-    public static long waitNanos(Operation operation, long endNanos) {
-        return (operation.returnedNanos() == SimTime.NEVER ? endNanos : operation.returnedNanos())
-                - operation.invokedNanos();
-    }
 
     /** The number of all requests that were due. */
     public long offered() {

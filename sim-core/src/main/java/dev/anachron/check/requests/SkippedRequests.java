@@ -71,7 +71,7 @@ final class SkippedRequests {
 
     /** A wait within the deadline says nothing about other kinds: local reads stay quick beside distant writes. */
     private static long restOfMissedWaitNanos(Operation busy, long dueNanos, Dossier run) {
-        long waitNanos = RequestAccount.waitNanos(busy, run.endNanos());
+        long waitNanos = RequestWaits.waitNanos(busy, run.endNanos());
         return waitNanos < ClientDeadline.nanos(busy, run.load())
                 ? 0
                 : busy.invokedNanos() + waitNanos - dueNanos;
@@ -83,7 +83,7 @@ final class SkippedRequests {
         List<Operation> all = run.byClient().getOrDefault(client, List.of());
         List<Operation> alike = new ArrayList<>();
         for (Operation request : all) {
-            if (commands.test(request.command()) && !RequestAccount.isPending(request, run)) {
+            if (commands.test(request.command()) && !RequestWaits.isPending(request, run)) {
                 alike.add(request);
             }
         }
@@ -97,7 +97,7 @@ final class SkippedRequests {
                 : Math.min(sent.get(next - 1).returnedNanos(), run.endNanos()) - dueNanos;
         Sample like = sent.isEmpty()
                 ? new Sample(0, true)
-                : RequestAccount.sample(sent.get(Math.min(next, sent.size() - 1)), run);
+                : RequestWaits.sample(sent.get(Math.min(next, sent.size() - 1)), run);
         return new Sample(Math.max(leftNanos, like.nanos()), like.over());
     }
 }

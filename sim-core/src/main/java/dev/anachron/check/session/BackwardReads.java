@@ -1,5 +1,6 @@
 package dev.anachron.check.session;
 
+import dev.anachron.check.order.OrderChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.ObjectKind;
 import dev.anachron.check.ProofRoles;
@@ -31,7 +32,7 @@ record BackwardReads(Verdict verdict, List<Integer> reads) {
     private static BackwardReads find(Dossier part) {
         Dependencies on = Dependencies.of(part);
         ReadsGoBack versions = new ReadsGoBack(part, Operation::isRead);
-        Verdict byValue = on.byVersionsAndAnswers(SeenBySession::monotonicReads);
+        Verdict byValue = OrderChecker.byVersionsAndAnswers(on, SeenBySession::monotonicReads);
         Verdict proof = versions.verdict("no client read the same object twice.", byValue);
         if (proof.status() != Status.INVALID) {
             return new BackwardReads(proof, List.of());

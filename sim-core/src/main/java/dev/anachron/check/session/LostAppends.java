@@ -1,5 +1,6 @@
 package dev.anachron.check.session;
 
+import dev.anachron.check.order.Source;
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.check.Verdict;
@@ -73,7 +74,7 @@ final class LostAppends {
     private static boolean[] ambiguous(Dependencies on) {
         boolean[] ambiguous = new boolean[on.objects()];
         for (int i = 0; i < on.size(); i++) {
-            ambiguous[on.object(i)] |= on.source(i) == Dependencies.UNKNOWN
+            ambiguous[on.object(i)] |= on.source(i) == Source.UNKNOWN
                     && Growth.of(on.kind(on.object(i))).appends();
         }
         return ambiguous;

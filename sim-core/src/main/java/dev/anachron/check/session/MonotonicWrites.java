@@ -1,5 +1,6 @@
 package dev.anachron.check.session;
 
+import dev.anachron.check.order.PredecessorRule;
 import dev.anachron.base.VersionNotation;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
@@ -15,7 +16,6 @@ import dev.anachron.check.order.Reads;
 import dev.anachron.check.order.RepeatedChange;
 import dev.anachron.check.order.Serialization;
 import dev.anachron.check.order.SessionSearch;
-import dev.anachron.check.order.ShownPredecessors;
 import dev.anachron.check.order.Testable;
 import dev.anachron.check.order.Witness;
 import dev.anachron.history.Operation;
@@ -88,15 +88,13 @@ public final class MonotonicWrites extends OrderChecker {
         if (order.sorted() == null) {
             return Witness.circular(order);
         }
-        if (!on.repeats().isEmpty()) {
-            return madeAgain(on, on.repeats().getFirst());
+        RepeatedChange repeat = RepeatedChange.firstIn(on);
+if (repeat != null) {
+return madeAgain(on, repeat);
         }
-        Verdict missing = ShownPredecessors.missing(order, Propagation.Rule.EARLIER_CHANGES);
-        if (missing != null) {
-            return missing;
-        }
+        
         Propagation.Result propagation =
-                Propagation.of(order, Propagation.Rule.EARLIER_CHANGES, budget);
+                Propagation.of(order, PredecessorRule.EARLIER_CHANGES, budget);
         Verdict lacking = propagation.verdict();
         if (lacking != null) {
             return lacking;

@@ -1,5 +1,6 @@
 package dev.anachron.check.session;
 
+import dev.anachron.check.order.OrderChecker;
 import dev.anachron.base.Value;
 import dev.anachron.check.AbstractChecker;
 import dev.anachron.check.Dossier;
@@ -21,7 +22,7 @@ public final class ReadYourWrites extends AbstractChecker {
     @Override
     public Verdict check(Dossier part) {
         Dependencies on = Dependencies.of(part);
-        Verdict byValue = on.byVersionsAndAnswers(SeenBySession::readYourWrites);
+        Verdict byValue = OrderChecker.byVersionsAndAnswers(on, SeenBySession::readYourWrites);
         return new ReadsGoBack(part, ReadYourWrites::wrote)
                 .verdict("no client read what it had written.", byValue);
     }

@@ -1,5 +1,6 @@
 package dev.anachron.check.session;
 
+import dev.anachron.check.order.Source;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.check.Verdict;
@@ -235,7 +236,7 @@ final class SeenBySession {
             boolean again = latest >= 0 && on.source(latest) == source;
             int last = again ? other : latest;
             int named = again ? otherSince : since;
-            if (source == Dependencies.INITIAL) {
+            if (source == Source.INITIAL) {
                 return named;
             }
             Integer before = first.get(source);
@@ -306,7 +307,7 @@ final class SeenBySession {
                 return null;
             }
             int source = on.source(read);
-            if (source == Dependencies.INITIAL || NewestSources.isOlder(on, source, own)) {
+            if (source == Source.INITIAL || NewestSources.isOlder(on, source, own)) {
                 return broken(own, read);
             }
             int newer = newest.after(source);

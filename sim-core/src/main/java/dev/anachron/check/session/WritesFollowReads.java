@@ -1,5 +1,6 @@
 package dev.anachron.check.session;
 
+import dev.anachron.check.order.PredecessorRule;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.order.AmbiguousReads;
@@ -11,7 +12,6 @@ import dev.anachron.check.order.OrderChecker;
 import dev.anachron.check.order.Propagation;
 import dev.anachron.check.order.Reads;
 import dev.anachron.check.order.SessionSearch;
-import dev.anachron.check.order.ShownPredecessors;
 import dev.anachron.check.order.Witness;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -164,12 +164,9 @@ public final class WritesFollowReads extends OrderChecker {
         if (made.order.sorted() == null) {
             return Witness.circular(made.order);
         }
-        Verdict missing = ShownPredecessors.missing(made.order, Propagation.Rule.READ_CHANGES);
-        if (missing != null) {
-            return missing;
-        }
+        
         Propagation.Result propagation =
-                Propagation.of(made.order, Propagation.Rule.READ_CHANGES, budget);
+                Propagation.of(made.order, PredecessorRule.READ_CHANGES, budget);
         Verdict lacking = propagation.verdict();
         if (lacking != null) {
             return lacking;

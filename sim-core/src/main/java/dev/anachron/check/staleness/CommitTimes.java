@@ -1,5 +1,6 @@
 package dev.anachron.check.staleness;
 
+import java.util.function.Function;
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
@@ -18,16 +19,8 @@ import org.jspecify.annotations.Nullable;
  * are not writes.
  */
 public abstract sealed class CommitTimes permits LoggedCommits, LeaderlessCommits {
-    /**
-     * A committed write.
-     *
-     * @param entry its version
-     * @param atNanos when the first node applied it, or when its client got the answer
-     * @param command the command
-     */
-    public record Commit(Version entry, long atNanos, Command command) {}
 
-    /** A class of its own, since threads could block each other if this one's initialisation needed its subclasses. */
+    /** The question has a class of its own, since threads could block each other if the initialisation of CommitTimes needed its subclasses. */
     private static final class Choice {
         static final Dossier.Retained<CommitTimes> QUESTION =
                 part -> WriteOrder.of(part).leaderless()
@@ -38,8 +31,8 @@ public abstract sealed class CommitTimes permits LoggedCommits, LeaderlessCommit
     /** Maps each version to the moment from which it names two writes, and so proves nothing. */
     final Map<Version, Long> reusedNanos = new LinkedHashMap<>();
 
-    /** Each is made for the first read, since many objects have none. */
-    private final Map<ObjectCommits, ObjectCommits.Comparison> comparisons = new LinkedHashMap<>();
+    /** The comparison for an object is made for its first read, since many objects have none. */
+    private final Map<ObjectCommits, Function<Operation, Missed>> comparisons = new LinkedHashMap<>();
 
     CommitTimes() {}
 
@@ -75,6 +68,6 @@ public abstract sealed class CommitTimes permits LoggedCommits, LeaderlessCommit
                         || (read.version().equals(Version.NONE) && !read.value().equals(Value.NIL))
                         || confusedSinceNanos(read, object.kind) <= read.returnedNanos()
                 ? Missed.NOTHING
-                : comparisons.computeIfAbsent(object, ObjectCommits::comparison).by(read);
+                : comparisons.computeIfAbsent(object, ObjectCommits::comparison).apply(read);
     }
 }

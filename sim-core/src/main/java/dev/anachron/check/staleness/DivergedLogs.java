@@ -6,7 +6,6 @@ import dev.anachron.base.Version;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.ObjectKind;
 import dev.anachron.check.invariant.BindingWrites;
-import dev.anachron.check.staleness.CommitTimes.Commit;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
 import java.util.ArrayList;

@@ -38,13 +38,13 @@ final class Executions {
     }
 
     /** Groups changes, and keeps their order. */
-    static Map<Value, Executions> by(Function<Execution, Value> value, List<Execution> changes) {
-        Map<Value, List<Execution>> lists = new LinkedHashMap<>();
+    static <K> Map<K, Executions> by(Function<Execution, K> groupOf, List<Execution> changes) {
+        Map<K, List<Execution>> lists = new LinkedHashMap<>();
         changes.forEach(
-                execution -> lists.computeIfAbsent(value.apply(execution), _ -> new ArrayList<>())
+                execution -> lists.computeIfAbsent(groupOf.apply(execution), _ -> new ArrayList<>())
                         .add(execution));
-        Map<Value, Executions> groups = new LinkedHashMap<>();
-        lists.forEach((key, own) -> groups.put(key, new Executions(own)));
+        Map<K, Executions> groups = new LinkedHashMap<>();
+        lists.forEach((key, group) -> groups.put(key, new Executions(group)));
         return groups;
     }
 
@@ -52,7 +52,7 @@ final class Executions {
         return all.isEmpty();
     }
 
-    /** The last one that a read may show; null for none. */
+    /** The last change that a read may show; null for none. */
     @Nullable
     Execution lastFor(Operation read) {
         for (int place = begunBy(read.returnedNanos()) - 1; place >= 0; place--) {

@@ -11,7 +11,6 @@ import dev.anachron.base.VersionVector;
 import dev.anachron.check.ObjectKind;
 import dev.anachron.check.order.Effect;
 import dev.anachron.check.order.WriteOrder;
-import dev.anachron.check.staleness.CommitTimes.Commit;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import java.util.ArrayList;

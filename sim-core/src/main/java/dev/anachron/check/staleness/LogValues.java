@@ -2,10 +2,10 @@ package dev.anachron.check.staleness;
 
 import static dev.anachron.base.BinarySearch.firstIndex;
 
+import java.util.function.Function;
 import dev.anachron.base.Value;
 import dev.anachron.check.ObjectKind;
 import dev.anachron.check.order.Effect;
-import dev.anachron.check.staleness.CommitTimes.Commit;
 import dev.anachron.history.Operation;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +13,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The values of an object along one log. A read misses the committed changes after the last place that has its value. */
-final class LogValues implements ObjectCommits.Comparison {
+final class LogValues  {
     private final ObjectKind kind;
 
     /** The entries that changed the value. */
@@ -22,10 +22,10 @@ final class LogValues implements ObjectCommits.Comparison {
     /** By value, the entries that left it, ranked by their places in {@link #changes}. */
     private final Map<Value, Executions> places;
 
-    /** For a value that the log never had. */
-    private final ObjectCommits.Comparison otherwise;
+    /** Judges a read of a value that the log never had. */
+    private final Function<Operation, Missed> otherwise;
 
-    LogValues(ObjectKind kind, List<Execution> log, ObjectCommits.Comparison otherwise) {
+    LogValues(ObjectKind kind, List<Execution> log, Function<Operation, Missed> otherwise) {
         this.kind = kind;
         this.otherwise = otherwise;
         List<Value> values = new ArrayList<>();
@@ -43,14 +43,13 @@ final class LogValues implements ObjectCommits.Comparison {
         places = Executions.by(entry -> values.get(entry.rank()), changing);
     }
 
-    @Override
-    public Missed by(Operation read) {
+    Missed by(Operation read) {
         boolean empty = kind.shows(Value.NIL, read.value());
         Execution place = Executions.later(
                 lastWith(Effect.found(read.value()), read),
                 empty ? lastWith(Value.NIL, read) : null);
         if (place == null && !empty) {
-            return otherwise.by(read);
+            return otherwise.apply(read);
         }
         int from = place == null ? 0 : place.rank() + 1;
         int due = firstIndex(changes, commit -> commit.atNanos() >= read.invokedNanos());

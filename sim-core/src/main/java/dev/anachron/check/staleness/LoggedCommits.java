@@ -9,7 +9,6 @@ import dev.anachron.check.Dossier;
 import dev.anachron.check.ObjectKind;
 import dev.anachron.check.invariant.BindingWrites;
 import dev.anachron.check.order.ByVersion;
-import dev.anachron.check.staleness.CommitTimes.Commit;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.spi.Fact;

@@ -1,7 +1,6 @@
 package dev.anachron.check.staleness;
 
 import dev.anachron.base.SimTime;
-import dev.anachron.check.staleness.CommitTimes.Commit;
 
 import java.util.List;
 import java.util.function.Supplier;

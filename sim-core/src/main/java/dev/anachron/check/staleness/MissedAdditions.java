@@ -5,7 +5,6 @@ import static dev.anachron.base.BinarySearch.firstIndex;
 import dev.anachron.base.BinarySearch;
 import dev.anachron.base.Value;
 import dev.anachron.check.Operations;
-import dev.anachron.check.staleness.CommitTimes.Commit;
 import dev.anachron.history.Operation;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -4,7 +4,6 @@ import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.check.ObjectKind;
 import dev.anachron.check.observed.ItemChanges;
-import dev.anachron.check.staleness.CommitTimes.Commit;
 import dev.anachron.history.Operation;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,11 +18,12 @@ import org.jspecify.annotations.Nullable;
  * What reads of a set, a list or a text lack. An item is there or not because of the last such change that began before
  * the read ended. The read misses the item's committed changes after that one.
  */
-final class MissedItems implements ObjectCommits.Comparison {
+final class MissedItems  {
     private final Map<Value, Item> items = new LinkedHashMap<>();
     private final Executions deletions;
     private final List<Execution> byCommit;
-    private final ObjectCommits order;
+    private final ObjectKind kind;
+private final Merge merge;
     private final ItemChanges shown = new ItemChanges(this::count);
 
     /** The items that the next read may have wrong. All others were right, and have not changed since. */
@@ -32,11 +32,16 @@ final class MissedItems implements ObjectCommits.Comparison {
     private int nextCommit;
     private long lastReadNanos;
 
-    private static final class Item {
+    /** Tells whether the store has merged a change with a removal that overlapped it, and kept the change. */
+interface Merge {
+boolean outlasts(Commit change, Commit removal, Operation read);
+}
+
+private static final class Item {
         final Executions added;
         final Executions removed;
 
-        /** How often the latest value has it. */
+        /** How often the latest value has the item. */
         int copies;
 
         boolean isOpen;
@@ -49,14 +54,15 @@ final class MissedItems implements ObjectCommits.Comparison {
         }
     }
 
-    MissedItems(List<Execution> changes, ObjectCommits order) {
-        this.order = order;
+    MissedItems(List<Execution> changes, ObjectKind kind, Merge merge) {
+this.kind = kind;
+this.merge = merge;
         Map<Value, List<Execution>> byItem = new LinkedHashMap<>();
         for (Execution change : changes) {
             Value item = change.item();
             if (item != null && !Value.isEmpty(item)) {
                 byItem.computeIfAbsent(item, _ -> new ArrayList<>()).add(change);
-                if (item instanceof Value.Text word && order.kind instanceof ObjectKind.Text) {
+                if (item instanceof Value.Text word && kind instanceof ObjectKind.Text) {
                     shown.expect(word);
                 }
             }
@@ -90,8 +96,7 @@ final class MissedItems implements ObjectCommits.Comparison {
     }
 
     /** This method is quickest if it gets the reads in the order of their calls. */
-    @Override
-    public Missed by(Operation read) {
+    Missed by(Operation read) {
         reopenCommitted(read);
         shown.moveTo(read);
         Set<Execution> missed = new LinkedHashSet<>();
@@ -137,13 +142,13 @@ final class MissedItems implements ObjectCommits.Comparison {
         if (addition == null) {
             return missed;
         }
-        if (item.copies == 0 || order.kind.appends()) {
+        if (item.copies == 0 || kind.appends()) {
             List<Execution> due = item.added.between(
                     Executions.later(item.removed.lastFor(read), deletions.lastFor(read)), read);
             due.sort(Comparator.comparingLong(Execution::committedNanos));
             missed.addAll(due.subList(Math.min(item.copies, due.size()), due.size()));
         }
-        if (item.copies > 0 && !(order.kind instanceof ObjectKind.Text && isText(read))) {
+        if (item.copies > 0 && !(kind instanceof ObjectKind.Text && isText(read))) {
             missed.addAll(removalsAfter(addition, item.removed, read));
             missed.addAll(removalsAfter(addition, deletions, read));
         }
@@ -174,7 +179,7 @@ final class MissedItems implements ObjectCommits.Comparison {
 
     private List<Execution> removalsAfter(Execution addition, Executions removals, Operation read) {
         List<Execution> after = removals.between(addition, read);
-        after.removeIf(removal -> order.outlasts(addition.commit(), removal.commit(), read));
+        after.removeIf(removal -> merge.outlasts(addition.commit(), removal.commit(), read));
         return after;
     }
 }

@@ -1,10 +1,10 @@
 package dev.anachron.check.staleness;
 
+import java.util.function.Function;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.check.ObjectKind;
 import dev.anachron.check.order.Effect;
-import dev.anachron.check.staleness.CommitTimes.Commit;
 import dev.anachron.history.Operation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -19,15 +19,11 @@ import org.jspecify.annotations.Nullable;
  * them are newer than the read's version.
  */
 abstract sealed class ObjectCommits permits OneLog, DivergedLogs, NoLeader {
-    /** One way to find what a read lacks. */
-    interface Comparison {
-        Missed by(Operation read);
-    }
 
     final ObjectKind kind;
     final List<Commit> commits;
 
-    /** Only reads that are compared by their values need these. */
+    /** All executed changes. Only reads that are compared by their values need them. */
     final Supplier<List<Execution>> executions;
 
     private final Map<@Nullable Value, List<Commit>> commitsByValue = new LinkedHashMap<>();
@@ -41,13 +37,14 @@ abstract sealed class ObjectCommits permits OneLog, DivergedLogs, NoLeader {
     /** The changes that are newer than a version, and were committed before a read began. */
     abstract Missed after(Version version, Operation read);
 
-    final Comparison comparison() {
+    /** The way to find what a read of this object lacks. */
+final Function<Operation, Missed> comparison() {
         return kind.hasItems() && kind.resets() != ObjectKind.Resets.WRITES
-                ? new MissedItems(executions.get(), this)
+                ? new MissedItems(executions.get(), kind, this::outlasts)::by
                 : byValue();
     }
 
-    Comparison byValue() {
+    Function<Operation, Missed> byValue() {
         if (!(kind instanceof ObjectKind.Counter) || kind.resets() != ObjectKind.Resets.NONE) {
             return this::byVersion;
         }

@@ -2,10 +2,10 @@ package dev.anachron.check.staleness;
 
 import static dev.anachron.base.BinarySearch.firstIndex;
 
+import java.util.function.Function;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.check.ObjectKind;
-import dev.anachron.check.staleness.CommitTimes.Commit;
 import dev.anachron.history.Operation;
 import java.util.List;
 import java.util.function.Supplier;
@@ -30,10 +30,9 @@ final class OneLog extends ObjectCommits {
     }
 
     @Override
-    Comparison byValue() {
+    Function<Operation, Missed> byValue() {
         return kind.accumulates()
-                ? new LogValues(kind, executions.get(), super.byValue())
-                : super.byValue();
+                ? new LogValues(kind, executions.get(), super.byValue())::by : super.byValue();
     }
 
     @Override

@@ -101,11 +101,11 @@ public final class Staleness {
             if (operation.ok() && operation.isRead() && measurable(operation)) {
                 ObservedRead least =
                         seen ? observed.get(next++) : new ObservedRead(operation, null, 0);
-                ReadStaleness judged = with(of(least), times.judge(operation));
+                ReadStaleness judged = of(least).including(times.judge(operation));
                 reads.add(
                         least.first() == null
                                 ? judged
-                                : with(judged, times.lostWithDisk(least.first())));
+                                : judged.including(times.lostWithDisk(least.first())));
             } else if (seen) {
                 reads.add(of(observed.get(next++)));
             }
@@ -116,15 +116,6 @@ public final class Staleness {
         return new ReadStaleness(least.read(), least.staleNanos(), least.missed());
     }
 
-    static ReadStaleness with(ReadStaleness least, Missed missed) {
-        Operation read = least.read();
-        return missed.count() == 0
-                ? least
-                : new ReadStaleness(
-                        read,
-                        Math.max(least.staleNanos(), read.invokedNanos() - missed.sinceNanos()),
-                        Math.max(least.missedWrites(), missed.count()));
-    }
 
     /** A read of nothing saw the version before all writes. */
     private static boolean measurable(Operation read) {

@@ -7,7 +7,6 @@ import dev.anachron.base.Version;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.observed.ObservedRead;
 import dev.anachron.check.observed.ObservedStaleness;
-import dev.anachron.check.staleness.CommitTimes.Commit;
 import dev.anachron.check.txn.CommittedHistory;
 import dev.anachron.check.txn.TransactionNames;
 import dev.anachron.history.History;
@@ -25,8 +24,8 @@ final class TransactionVersions {
 
     private record Read(int transaction, Assignment seen) {}
 
-    private final Map<String, Executions> byObject = new LinkedHashMap<>();
-    private final Map<Assignment, Executions> byValue = new LinkedHashMap<>();
+    private final Map<String, Executions> byObject;
+    private final Map<Assignment, Executions> byValue;
     private final Map<Read, Action> reads = new LinkedHashMap<>();
     private final Map<String, Operation> byName;
 
@@ -37,13 +36,13 @@ final class TransactionVersions {
         List<ReadStaleness> all = new ArrayList<>();
         for (ObservedRead least : ObservedStaleness.of(Dossier.ofClients(committed))) {
             Operation read = least.read();
-            Operation told = run.history().operation(read.id());
-            if (told.ok()) {
+            Operation transaction = run.history().operation(read.id());
+            if (transaction.ok()) {
                 ReadStaleness known = new ReadStaleness(
-                        told.part(read.command(), read.outcome(), read.value()),
+                        transaction.part(read.command(), read.outcome(), read.value()),
                         least.staleNanos(),
                         least.missed());
-                all.add(Staleness.with(known, versions.missedBy(read)));
+                all.add(known.including( versions.missedBy(read)));
             }
         }
         return all;
@@ -58,18 +57,13 @@ final class TransactionVersions {
             }
         }
         writes.sort(Comparator.comparingInt(Execution::rank));
-        Map<String, List<Execution>> ofObjects = new LinkedHashMap<>();
-        Map<Assignment, List<Execution>> ofValues = new LinkedHashMap<>();
-        for (Execution execution : writes) {
-            Command.Write write = (Command.Write) execution.command();
-            ofObjects.computeIfAbsent(write.key(), _ -> new ArrayList<>()).add(execution);
-            ofValues.computeIfAbsent(
-                            new Assignment(write.key(), write.value()), _ -> new ArrayList<>())
-                    .add(execution);
-        }
-        ofObjects.forEach((key, own) -> byObject.put(key, new Executions(own)));
-        ofValues.forEach((value, own) -> byValue.put(value, new Executions(own)));
-    }
+        byObject = Executions.by(write -> write.command().key(), writes);
+byValue = Executions.by(write -> assignment((Command.Write) write.command()), writes);
+}
+
+private static Assignment assignment(Command.Write write) {
+return new Assignment(write.key(), write.value());
+}
 
     /** Lists need no versions, since their items show what they lack. */
     private void add(Operation transaction, Action action, List<Execution> writes) {
@@ -96,19 +90,19 @@ final class TransactionVersions {
         if (action == null || writer == null) {
             return Missed.NOTHING; // the history alone shows what a read of the first value lacks
         }
-        Execution own = new Execution(
+        Execution named = new Execution(
                 new Commit(
                         new Version(0, action.version()), writer.returnedNanos(), read.command()),
                 writer,
                 writer.returnedNanos(),
                 (int) action.version());
         Execution equal = byValue.getOrDefault(seen, Executions.NONE).lastFor(read);
-        Execution source = equal != null && equal.rank() > own.rank() ? equal : own;
+        Execution source = equal != null && equal.rank() > named.rank() ? equal : named;
         // A store that has lost writes gives their versions again, so real time comes first.
         return Missed.of(
                 byObject.getOrDefault(seen.key(), Executions.NONE).between(source, read).stream()
                         .filter(write -> write.committedNanos()
-                                > Math.max(own.beganNanos(), source.beganNanos()))
+                                > Math.max(named.beganNanos(), source.beganNanos()))
                         .map(Execution::commit)
                         .toList());
     }

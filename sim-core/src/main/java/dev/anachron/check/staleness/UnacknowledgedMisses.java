@@ -3,7 +3,6 @@ package dev.anachron.check.staleness;
 import dev.anachron.base.Version;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.observed.ObservedStaleness;
-import dev.anachron.check.staleness.CommitTimes.Commit;
 import dev.anachron.history.Operation;
 
 import java.util.LinkedHashMap;

@@ -33,7 +33,7 @@ public final class MeasureSentences {
                         : withAmount(name, value, amount))
                 + measure.filter(known -> !MeasureWords.of(name).isCount()
                                 || (value == 0 && found.failures().areAll()))
-                        .flatMap(found::failuresLeftOutBy)
+                        .flatMap(named -> named.failuresLeftOut(found))
                         .map(text -> " (" + text + ")")
                         .orElse("")
                 + (name.equals("unavailable-for")

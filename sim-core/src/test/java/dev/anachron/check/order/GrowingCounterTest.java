@@ -191,7 +191,7 @@ class GrowingCounterTest {
     }
 
     private static Dependencies built(List<Operation> operations) {
-        return new DependenciesBuilder(new History(operations)).keepingUnseen().build();
+        return Dependencies.whole(new History(operations));
     }
 
     private static void add(List<Operation> operations, int client, long delta) {

@@ -140,7 +140,7 @@ class UniqueItemsTest {
     }
 
     private static Dependencies built(List<Operation> operations) {
-        return new DependenciesBuilder(new History(operations)).keepingUnseen().build();
+        return Dependencies.whole(new History(operations));
     }
 
     private static void add(List<Operation> operations, int client, Command command, Value value) {

@@ -102,9 +102,7 @@ class WorkBudgetTest {
     }
 
     private Serialization all() {
-        return Serialization.ofAll(new DependenciesBuilder(new History(operations))
-                        .keepingUnseen()
-                        .build())
+        return Serialization.ofAll(Dependencies.whole(new History(operations)))
                 .get(0);
     }
 

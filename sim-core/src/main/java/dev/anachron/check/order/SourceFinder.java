@@ -1,5 +1,7 @@
 package dev.anachron.check.order;
 
+import java.util.Collections;
+import dev.anachron.check.Operations;
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
@@ -7,7 +9,6 @@ import dev.anachron.base.Version;
 import dev.anachron.base.VersionNotation;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.ObjectKind;
-import dev.anachron.check.order.Dependencies.Knowledge;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
@@ -28,88 +29,75 @@ import org.jspecify.annotations.Nullable;
  * Finds out which change each operation saw: by the value, if only one change wrote it; otherwise
  * by the version, if the run recorded versions.
  */
-final class DependenciesBuilder {
-    final History history;
-    final Supplier<VersionNotation> notation;
-    private final Map<String, Integer> numbers = new LinkedHashMap<>();
-    private final List<ObjectChanges> byObject = new ArrayList<>();
-    final Dossier run;
-    private final boolean byStore;
-    final VersionOrder versions;
+final class SourceFinder {
+final Dossier run;
+final VersionOrder versions;
+final List<ObjectChanges> byObject = new ArrayList<>();
+final StoreOrder storeOrder = new StoreOrder();
 
-    final List<Operation> kept = new ArrayList<>();
-    /** By object, when its first change was invoked. */
-    final List<Long> firstChangeNanos = new ArrayList<>();
+/** The operations that constrain an order. Their places here index the following four fields. */
+final List<Operation> kept = new ArrayList<>();
 
-    final IntList object = new IntList();
-    final IntList storeBefore = new IntList();
-    final IntList storeAfter = new IntList();
-    boolean[] change = {};
-    int[] source = {};
-    int[][] shown = {};
-    int[] chain = {};
-    int[] place = {};
-    int[] after = {};
-    int[][] chains = {};
-    int sessions;
-    int objects;
-    private boolean opaque;
-    private int severalValues = Dependencies.NONE;
-    private boolean withUnseen;
-    /** If so, a failed condition without a version has found nothing. */
-    private boolean refusalsHaveVersions;
+final IntList object = new IntList();
+boolean[] change = {};
+int[] source = {};
+int[][] shown = {};
 
-    private Map<Integer, Integer> chosen = new LinkedHashMap<>();
-    private final Map<Integer, Integer> byId = new LinkedHashMap<>();
+private final History history;
+private final boolean byStore;
+private final Map<String, Integer> objectNumbers = new LinkedHashMap<>();
 
-    private @Nullable String ofReads;
-    private @Nullable String ofChanges;
-    private @Nullable String ofRefusals;
+/** From an ambiguous operation to the change that it saw, both by their numbers in the history. */
+private final Map<Integer, Integer> chosen;
 
-    DependenciesBuilder(Dossier run) {
-        this.run = run;
-        this.history = run.history();
-        this.notation = () -> Timestamps.notation(run.trace());
-        this.versions = VersionOrder.of(run);
-        this.byStore = Dependencies.isByStore(run);
-    }
+private final Map<Integer, Integer> byId = new LinkedHashMap<>();
 
-    /** Uses only the answers to clients, and no versions. */
-    DependenciesBuilder(History history) {
-        this.run = Dossier.of(history);
-        this.history = history;
-        this.notation = () -> VersionNotation.PLAIN;
-        this.byStore = false;
-        this.versions = VersionOrder.ofLog();
-    }
+/** Whether some failed condition has a version. If so, one without a version has found nothing. */
+private boolean refusalsHaveVersions;
 
-    /** Keeps changes of unknown outcome even if no operation is known to have seen them. */
-    DependenciesBuilder keepingUnseen() {
-        withUnseen = true;
-        return this;
-    }
+// What becomes the Knowledge.
+private boolean opaque;
+private int severalValues = Source.NONE;
+private @Nullable String ofReads;
+private @Nullable String ofChanges;
+private @Nullable String ofRefusals;
 
-    /**
-     * Decides which change an operation saw if its answer does not tell.
-     *
-     * @param seen from an operation to the change that it saw, both by their numbers in the history
-     */
-    DependenciesBuilder choosing(Map<Integer, Integer> seen) {
-        chosen = seen;
-        return this;
-    }
+    private SourceFinder(Dossier run, VersionOrder versions, boolean byStore, Map<Integer, Integer> chosen) {
+this.run = run;
+this.history = run.history();
+this.versions = versions;
+this.byStore = byStore;
+this.chosen = chosen;
+keepConstraining();
+findSources();
+}
 
-    Dependencies build() {
-        keep();
-        findSources();
-        if (!withUnseen) {
-            dropUnseen();
-        }
-        doubtUnknownChanges();
-        order();
-        buildChains();
-        return new Dependencies(this);
-    }
+/** @param byStore whether the versions of the run explain its answers, so that they may be used */
+static SourceFinder of(Dossier run, boolean byStore) {
+SourceFinder found = new SourceFinder(run, VersionOrder.of(run), byStore, Collections.emptyMap());
+found.dropUnseen();
+if (byStore) {
+found.orderByVersions();
+} else {
+found.doubtUnknownChanges();
+}
+return found;
+}
+
+/** Uses the answers to clients and the chosen sources, but no versions. */
+static SourceFinder choosing(History history, Map<Integer, Integer> chosen) {
+SourceFinder found = new SourceFinder(Dossier.of(history), VersionOrder.ofLog(), false, chosen);
+found.dropUnseen();
+found.doubtUnknownChanges();
+return found;
+}
+
+/** Uses only the answers, and keeps changes of unknown outcome even if no operation is known to have seen them. */
+static SourceFinder keepingUnseen(History history) {
+SourceFinder found = new SourceFinder(Dossier.of(history), VersionOrder.ofLog(), false, Collections.emptyMap());
+found.doubtUnknownChanges();
+return found;
+}
 
     Knowledge knowledge() {
         int several =
@@ -118,19 +106,9 @@ final class DependenciesBuilder {
                 byStore, shown.length > 0, opaque, several, ofReads, ofChanges, ofRefusals);
     }
 
-    List<ObjectKind> kinds() {
-        return byObject.stream().map(changes -> changes.kind).toList();
-    }
 
-    boolean[] byObject(Predicate<ObjectChanges> property) {
-        boolean[] has = new boolean[objects];
-        for (int i = 0; i < objects; i++) {
-            has[i] = property.test(byObject.get(i));
-        }
-        return has;
-    }
 
-    private void keep() {
+    private void keepConstraining() {
         Set<Integer> impossible =
                 byStore ? new LinkedHashSet<>() : UnknownSwaps.impossible(history);
         for (Operation operation : history.operations()) {
@@ -138,32 +116,27 @@ final class DependenciesBuilder {
                     || (!impossible.isEmpty() && impossible.contains(operation.id()));
             if (never || operation.command().locks() || (!operation.ok() && operation.isRead())) {
                 if (never && Effect.of(operation) != null) {
-                    number(operation.command().key());
+                    objectNumber(operation.command().key());
                 }
                 continue;
             }
             int index = kept.size();
             kept.add(operation);
             refusalsHaveVersions |=
-                    byStore && refused(operation) && !operation.version().equals(Version.NONE);
+                    byStore && Operations.isRefused(operation) && !operation.version().equals(Version.NONE);
             if (!chosen.isEmpty()) {
                 byId.put(operation.id(), index);
             }
-            int number = number(operation.command().key());
+            int number = objectNumber(operation.command().key());
             object.add(number);
             byObject.get(number).add(index, operation, versions.version(operation));
-            if (!operation.isRead() && !refused(operation)) {
-                long began = operation.invokedNanos();
-                firstChangeNanos.set(number, Math.min(firstChangeNanos.get(number), began));
             }
-        }
-        objects = byObject.size();
     }
 
-    private int number(String key) {
-        return numbers.computeIfAbsent(key, _ -> {
+    private int objectNumber(String key) {
+        return objectNumbers.computeIfAbsent(key, _ -> {
             byObject.add(new ObjectChanges(run.kind(key)));
-            firstChangeNanos.add(SimTime.NEVER);
+            
             return byObject.size() - 1;
         });
     }
@@ -173,12 +146,12 @@ final class DependenciesBuilder {
         change = new boolean[kept.size()];
         for (int i = 0; i < source.length; i++) {
             Operation operation = kept.get(i);
-            change[i] = !operation.isRead() && !refused(operation);
-            source[i] = operation.isRead() && !byStore && tells(i)
-                    ? contents(i)
-                    : source(operation, byObject.get(object.get(i)));
+            change[i] = !operation.isRead() && !Operations.isRefused(operation);
+            ObjectChanges changes = byObject.get(object.get(i));
+Elements elements = operation.isRead() && !byStore ? changes.elements() : null;
+source[i] = elements != null && mayShowChanges(operation, elements) ? shownChanges(i, elements) : source(operation, changes);
             if (source[i] == i) {
-                source[i] = Dependencies.THIN_AIR;
+                source[i] = Source.THIN_AIR;
             }
         }
         if (byStore && byObject.stream().anyMatch(ObjectChanges::repeats)) {
@@ -198,16 +171,16 @@ final class DependenciesBuilder {
                 continue;
             }
             Integer before = latest.get(object.get(now));
-            if (step.answer() && known(now) >= 0 && (before == null || replaces(now, before))) {
+            if (step.answer() && knownFrom(now) >= 0 && (before == null || replaces(now, before))) {
                 latest.put(object.get(now), now);
             } else if (!step.answer() && step.operation().isRead() && before != null) {
-                source[now] = seenAfter(known(before), now);
+                source[now] = seenAfter(knownFrom(before), now);
             }
         }
     }
 
     /** The change that a client knows from this operation; negative for none. */
-    private int known(int index) {
+    private int knownFrom(int index) {
         return change[index] ? index : source[index];
     }
 
@@ -215,15 +188,15 @@ final class DependenciesBuilder {
     private boolean replaces(int now, int before) {
         return kept.get(before).precedesInSession(kept.get(now))
                 || !versions.precedes(
-                        versions.version(kept.get(known(now))),
-                        versions.version(kept.get(known(before))));
+                        versions.version(kept.get(knownFrom(now))),
+                        versions.version(kept.get(knownFrom(before))));
     }
 
     /** The change that a read saw whose client knew this one. */
     private int seenAfter(int known, int read) {
         Operation operation = kept.get(read);
         Version version = versions.version(kept.get(known));
-        boolean older = source[read] == Dependencies.INITIAL
+        boolean older = source[read] == Source.INITIAL
                 || versions.precedes(versions.seen(operation), version);
         if (!older) {
             return source[read];
@@ -237,53 +210,47 @@ final class DependenciesBuilder {
     }
 
     /** Siblings are no single list or set, so they tell only if one of them was never written. */
-    private boolean tells(int read) {
-        Elements elements = byObject.get(object.get(read)).elements();
-        return elements != null
-                && !(kept.get(read).value() instanceof Value.Siblings siblings
+    private static boolean mayShowChanges(Operation read, Elements elements) {
+return !(read.value() instanceof Value.Siblings siblings
                         && siblings.values().stream()
                                 .allMatch(value -> elements.shown(value) != null));
     }
 
-    private int contents(int read) {
-        Elements elements = byObject.get(object.get(read)).elements();
-        int[] changes = elements == null ? null : elements.shown(kept.get(read).value());
+    private int shownChanges(int read, Elements elements) {
+int[] changes = elements.shown(kept.get(read).value());
         if (changes == null) {
-            return Dependencies.THIN_AIR;
+            return Source.THIN_AIR;
         }
         if (shown.length == 0) {
             shown = new int[kept.size()][];
             Arrays.fill(shown, changes);
         }
         shown[read] = changes;
-        return Dependencies.SHOWN;
+        return Source.SHOWN;
     }
 
-    private static boolean refused(Operation operation) {
-        return operation.command().conditional() && operation.value().equals(Value.of(false));
-    }
 
     private int source(Operation operation, ObjectChanges changes) {
         Command command = operation.command();
         if (operation.isRead()) {
-            return seen(operation, Effect.found(operation.value()), changes);
+            return sourceOfValue(operation, Effect.found(operation.value()), changes);
         }
         if (!command.conditional()) {
             boolean tells = operation.ok() && command.answers() && !byStore;
             opaque |= tells;
             return tells
                     ? unknown(operation, operation.text() + " does not tell which changes it saw.")
-                    : Dependencies.NONE;
+                    : Source.NONE;
         }
         Value expected = Effect.expected(operation);
         if (!operation.ok() && !byStore) {
             int found = changes.register() && expected != null
                     ? changes.ofValue(expected)
                     : ObjectChanges.AMBIGUOUS;
-            return found == ObjectChanges.AMBIGUOUS ? Dependencies.UNKNOWN : found;
+            return found == ObjectChanges.AMBIGUOUS ? Source.UNKNOWN : found;
         }
         if (refusalsHaveVersions
-                && refused(operation)
+                && Operations.isRefused(operation)
                 && operation.version().equals(Version.NONE)
                 && !command.matches(Value.NIL)) {
             return byVersion(operation.part(command, Outcome.OK, Value.NIL), Value.NIL, changes);
@@ -293,11 +260,11 @@ final class DependenciesBuilder {
                     ? changes.ofVersion(versions.version(operation))
                     : unknown(operation, "It is not known what " + operation.text() + " found.");
         }
-        return seen(operation, expected, changes);
+        return sourceOfValue(operation, expected, changes);
     }
 
     /** The change that left this value. */
-    private int seen(Operation operation, Value value, ObjectChanges changes) {
+    private int sourceOfValue(Operation operation, Value value, ObjectChanges changes) {
         int byValue = changes.register() ? changes.ofValue(value) : ObjectChanges.AMBIGUOUS;
         if (byValue == ObjectChanges.AMBIGUOUS && changes.register() && operation.isRead()) {
             byValue = changes.onlyAfter(operation, value, kept);
@@ -333,12 +300,10 @@ final class DependenciesBuilder {
 
     private int byVersion(Operation read, Value value, ObjectChanges changes) {
         Version version = versions.seen(read);
-        if (version.equals(Version.NONE)) {
-            return value.equals(Value.NIL)
-                    ? Dependencies.INITIAL
-                    : unknown(read, "It is not known which change " + read.text() + " saw.");
-        }
-        int found = changes.ofVersion(version);
+        if (version.equals(Version.NONE) && value.equals(Value.NIL)) {
+return Source.INITIAL;
+}
+int found = changes.ofVersion(version);
         return found >= 0
                 ? found
                 : unknown(read, "It is not known which change " + read.text() + " saw.");
@@ -351,12 +316,12 @@ final class DependenciesBuilder {
         }
         if (byStore || operation.isRead()) {
             ofReads = ofReads == null ? why : ofReads;
-        } else if (refused(operation)) {
+        } else if (Operations.isRefused(operation)) {
             ofRefusals = ofRefusals == null ? why : ofRefusals;
         } else {
             ofChanges = ofChanges == null ? why : ofChanges;
         }
-        return Dependencies.UNKNOWN;
+        return Source.UNKNOWN;
     }
 
     /**
@@ -367,12 +332,12 @@ final class DependenciesBuilder {
         for (int i = 0; i < source.length; i++) {
             // What a change of unknown outcome expected was there only if that change was seen,
             // too.
-            for (int from = kept.get(i).ok() ? source[i] : Dependencies.NONE;
+            for (int from = kept.get(i).ok() ? source[i] : Source.NONE;
                     from >= 0 && !seen[from];
                     from = source[from]) {
                 seen[from] = true;
             }
-            if (source[i] == Dependencies.SHOWN) {
+            if (source[i] == Source.SHOWN) {
                 for (int from : shown[i]) {
                     seen[from] = true;
                 }
@@ -382,14 +347,14 @@ final class DependenciesBuilder {
         List<Operation> left = new ArrayList<>();
         for (int i = 0; i < moved.length; i++) {
             boolean stays = kept.get(i).ok() || seen[i];
-            moved[i] = stays ? left.size() : Dependencies.UNKNOWN;
+            moved[i] = stays ? left.size() : Source.UNKNOWN;
             if (stays) {
                 int at = left.size();
                 left.add(kept.get(i));
                 object.set(at, object.get(i));
                 change[at] = change[i];
                 source[at] = source[i];
-                if (source[i] == Dependencies.SHOWN) {
+                if (source[i] == Source.SHOWN) {
                     shown[at] = shown[i];
                 }
             }
@@ -399,7 +364,7 @@ final class DependenciesBuilder {
         change = Arrays.copyOf(change, left.size());
         for (int i = 0; i < source.length; i++) {
             source[i] = source[i] >= 0 ? moved[source[i]] : source[i];
-            if (source[i] == Dependencies.SHOWN && left.size() < moved.length) {
+            if (source[i] == Source.SHOWN && left.size() < moved.length) {
                 shown[i] = Arrays.stream(shown[i]).map(from -> moved[from]).toArray();
             }
         }
@@ -412,77 +377,34 @@ final class DependenciesBuilder {
      * before is uncertain.
      */
     private void doubtUnknownChanges() {
-        for (int i = 0; i < source.length && !byStore; i++) {
+        for (int i = 0; i < source.length; i++) {
             Operation operation = kept.get(i);
-            if (!operation.ok() && source[i] == Dependencies.UNKNOWN) {
+            if (!operation.ok() && source[i] == Source.UNKNOWN) {
                 unknown(operation, "It is not known what " + operation.text() + " found.");
             }
         }
     }
 
-    private void order() {
-        if (!byStore) {
-            return;
-        }
-        Version[] known = new Version[kept.size()];
-        List<IntList> changes = new ArrayList<>();
-        byObject.forEach(_ -> changes.add(new IntList()));
-        for (int i = 0; i < known.length; i++) {
-            Operation operation = kept.get(i);
-            if (change[i]) {
-                changes.get(object.get(i)).add(i);
-                known[i] = known(known[i], versions.version(operation));
-            }
-            if (source[i] >= 0 && operation.isRead()) {
-                known[source[i]] = known(known[source[i]], versions.version(operation));
-            }
-        }
-        StoreOrder order = new StoreOrder(known, storeBefore, storeAfter);
-        changes.forEach(ofObject -> order.add(ofObject.toArray(), versions.leaderless()));
-    }
+/** A change without a version of its own has the version under which a read saw it. */
+private void orderByVersions() {
+Version[] known = new Version[kept.size()];
+Arrays.fill(known, Version.NONE);
+for (int i = 0; i < known.length; i++) {
+int versioned = change[i] ? i : kept.get(i).isRead() ? source[i] : Source.NONE;
+if (versioned >= 0 && known[versioned].equals(Version.NONE)) {
+known[versioned] = versions.version(kept.get(i));
+}
+}
+List<List<Integer>> changes = new ArrayList<>();
+byObject.forEach(_ -> changes.add(new ArrayList<>()));
+for (int i = 0; i < known.length; i++) {
+if (change[i] && !known[i].equals(Version.NONE)) {
+changes.get(object.get(i)).add(i);
+}
+}
+changes.forEach(ofObject -> storeOrder.add(ofObject, known, versions.leaderless()));
+}
 
-    private static @Nullable Version known(@Nullable Version before, Version now) {
-        return before != null || now.equals(Version.NONE) ? before : now;
-    }
 
-    private void buildChains() {
-        Map<String, Integer> clients = new LinkedHashMap<>();
-        kept.forEach(o -> clients.putIfAbsent(o.client().name(), clients.size()));
-        sessions = clients.size();
-        List<IntList> all = new ArrayList<>();
-        clients.forEach((name, _) -> all.add(new IntList()));
-        chain = new int[kept.size()];
-        place = new int[kept.size()];
-        after = new int[kept.size()];
-        for (int i = 0; i < chain.length; i++) {
-            int session = clients.getOrDefault(kept.get(i).client().name(), 0);
-            IntList own = all.get(session);
-            after[i] = Dependencies.NONE;
-            if (kept.get(i).ok()) {
-                chain[i] = session;
-            } else {
-                after[i] = own.size() == 0 ? Dependencies.NONE : own.last();
-                chain[i] = all.size();
-                own = new IntList();
-                all.add(own);
-            }
-            own.add(i);
-            place[i] = own.size();
-        }
-        chains = all.stream().map(IntList::toArray).toArray(int[][]::new);
-        beginAfterContents();
-    }
 
-    /** What objects held before the history began comes before everything else, even for models without real time. */
-    private void beginAfterContents() {
-        int last = 0;
-        while (last < kept.size() && kept.get(last).process() == Operation.BEFORE_ALL) {
-            last++;
-        }
-        for (int i = last; last > 0 && i < kept.size(); i++) {
-            if (place[i] == 1 && after[i] == Dependencies.NONE) {
-                after[i] = last - 1;
-            }
-        }
-    }
 }
