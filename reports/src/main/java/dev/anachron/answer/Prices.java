@@ -1,9 +1,8 @@
 package dev.anachron.answer;
 
-import dev.anachron.check.requests.RequestWaits;
 import dev.anachron.base.PureMath;
 import dev.anachron.base.SimTime;
-import dev.anachron.check.requests.RequestAccount;
+import dev.anachron.check.requests.RequestWaits;
 import dev.anachron.comparison.ComparisonTable;
 import dev.anachron.comparison.Phase;
 import dev.anachron.comparison.RequestColumn;

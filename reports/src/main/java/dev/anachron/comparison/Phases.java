@@ -1,12 +1,12 @@
 package dev.anachron.comparison;
 
-import dev.anachron.check.requests.RequestWaits;
 import dev.anachron.base.BinarySearch;
 import dev.anachron.base.Interval;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.requests.OperationKind;
 import dev.anachron.check.requests.RequestAccount;
+import dev.anachron.check.requests.RequestWaits;
 import dev.anachron.history.Operation;
 import dev.anachron.observation.FaultReport;
 import dev.anachron.report.Judged;

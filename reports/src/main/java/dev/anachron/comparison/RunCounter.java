@@ -1,11 +1,11 @@
 package dev.anachron.comparison;
 
-import dev.anachron.check.requests.RequestWaits;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.lost.Losses;
 import dev.anachron.check.requests.OperationKind;
 import dev.anachron.check.requests.RequestAccount;
+import dev.anachron.check.requests.RequestWaits;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
 import dev.anachron.check.txn.IsolationChecker;

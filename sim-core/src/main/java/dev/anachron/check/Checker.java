@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Decides whether a run kept one promise. It depends on the history and the trace alone, so the
+ * Decides whether a run kept one promise. A checker depends on the history and the trace alone, so the
  * verdict is always the same.
  */
 public interface Checker {
@@ -16,12 +16,12 @@ public interface Checker {
     /** The promise, as a sentence. */
     String promise();
 
-    /** Whether it needs the trace. Then it cannot judge a history from a file. */
+    /** Whether the checker needs the trace. Then it cannot judge a history from a file. */
     default boolean needsTrace() {
         return false;
     }
 
-    /** Whether it can judge such objects. If not, they do not make this promise. */
+    /** Whether the checker can judge such objects. If not, they do not make this promise. */
     default boolean concerns(History history) {
         return true;
     }

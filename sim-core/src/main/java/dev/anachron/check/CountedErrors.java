@@ -10,6 +10,6 @@ public interface CountedErrors extends Measure {
     /** The operations, in the order of their calls. */
     List<Operation> errors(Dossier run);
 
-    /** What led to the first of them, step by step; empty if there is none. */
+    /** What led to the first error, step by step; empty if there is none. */
     List<Evidence> example(Dossier run);
 }

@@ -179,7 +179,7 @@ public final class Dossier {
                 && !isWarmUp(request);
     }
 
-    /** Whether it only waited for the first leader. A script's step never does, since it may be the only one. */
+    /** Whether a request only waited for the first leader. A script's step never does, since it may be the only one. */
     public boolean isWarmUp(Operation request) {
         return load().warmUp().isEarly(request.command(), request.invokedNanos())
                 && request.returnedNanos() - ClientDeadline.nanos(request, load())
@@ -275,7 +275,8 @@ public final class Dossier {
 
     private boolean concerns(Evidence evidence) {
         return evidence.operation() >= 0
-                ? history.operations().stream().anyMatch(o -> o.id() == evidence.operation())
+                ? history.operations().stream()
+                        .anyMatch(operation -> operation.id() == evidence.operation())
                 : evidence.parties().stream().anyMatch(shard.nodes()::contains);
     }
 }

@@ -1,7 +1,7 @@
 package dev.anachron.check;
 
 /**
- * A hash table from keys to numbers, with open addressing. It cannot be iterated, so its order has
+ * A hash table from keys to numbers, with open addressing. The table cannot be iterated, so its order has
  * no effect.
  */
 public final class LongTable {

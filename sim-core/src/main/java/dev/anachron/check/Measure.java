@@ -1,6 +1,7 @@
 package dev.anachron.check;
 
 import java.util.Optional;
+
 /** A number that scenarios may put expectations on, for example {@code stale-reads}. */
 public interface Measure {
     String name();
@@ -14,11 +15,11 @@ public interface Measure {
     }
 
     /** The client, group or region to which the measure is restricted; empty for all clients. */
-default String clients() {
-return "";
-}
+    default String clients() {
+        return "";
+    }
 
-/** The greatest possible number, in its unit. */
+    /** The greatest possible number, in its unit. */
     default double most() {
         return unit().equals("%") ? 100 : Double.POSITIVE_INFINITY;
     }
@@ -58,10 +59,13 @@ return "";
 
     /** Adds the marks to a number that is already known. */
     default Measurement marking(double number, Dossier run) {
-        
+
         return new Measurement(
                 number,
-                Double.isFinite(number) && isLowerBound(run, clients()), concerning(FailureCount.of(run, true, clients()), FailureCount.of(run, false, clients())));
+                Double.isFinite(number) && isLowerBound(run, clients()),
+                concerning(
+                        FailureCount.of(run, true, clients()),
+                        FailureCount.of(run, false, clients())));
     }
 
     /** One of the things that the measure counted, among the operations of these clients; empty for all clients. */
@@ -69,8 +73,10 @@ return "";
         return Violation.Plain.NONE;
     }
 
-/** The words for the failures behind a result, if they are many and this measure does not count them. */
-default Optional<String> failuresLeftOut(Measurement result) {
-return result.failures().areMany() && !countsFailures() ? Optional.of(result.failures().text()) : Optional.empty();
-}
+    /** The words for the failures behind a result, if they are many and this measure does not count them. */
+    default Optional<String> failuresLeftOut(Measurement result) {
+        return result.failures().areMany() && !countsFailures()
+                ? Optional.of(result.failures().text())
+                : Optional.empty();
+    }
 }

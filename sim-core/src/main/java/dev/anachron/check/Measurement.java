@@ -1,6 +1,5 @@
 package dev.anachron.check;
 
-import java.util.Optional;
 import java.util.function.DoublePredicate;
 
 /**
@@ -37,7 +36,6 @@ public record Measurement(double value, boolean atLeast, FailureCount failures) 
                 && comparison.test(value)
                 && (!atLeast || comparison.test(Double.POSITIVE_INFINITY));
     }
-
 
     /** The text of the value with its mark: {@code at least 3 s}. */
     public String marked(String number) {

@@ -75,7 +75,7 @@ public final class NumberedSets {
         return number(new Members(marks, bits));
     }
 
-    /** The set after a command that it {@link #takes}. */
+    /** The set after a command that this class {@link #takes}. */
     public int after(int set, Command command) {
         if (command instanceof Command.Insert insert) {
             return changed(set, bit(insert.item()), true);

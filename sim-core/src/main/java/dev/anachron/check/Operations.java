@@ -64,8 +64,8 @@ public final class Operations {
         return command instanceof Command.Append append ? append.item() : null;
     }
 
-/** Whether the operation had a condition, and its client was told that the condition was not met. */
-public static boolean isRefused(Operation operation) {
-return operation.command().conditional() && operation.value().equals(Value.of(false));
-}
+    /** Whether the operation had a condition, and its client was told that the condition was not met. */
+    public static boolean isRefused(Operation operation) {
+        return operation.command().conditional() && operation.value().equals(Value.of(false));
+    }
 }

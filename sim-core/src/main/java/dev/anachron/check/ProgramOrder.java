@@ -54,7 +54,7 @@ public final class ProgramOrder {
      */
     public static ProgramOrder of(List<Operation> operations) {
         ProgramOrder order = new ProgramOrder(operations);
-        order.part();
+        order.divideInstants();
         return order;
     }
 
@@ -91,7 +91,7 @@ public final class ProgramOrder {
                 : IntStream.range(0, operations.size()).mapToObj(order::moved).toList();
     }
 
-    private void part() {
+    private void divideInstants() {
         Map<NodeId, Last> lasts = new LinkedHashMap<>();
         for (int i = 0; i < operations.size(); i++) {
             Operation operation = operations.get(i);

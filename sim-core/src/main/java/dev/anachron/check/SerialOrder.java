@@ -5,12 +5,12 @@ import dev.anachron.base.Value;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The proof that a small history is linearizable, or sequentially consistent: its operations in an order that a single copy explains.
@@ -73,13 +73,12 @@ public record SerialOrder(boolean realTime, List<Operation> operations) {
                     || operation.outcome() == Outcome.FAIL
                     || order.subList(0, i).stream()
                             .anyMatch(earlier -> earlier.equals(operation)
-                                    || SerialOrderSearch.mustPrecede(operation, earlier, realTime))) {
+                                    || SerialOrderSearch.mustPrecede(
+                                            operation, earlier, realTime))) {
                 return false;
             }
             copy.put(operation.command().key(), after);
         }
         return all.stream().filter(Operation::ok).allMatch(order::contains);
     }
-
-
 }

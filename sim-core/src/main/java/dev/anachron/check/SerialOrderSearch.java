@@ -1,10 +1,8 @@
 package dev.anachron.check;
 
-import org.jspecify.annotations.Nullable;
 import dev.anachron.base.Value;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
-
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Tries the orders of a few operations, as Wing and Gong (1993) do, and remembers the states that led nowhere. */
 final class SerialOrderSearch {
@@ -58,8 +57,8 @@ final class SerialOrderSearch {
             Value after = step(run, state.copy, next);
             if (after == null
                     || needed.stream()
-                            .anyMatch(other -> !other.equals(next)
-                                    && mustPrecede(other, next, realTime))) {
+                            .anyMatch(other ->
+                                    !other.equals(next) && mustPrecede(other, next, realTime))) {
                 continue;
             }
             Map<String, Value> copy = new TreeMap<>(state.copy);
@@ -85,9 +84,13 @@ final class SerialOrderSearch {
                 operation.ok() ? operation.value() : null);
     }
 
-/** The changes that give initial values come first, in their own order. */
-static boolean mustPrecede(Operation first, Operation second, boolean realTime) {
-boolean secondIsInitial = second.process() == Operation.BEFORE_ALL;
-return first.process() == Operation.BEFORE_ALL ? !secondIsInitial || first.id() < second.id() : !secondIsInitial && first.precedes(second) && (realTime || first.sameClient(second));
-}
+    /** The changes that give initial values come first, in their own order. */
+    static boolean mustPrecede(Operation first, Operation second, boolean realTime) {
+        boolean secondIsInitial = second.process() == Operation.BEFORE_ALL;
+        return first.process() == Operation.BEFORE_ALL
+                ? !secondIsInitial || first.id() < second.id()
+                : !secondIsInitial
+                        && first.precedes(second)
+                        && (realTime || first.sameClient(second));
+    }
 }

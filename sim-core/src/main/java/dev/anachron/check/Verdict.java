@@ -44,7 +44,12 @@ public record Verdict(
 
     /** A verdict with one breach, or none. */
     public Verdict(Status status, String reason, List<Evidence> evidence, boolean tested) {
-        this(status, reason, evidence, tested, List.of(),
+        this(
+                status,
+                reason,
+                evidence,
+                tested,
+                List.of(),
                 status == Status.INVALID ? Violation.Plain.CONTRADICTION : Violation.Plain.NONE);
     }
 
@@ -120,12 +125,12 @@ public record Verdict(
         /** An operation with its result. */
         public static Evidence of(Operation operation) {
             return of(operation, operation.text());
-}
+        }
 
-/** An operation, at its call, in other words than its own. */
-public static Evidence of(Operation operation, String text) {
-return new Evidence(operation.id(), operation.invokedNanos(), text);
-}
+        /** An operation, at its call, in other words than its own. */
+        public static Evidence of(Operation operation, String text) {
+            return new Evidence(operation.id(), operation.invokedNanos(), text);
+        }
 
         /** Evidence about a recorded fact. */
         public static Evidence of(Noted noted) {
@@ -190,6 +195,7 @@ return new Evidence(operation.id(), operation.invokedNanos(), text);
 
     /** A verdict with several breaches, with the evidence of the first and of the largest one. */
     public static Verdict invalid(String reason, List<Evidence> evidence, List<Evidence> largest) {
-        return new Verdict(Status.INVALID, reason, evidence, true, largest, Violation.Plain.CONTRADICTION);
+        return new Verdict(
+                Status.INVALID, reason, evidence, true, largest, Violation.Plain.CONTRADICTION);
     }
 }

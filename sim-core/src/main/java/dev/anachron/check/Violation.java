@@ -136,7 +136,7 @@ public sealed interface Violation {
 
     /** Operations that are wrong together; the last one completes the violation. */
     record Conflict(Kind kind, List<Operation> operations) implements Violation {
-        /** What they are. */
+        /** What the operations of a conflict are. */
         public enum Kind {
             /** Transactions without a serial order. */
             CYCLE,

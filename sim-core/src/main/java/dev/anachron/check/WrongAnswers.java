@@ -1,6 +1,5 @@
 package dev.anachron.check;
 
-import dev.anachron.check.staleness.Commit;
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
@@ -10,6 +9,7 @@ import dev.anachron.check.lost.Losses;
 import dev.anachron.check.observed.ObservedStaleness;
 import dev.anachron.check.order.Effect;
 import dev.anachron.check.order.WriteOrder;
+import dev.anachron.check.staleness.Commit;
 import dev.anachron.check.staleness.CommitTimes;
 import dev.anachron.check.staleness.Staleness;
 import dev.anachron.history.History;
@@ -28,7 +28,7 @@ public final class WrongAnswers {
     private WrongAnswers() {}
 
     /**
-     * Prefers a change that the verdict names, then one that an earlier read had shown, then any that was committed.
+     * Explains a wrong answer. Prefers a change that the verdict names, then one that an earlier read had shown, then any that was committed.
      *
      * @param blamed the operations of the verdict
      */
@@ -36,8 +36,7 @@ public final class WrongAnswers {
         History history = part.history();
         WriteOrder order = WriteOrder.of(part);
         long sinceNanos = staleSinceNanos(answer, part);
-        List<Commit> lacking =
-                answer.isRead() ? CommitTimes.of(part).missed(answer) : List.of();
+        List<Commit> lacking = answer.isRead() ? CommitTimes.of(part).missed(answer) : List.of();
         // A sum does not tell which addition it lacks, unless it lacks all or has an older version.
         List<Commit> missed = lacking.stream()
                 .filter(commit -> commit.atNanos() >= sinceNanos)
@@ -101,15 +100,15 @@ public final class WrongAnswers {
         if (acknowledged.isPresent()) {
             Operation write = acknowledged.get();
             Change change = Change.of(write);
-            boolean own = older
+            boolean ofSameClient = older
                     && before != null
                     && before.client().owner().equals(answer.client().owner());
             return new WrongAnswer(
                     answer,
                     change,
                     write.returnedNanos(),
-                    own ? before : null,
-                    own,
+                    ofSameClient ? before : null,
+                    ofSameClient,
                     Operations.setItem(write.command()),
                     blamed);
         }

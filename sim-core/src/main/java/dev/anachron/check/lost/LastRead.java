@@ -166,7 +166,7 @@ public final class LastRead {
         return replacing.stream().anyMatch(change::precedes);
     }
 
-    /** The acknowledged changes that it lacks. A sum does not tell which, so its last addition represents them. */
+    /** The acknowledged changes that the read lacks. A sum does not tell which, so its last addition represents them. */
     Stream<Operation> lacked() {
         if (isCounter()) {
             boolean empty = read.value().equals(Value.NIL);
@@ -197,7 +197,7 @@ public final class LastRead {
                 && !removed.contains(insert.item());
     }
 
-    /** The acknowledged removals whose items it has. */
+    /** The acknowledged removals whose items the read has. */
     Stream<Operation> undoneRemovals() {
         return done().filter(change -> change.command() instanceof Command.Remove remove
                 && has(remove.item())
@@ -244,7 +244,7 @@ public final class LastRead {
         return isCounter() ? Math.max(0, sign * sum(read) - most(sign)) : 0;
     }
 
-    /** The sum starts from any write that no later one has certainly replaced. */
+    /** The greatest possible sum, times the sign. A sum starts from any write that no later one has certainly replaced. */
     private long most(int sign) {
         boolean unwritten = overwrites.stream()
                 .noneMatch(overwrite -> overwrite.ok() && overwrite.precedes(read));

@@ -44,7 +44,7 @@ public final class Losses {
 
     private static final int NAMED_ITEMS = 5;
 
-private Losses() {}
+    private Losses() {}
 
     /** The acknowledged writes that were lost for good, in the order of invocation. */
     public static List<Operation> writes(Dossier run) {
@@ -159,9 +159,12 @@ private Losses() {}
         return losses.<Violation>map(loss -> loss).findFirst().orElse(Violation.Plain.NONE);
     }
 
-/** The beginning of a sentence about lost items: {@code 1, 2 and 3 more are}. */
-static String itemsAre(List<Value> lost) {
-String names = lost.stream().limit(NAMED_ITEMS).map(Value::text).collect(Collectors.joining(", "));
-return names + (lost.size() > NAMED_ITEMS ? " and " + (lost.size() - NAMED_ITEMS) + " more" : "") + (lost.size() == 1 ? " is" : " are");
-}
+    /** The beginning of a sentence about lost items: {@code 1, 2 and 3 more are}. */
+    static String itemsAre(List<Value> lost) {
+        String names =
+                lost.stream().limit(NAMED_ITEMS).map(Value::text).collect(Collectors.joining(", "));
+        return names
+                + (lost.size() > NAMED_ITEMS ? " and " + (lost.size() - NAMED_ITEMS) + " more" : "")
+                + (lost.size() == 1 ? " is" : " are");
+    }
 }

@@ -32,8 +32,7 @@ public final class Availability extends AbstractMeasure {
     @Override
     public double measure(Dossier run) {
         Interval window = run.load().measuring().window().within(new Interval(0, run.endNanos()));
-        return new AvailableShare(run, client -> true)
-                .whileActive(window.fromNanos(), window.toNanos());
+        return new AvailableShare(run).whileActive(window.fromNanos(), window.toNanos());
     }
 
     @Override

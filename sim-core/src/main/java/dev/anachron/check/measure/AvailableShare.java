@@ -2,13 +2,11 @@ package dev.anachron.check.measure;
 
 import dev.anachron.base.BinarySearch;
 import dev.anachron.base.Interval;
-import dev.anachron.base.NodeId;
 import dev.anachron.check.Dossier;
 
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.Predicate;
 
 /** The share of the active clients that were in no {@linkplain Outages outage}, over time. */
 public final class AvailableShare {
@@ -21,25 +19,22 @@ public final class AvailableShare {
 
     private record Change(long atNanos, int counted, int waiting) {}
 
-    /** The share among some clients. */
-    public AvailableShare(Dossier run, Predicate<NodeId> clients) {
+    public AvailableShare(Dossier run) {
         Outages outages = Outages.of(run);
         boolean scripted = run.byClient().keySet().stream()
                 .allMatch(node -> run.load().client(node).workload().nanos() == 0);
         List<Change> changes = new ArrayList<>();
 
         run.byClient().forEach((client, operations) -> {
-            if (clients.test(client)) {
-                // A single step must not improve the numbers of workloads.
-                boolean idle = !scripted
-                        && operations.size() == 1
-                        && run.load().client(client).workload().nanos() == 0;
-                List<Interval> counted =
-                        new ArrayList<>(idle ? List.of() : outages.observed(client));
-                counted.addAll(outages.unavailable(client));
-                add(counted, 1, 0, changes);
-                add(outages.unavailable(client), 0, 1, changes);
-            }
+
+            // A single step must not improve the numbers of workloads.
+            boolean idle = !scripted
+                    && operations.size() == 1
+                    && run.load().client(client).workload().nanos() == 0;
+            List<Interval> counted = new ArrayList<>(idle ? List.of() : outages.observed(client));
+            counted.addAll(outages.unavailable(client));
+            add(counted, 1, 0, changes);
+            add(outages.unavailable(client), 0, 1, changes);
         });
         changes.sort(Comparator.comparingLong(Change::atNanos));
         Change now = new Change(0, 0, 0);
@@ -60,13 +55,7 @@ public final class AvailableShare {
         }
     }
 
-    /** The share between two moments that no outage took, from 0 to 1. */
-    public double between(long fromNanos, long toNanos) {
-        double mean = whileActive(fromNanos, toNanos);
-        return Double.isNaN(mean) ? 1 : mean;
-    }
-
-    /** Gives the available share, or {@code NaN} if no client was active. */
+    /** The share of the time between two moments that no outage took, from 0 to 1, or {@code NaN} if no client was active. */
     public double whileActive(long fromNanos, long toNanos) {
         double activeNanos = 0;
         double servedNanos = 0;

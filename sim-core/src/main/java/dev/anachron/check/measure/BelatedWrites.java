@@ -131,11 +131,12 @@ public final class BelatedWrites extends AbstractMeasure implements CountedError
 
     /** The value that a command writes; nil if it does not name one. */
     private static Value written(Command command) {
-        return command instanceof Command.Write write
-                ? write.value()
-                : command instanceof Command.CompareAndSet cas
-                        ? cas.value()
-                        : command instanceof Command.PutIfAbsent put ? put.value() : Value.NIL;
+        return switch (command) {
+            case Command.Write write -> write.value();
+            case Command.CompareAndSet swap -> swap.value();
+            case Command.PutIfAbsent put -> put.value();
+            default -> Value.NIL;
+        };
     }
 
     @Override

@@ -19,44 +19,40 @@ public final class ConvergedAfter extends AbstractMeasure {
     public ConvergedAfter() {
         super(
                 "converged-after",
+                "ms",
                 "How long after the last fault with an effect struck or healed until from then on there was a leader"
                         + " and every operation that was called succeeded, in milliseconds; infinite when"
                         + " that never came.");
     }
 
     @Override
-    public String unit() {
-        return "ms";
-    }
-
-    @Override
     public double measure(Dossier run) {
-        long calm = run.trace().lastEffectiveFaultNanos().orElse(SimTime.NEVER);
+        long calmNanos = run.trace().lastEffectiveFaultNanos().orElse(SimTime.NEVER);
         List<Operation> operations = run.history().operations();
-        if (operations.isEmpty() || operations.getLast().invokedNanos() < calm) {
+        if (operations.isEmpty() || operations.getLast().invokedNanos() < calmNanos) {
             return Double.NaN;
         }
-        long well = run.parts().stream()
+        long workingNanos = run.parts().stream()
                 .mapToLong(ConvergedAfter::ledSinceNanos)
-                .reduce(calm, Math::max);
+                .reduce(calmNanos, Math::max);
         for (Operation operation : operations) {
-            if (operation.invokedNanos() >= calm
+            if (operation.invokedNanos() >= calmNanos
                     && !operation.ok()
                     && operation.returnedNanos() != SimTime.NEVER) {
-                well = Math.max(well, operation.returnedNanos());
+                workingNanos = Math.max(workingNanos, operation.returnedNanos());
             }
         }
-        long answered = SimTime.NEVER;
+        long answeredNanos = SimTime.NEVER;
         for (Operation operation : operations) {
-            if (operation.invokedNanos() >= calm
+            if (operation.invokedNanos() >= calmNanos
                     && operation.ok()
-                    && operation.returnedNanos() >= well) {
-                answered = Math.min(answered, operation.returnedNanos());
+                    && operation.returnedNanos() >= workingNanos) {
+                answeredNanos = Math.min(answeredNanos, operation.returnedNanos());
             }
         }
-        return answered == SimTime.NEVER
+        return answeredNanos == SimTime.NEVER
                 ? Double.POSITIVE_INFINITY
-                : SimTime.toMillis(answered - calm);
+                : SimTime.toMillis(answeredNanos - calmNanos);
     }
 
     /**

@@ -13,12 +13,8 @@ public final class Deadline extends AbstractMeasure {
     public Deadline() {
         super(
                 "deadline",
+                "ms",
                 "The longest deadline of any request. A request that misses its deadline begins an outage.");
-    }
-
-    @Override
-    public String unit() {
-        return "ms";
     }
 
     @Override
@@ -30,7 +26,7 @@ public final class Deadline extends AbstractMeasure {
                 .orElse(Double.NaN);
     }
 
-    /** Whether it failed, or waited for the deadline beside the pauses that a transaction asks for. */
+    /** Whether an operation failed, or waited for the deadline beside the pauses that a transaction asks for. */
     public static boolean isMissed(Operation operation, Dossier run) {
         if (!operation.ok() && operation.returnedNanos() != SimTime.NEVER) {
             return true;

@@ -13,14 +13,10 @@ public final class Delta extends AbstractMeasure {
     public Delta() {
         super(
                 "delta",
+                "ms",
                 "How much earlier reads would have to begin for every register to be linearizable, in"
                         + " milliseconds: 0 if they are, infinite if a read returned a value that no client had"
                         + " asked to write. Only registers with unique values count.");
-    }
-
-    @Override
-    public String unit() {
-        return "ms";
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.anachron.check.measure;
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
+import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.CountedErrors;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.ProofRoles;
@@ -17,18 +18,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The number of names that two clients both got. */
-public final class DoubleClaims implements CountedErrors {
+public final class DoubleClaims extends AbstractMeasure implements CountedErrors {
     public static final String NAME = "double-claims";
 
-    @Override
-    public String name() {
-        return NAME;
-    }
-
-    @Override
-    public String summary() {
-        return "How many times a client was told that it had created an object when another client had been"
-                + " told the same.";
+    public DoubleClaims() {
+        super(
+                NAME,
+                "How many times a client was told that it had created an object when another client had been"
+                        + " told the same.");
     }
 
     @Override
@@ -36,7 +33,7 @@ public final class DoubleClaims implements CountedErrors {
         Map<String, List<Claim>> claims = claims(run);
         return claims.isEmpty()
                 ? Double.NaN
-                : claims.values().stream().mapToInt(of -> of.size() - 1).sum();
+                : claims.values().stream().mapToInt(rivals -> rivals.size() - 1).sum();
     }
 
     /** A client's claim, and the read that had told it that the name was free; null for none. */
@@ -61,32 +58,28 @@ public final class DoubleClaims implements CountedErrors {
             } else {
                 Operation looked = free.remove(key); // from now on it knows that the name is taken
                 boolean drawn = run.load().client(operation.client()).blind();
-                if (claims(operation, looked != null && !drawn)) {
+                if (isClaim(operation, looked != null && !drawn)) {
                     List<Claim> all = claims.computeIfAbsent(key, _ -> new ArrayList<>());
                     Operation first = created.get(key);
-                    if (all.isEmpty() && first != null && !isOfSame(first, operation)) {
+                    if (all.isEmpty() && first != null && !first.sameClient(operation)) {
                         all.add(new Claim(null, first));
                     }
-                    if (all.stream().noneMatch(claim -> isOfSame(claim.took(), operation))) {
+                    if (all.stream().noneMatch(claim -> claim.took().sameClient(operation))) {
                         all.add(new Claim(looked, operation));
                     }
                 } else if (operation.command() instanceof Command.Write) {
-                    created.putIfAbsent(
-                            key, operation); // a claim, too, even if its client did not look
+                    // The first write is a claim, too, even if its client did not look.
+                    created.putIfAbsent(key, operation);
                 }
             }
         }
         return claims;
     }
 
-    private static boolean isOfSame(Operation left, Operation right) {
-        return left.sameClient(right);
-    }
-
     @Override
     public List<Operation> errors(Dossier run) {
         return claims(run).values().stream()
-                .flatMap(of -> of.stream().skip(1))
+                .flatMap(rivals -> rivals.stream().skip(1))
                 .map(Claim::took)
                 .sorted(Comparator.comparingInt(Operation::id))
                 .toList();
@@ -95,9 +88,9 @@ public final class DoubleClaims implements CountedErrors {
     @Override
     public List<Evidence> example(Dossier run) {
         return claims(run).values().stream()
-                .filter(of -> of.size() > 1)
-                .min(Comparator.comparingInt(of -> of.get(1).took().id()))
-                .map(of -> example(of.get(0), of.get(1)))
+                .filter(rivals -> rivals.size() > 1)
+                .min(Comparator.comparingInt(rivals -> rivals.get(1).took().id()))
+                .map(rivals -> example(rivals.get(0), rivals.get(1)))
                 .orElse(List.of());
     }
 
@@ -123,7 +116,7 @@ public final class DoubleClaims implements CountedErrors {
      * Whether an operation claims a name: a write after a read that found nothing, or a conditional
      * write that took effect.
      */
-    private static boolean claims(Operation operation, boolean foundNothing) {
+    private static boolean isClaim(Operation operation, boolean foundNothing) {
         return operation.command() instanceof Command.PutIfAbsent
                 ? operation.value().equals(Value.of(true))
                 : operation.command() instanceof Command.Write && foundNothing;

@@ -5,7 +5,6 @@ import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
 import dev.anachron.check.Violation;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,15 +17,13 @@ public record ElectionTime(@Nullable Percentile percentile) implements Measure {
     public static final String FAMILY = "election-time.";
 
     /** Five percentiles and the mean. */
-    public static final List<Measure> ALL = Stream.of(
-                    new ElectionTime(Percentile.MAX),
-                    new ElectionTime(null),
-                    new ElectionTime(Percentile.P10),
-                    new ElectionTime(Percentile.P50),
-                    new ElectionTime(Percentile.P90),
-                    new ElectionTime(Percentile.P99))
-            .map(Measure.class::cast)
-            .toList();
+    public static final List<Measure> ALL = List.of(
+            new ElectionTime(Percentile.MAX),
+            new ElectionTime(null),
+            new ElectionTime(Percentile.P10),
+            new ElectionTime(Percentile.P50),
+            new ElectionTime(Percentile.P90),
+            new ElectionTime(Percentile.P99));
 
     @Override
     public String name() {

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The times that a cluster had no leader after its leader's process had crashed. Each lasts from
  * the crash until every node that survived has handled the new leader's first message, its
- * heartbeat (the Raft paper, section 9.3). One that the end of the run cuts off counts if it is already the longest.
+ * heartbeat (the Raft paper, section 9.3). A time that the end of the run cuts off counts if it is already the longest.
  */
 public final class ElectionTimes {
     private static final Question<Found> QUESTION = ElectionTimes::find;
@@ -62,8 +62,8 @@ public final class ElectionTimes {
             if (coming.isEmpty() || led.epoch() > epoch) {
                 epoch = led.epoch();
                 coming.add(led);
-            } else if (isSame(
-                    led.began(), coming.getLast().ended())) { // it said again that it leads
+            } else if (isSame(led.began(), coming.getLast().ended())) {
+                // The leader said again that it leads.
                 coming.add(new Span<>(coming.removeLast().began(), led.ended()));
             }
         }
@@ -96,13 +96,11 @@ public final class ElectionTimes {
         Iterator<ElectionTimes> inOrder = byShard.iterator();
         new Trace(run.trace().events().aboutLeaders(), "", run.trace().shards())
                 .deal(shard -> inOrder.next()::see);
-        List<Long> times = new ArrayList<>(byShard.stream()
-                .flatMap(electionTimes -> electionTimes.times.stream())
-                .toList());
+        List<Long> times = new ArrayList<>(
+                byShard.stream().flatMap(shard -> shard.times.stream()).toList());
         long openNanos = byShard.stream()
-                .mapToLong(electionTimes -> electionTimes.crashedNanos == NONE
-                        ? 0
-                        : run.endNanos() - electionTimes.crashedNanos)
+                .mapToLong(shard ->
+                        shard.crashedNanos == NONE ? 0 : run.endNanos() - shard.crashedNanos)
                 .max()
                 .orElse(0);
         boolean unfinished = openNanos > 0 && times.stream().allMatch(nanos -> nanos < openNanos);
@@ -156,7 +154,7 @@ public final class ElectionTimes {
         return other != null && event.atNanos() == other.atNanos() && event.equals(other);
     }
 
-    /** Whether it has had a role ever since the leader crashed. */
+    /** Whether a node has had a role ever since the leader crashed. */
     private boolean survived(NodeId node, long nowNanos) {
         return timeline.role(node, crashedNanos) != null
                 && timeline.crashes(node, crashedNanos)

@@ -2,6 +2,7 @@ package dev.anachron.check.measure;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
+import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.CountedErrors;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.ProofRoles;
@@ -18,18 +19,14 @@ import java.util.Map;
  * The number of reads that found nothing where a value had been. A store that answers like this is
  * available, and of as little use to its clients as one that is silent.
  */
-public final class EmptyReads implements CountedErrors {
+public final class EmptyReads extends AbstractMeasure implements CountedErrors {
     public static final String NAME = "empty-reads";
 
-    @Override
-    public String name() {
-        return NAME;
-    }
-
-    @Override
-    public String summary() {
-        return "How many reads found nothing although an acknowledged write had given the object a value before;"
-                + " it may have been deleted or lost since.";
+    public EmptyReads() {
+        super(
+                NAME,
+                "How many reads found nothing although an acknowledged write had given the object a value before;"
+                        + " it may have been deleted or lost since.");
     }
 
     @Override
@@ -75,7 +72,7 @@ public final class EmptyReads implements CountedErrors {
         return reads;
     }
 
-    /** Whether it is a plain write; other changes may have had no effect. */
+    /** Whether an operation is a plain write; other changes may have had no effect. */
     public static boolean givesValue(Operation operation) {
         return operation.command() instanceof Command.Write;
     }

@@ -3,8 +3,6 @@ package dev.anachron.check.measure;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
-import dev.anachron.check.ProofRoles;
-import dev.anachron.check.Violation;
 import dev.anachron.trace.Visibility;
 
 import java.util.List;
@@ -17,7 +15,7 @@ import java.util.List;
  * @param swept whether it is estimated as by Bailis and others, who stop at the first step of a
  *     sweep that looks good enough; otherwise it is the quantile of the measured times
  */
-public record FreshAfter(Percentile percentile, boolean swept) implements Measure {
+public record FreshAfter(Percentile percentile, boolean swept) implements AboutStaleReads {
     /** The name of these measures before the probability. */
     public static final String FAMILY = "fresh-after.";
 
@@ -58,10 +56,5 @@ public record FreshAfter(Percentile percentile, boolean swept) implements Measur
         double share = percentile.perMille() / 1000.0;
         long nanos = swept ? visibility.sweptNanos(share) : visibility.freshAfterNanos(share);
         return nanos == SimTime.NEVER ? Double.POSITIVE_INFINITY : SimTime.toMillis(nanos);
-    }
-
-    @Override
-    public Violation violation(Dossier run, String clients) {
-        return ProofRoles.ofStalest(run, clients);
     }
 }

@@ -3,8 +3,6 @@ package dev.anachron.check.measure;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
-import dev.anachron.check.ProofRoles;
-import dev.anachron.check.Violation;
 import dev.anachron.trace.Visibility;
 
 import java.util.List;
@@ -20,7 +18,7 @@ import java.util.stream.Stream;
  *
  * @param afterNanos the time between acknowledgement and read
  */
-public record FreshReads(long afterNanos) implements Measure {
+public record FreshReads(long afterNanos) implements AboutStaleReads {
     /** The name of these measures before the time. */
     private static final String FAMILY = "fresh-at.";
 
@@ -34,7 +32,7 @@ public record FreshReads(long afterNanos) implements Measure {
     /** The measure with this name, for example {@code fresh-at.25ms}; empty for other names. */
     public static Optional<FreshReads> named(String measure) {
         Matcher named = NAMED.matcher(measure);
-        if (!measure.startsWith(FAMILY) || !named.matches()) {
+        if (!named.matches()) {
             return Optional.empty();
         }
         long unit = switch (named.group(2)) {
@@ -80,10 +78,5 @@ public record FreshReads(long afterNanos) implements Measure {
     public double measure(Dossier run) {
         Visibility visibility = run.trace().visibility();
         return visibility.isEmpty() ? Double.NaN : 100 * visibility.freshAt(afterNanos);
-    }
-
-    @Override
-    public Violation violation(Dossier run, String clients) {
-        return ProofRoles.ofStalest(run, clients);
     }
 }

@@ -5,6 +5,7 @@ import dev.anachron.base.Command;
 import dev.anachron.base.Statement;
 import dev.anachron.base.Value;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.Operations;
 import dev.anachron.check.txn.Recorded;
 import dev.anachron.check.txn.TransactionNames;
 import dev.anachron.history.Operation;
@@ -23,6 +24,7 @@ final class LastBalances {
     static double missing(Dossier run) {
         Map<String, Action> first = new TreeMap<>();
         Map<String, Action> last = new TreeMap<>();
+        SortedSet<String> seen = new TreeSet<>();
         for (Operation operation : run.history().operations()) {
             if (operation.value() instanceof Value.Actions done) {
                 for (Action action : done.actions()) {
@@ -34,25 +36,21 @@ final class LastBalances {
                             action.key(),
                             action,
                             (left, right) -> left.version() <= right.version() ? right : left);
+                    seen.add(writeName(TransactionNames.writer(action), action.key()));
                 }
             }
         }
-        return sum(first) - sum(last) - unseenHalves(run, last);
+        return sum(first) - sum(last) - unseenHalves(run, last, seen);
     }
 
     /**
      * The money that transfers without an answer moved to or from accounts whose last known balance does not include it.
      * A transfer took effect if it committed, or if another transaction saw one of its writes.
+     *
+     * @param seen the writes that some transaction saw
      */
-    private static long unseenHalves(Dossier run, Map<String, Action> last) {
-        SortedSet<String> seen = new TreeSet<>();
-        for (Operation operation : run.history().operations()) {
-            if (operation.value() instanceof Value.Actions done) {
-                done.actions()
-                        .forEach(action ->
-                                seen.add(write(TransactionNames.writer(action), action.key())));
-            }
-        }
+    private static long unseenHalves(
+            Dossier run, Map<String, Action> last, SortedSet<String> seen) {
         Map<String, Integer> places = new LinkedHashMap<>();
         Recorded.committed(run.trace()).forEach(name -> places.put(name, places.size()));
         long moved = 0;
@@ -64,9 +62,8 @@ final class LastBalances {
                 int place = places.getOrDefault(name, Integer.MAX_VALUE);
                 last.forEach((key, balance) -> {
                     if (places.getOrDefault(TransactionNames.writer(balance), -1) > place) {
-                        seen.add(write(
-                                name,
-                                key)); // the balance was computed later, so it includes this write
+                        // The balance was computed later, so it includes this write.
+                        seen.add(writeName(name, key));
                     }
                 });
                 moved += unseenHalf(name, transfer, seen, committed);
@@ -80,14 +77,14 @@ final class LastBalances {
         long unseen = 0;
         boolean tookEffect = committed;
         for (Statement statement : transfer.statements()) {
-            boolean isSeen = seen.contains(write(name, statement.about().orElse("")));
+            boolean isSeen = seen.contains(writeName(name, statement.about().orElse("")));
             tookEffect |= isSeen;
             unseen += isSeen ? 0 : moved(statement);
         }
         return tookEffect ? unseen : 0;
     }
 
-    private static String write(String transaction, String key) {
+    private static String writeName(String transaction, String key) {
         return transaction + " " + key;
     }
 
@@ -100,8 +97,7 @@ final class LastBalances {
 
     private static double sum(Map<String, Action> balances) {
         return balances.values().stream()
-                .mapToLong(action ->
-                        action.value() instanceof Value.Int balance ? balance.number() : 0)
+                .mapToLong(action -> Operations.number(action.value()))
                 .sum();
     }
 }

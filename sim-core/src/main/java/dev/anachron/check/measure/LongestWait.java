@@ -9,12 +9,8 @@ public final class LongestWait extends AbstractMeasure {
     public LongestWait() {
         super(
                 "longest-wait",
+                "ms",
                 "The longest time that one request waited, with or without an answer.");
-    }
-
-    @Override
-    public String unit() {
-        return "ms";
     }
 
     @Override

@@ -1,8 +1,8 @@
 package dev.anachron.check.measure;
 
-import dev.anachron.base.Value;
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.Operations;
 import dev.anachron.check.ProofRoles;
 import dev.anachron.check.Violation;
 import dev.anachron.check.txn.BankChecker;
@@ -29,13 +29,9 @@ public final class MissingMoney extends AbstractMeasure {
         return state == null
                 ? LastBalances.missing(run)
                 : state.objects().values().stream()
-                        .mapToLong(account -> balance(account.initial())
-                                - balance(account.values().getFirst()))
+                        .mapToLong(account -> Operations.number(account.initial())
+                                - Operations.number(account.values().getFirst()))
                         .sum();
-    }
-
-    private static long balance(Value value) {
-        return value instanceof Value.Int known ? known.number() : 0;
     }
 
     @Override

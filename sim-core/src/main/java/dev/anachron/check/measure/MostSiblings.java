@@ -22,10 +22,7 @@ public final class MostSiblings extends AbstractMeasure {
         int most = 0;
         for (Operation operation : run.history().operations()) {
             if (operation.ok() && operation.isRead()) {
-                int values = operation.value() instanceof Value.Siblings siblings
-                        ? siblings.values().size()
-                        : 1;
-                most = Math.max(most, values);
+                most = Math.max(most, Value.siblings(operation.value()).size());
             }
         }
         return most;
@@ -38,7 +35,7 @@ public final class MostSiblings extends AbstractMeasure {
                         .reads()
                         .filter(read -> read.value() instanceof Value.Siblings)
                         .max(Comparator.comparingInt(
-                                read -> ((Value.Siblings) read.value()).values().size())),
+                                read -> Value.siblings(read.value()).size())),
                 run);
     }
 }

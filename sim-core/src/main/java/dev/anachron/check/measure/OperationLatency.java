@@ -1,6 +1,5 @@
 package dev.anachron.check.measure;
 
-import dev.anachron.check.requests.RequestWaits;
 import dev.anachron.base.Digits;
 import dev.anachron.check.ClientMeasure;
 import dev.anachron.check.Dossier;
@@ -9,6 +8,7 @@ import dev.anachron.check.Measure;
 import dev.anachron.check.SelectedMeasure;
 import dev.anachron.check.requests.Quantiles;
 import dev.anachron.check.requests.RequestAccount;
+import dev.anachron.check.requests.RequestWaits;
 import dev.anachron.spi.Spelling;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +35,7 @@ public record OperationLatency(
     /** A latency is only a lower bound if the requests that the end of the run cut off raise it by this factor. */
     private static final double CLEARLY_MORE = 1.25;
 
-    /** All that a scenario can name. */
+    /** All latencies that a scenario can name. */
     public static final List<OperationLatency> EVERY = every();
 
     /** The plain latencies, and the percentiles of answers. Every history has them. */
@@ -117,7 +117,7 @@ public record OperationLatency(
         return among == Among.ANSWERED || percentile == null;
     }
 
-    /** Whether it is a percentile of all requests that were sent, as in the table of requests. */
+    /** Whether the measure is a percentile of all requests that were sent, as in the table of requests. */
     public boolean countsAllSent() {
         return !countsOnlyAnswers() && among != Among.OFFERED;
     }

@@ -1,11 +1,13 @@
 package dev.anachron.check.measure;
 
-import dev.anachron.check.Dossier;
 import dev.anachron.base.Interval;
-import java.util.List;
-import dev.anachron.history.Operation;
 import dev.anachron.base.SimTime;
+import dev.anachron.check.Dossier;
+import dev.anachron.history.Operation;
+
+import java.util.List;
 import java.util.stream.Stream;
+
 /** The rules that hold for the outages of all clients, with a script or with a workload. */
 final class OutageRules {
     /** The time that a quick step of a script represents. */
@@ -14,9 +16,9 @@ final class OutageRules {
     private static final Dossier.Question<List<Interval>> STOPPED =
             part -> part.timeline().timesWithout(part.shard().nodes(), part.endNanos());
 
-private OutageRules() {}
+    private OutageRules() {}
 
-    /** Whether a request that is missed at this moment has the same cause as an earlier one. One that comes much later may have another. */
+    /** Whether a request that is missed at this moment has the same cause as an earlier one. A miss that comes much later may have another. */
     static boolean isSameTrouble(Operation earlier, long callNanos, Dossier run) {
         return callNanos <= SimTime.plus(earlier.returnedNanos(), PAUSE_NANOS)
                 || run.timeline().faults().stream()
@@ -24,7 +26,7 @@ private OutageRules() {}
                                 && fault.contains(callNanos));
     }
 
-/** The times in which no node of a shard was up. */
+    /** The times in which no node of a shard was up. */
     static List<Interval> stopped(Dossier part) {
         return part.answer(STOPPED);
     }

@@ -42,11 +42,7 @@ public record Percentile(int perMille) {
 
     /** The percentile of some durations, in milliseconds; {@code NaN} if there are none. */
     public double ofNanos(LongStream nanos) {
-        return ofSortedNanos(nanos.sorted().toArray());
-    }
-
-    /** The percentile of sorted durations, in milliseconds. */
-    double ofSortedNanos(long[] sorted) {
+        long[] sorted = nanos.sorted().toArray();
         if (sorted.length == 0) {
             return Double.NaN;
         }
@@ -54,7 +50,7 @@ public record Percentile(int perMille) {
         return SimTime.toMillis(sorted[(int) Math.max(0, rank - 1)]);
     }
 
-    /** The number of samples with which five lie beyond it. With fewer it is mostly chance, and tends to be too low. */
+    /** The number of samples with which five lie beyond the percentile. With fewer, it is mostly chance, and tends to be too low. */
     public long fewestSamples() {
         return perMille == 1000 ? 1 : 5000 / (1000 - perMille);
     }

@@ -17,12 +17,8 @@ public final class QueueGrowth extends AbstractMeasure {
     public QueueGrowth() {
         super(
                 "queue-growth",
+                "/s",
                 "By how many messages per second the queues of nodes or links grew, if they kept growing through the second half of the load; otherwise 0.");
-    }
-
-    @Override
-    public String unit() {
-        return "/s";
     }
 
     @Override

@@ -19,7 +19,7 @@ public final class RequestCount extends AbstractMeasure implements ClientMeasure
     public static final RequestCount ANSWERED = new RequestCount(
             "answered", "succeeded", account -> account.answered().size());
 
-    /** The first is the sum of the others. */
+    /** The first count is the sum of the others. */
     public static final List<RequestCount> ALL = List.of(
             OFFERED,
             SKIPPED,

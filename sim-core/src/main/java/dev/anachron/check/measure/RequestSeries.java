@@ -20,7 +20,7 @@ final class RequestSeries {
     final Dossier part;
     final Kind kind;
 
-    /** The nodes that keep its keys; empty if it has all keys of the shard. */
+    /** The nodes that keep the keys of the series; empty if it has all keys of the shard. */
     final List<NodeId> replicas;
 
     private final List<Operation> requests;

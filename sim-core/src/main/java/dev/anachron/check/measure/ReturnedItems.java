@@ -1,6 +1,7 @@
 package dev.anachron.check.measure;
 
 import dev.anachron.base.Command;
+import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.CountedErrors;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict.Evidence;
@@ -16,19 +17,15 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** The removed items that came back into carts. */
-public final class ReturnedItems implements CountedErrors {
+public final class ReturnedItems extends AbstractMeasure implements CountedErrors {
     public static final String NAME = "returned-items";
 
-    @Override
-    public String name() {
-        return NAME;
-    }
-
-    @Override
-    public String summary() {
-        return "How many items are in the last read of their set although their removal had been acknowledged"
-                + " before, and no client asked to add them again. Siblings count together, and an item counts once,"
-                + " however often it was removed.";
+    public ReturnedItems() {
+        super(
+                NAME,
+                "How many items are in the last read of their set although their removal had been acknowledged"
+                        + " before, and no client asked to add them again. Siblings count together, and an item counts once,"
+                        + " however often it was removed.");
     }
 
     @Override

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The outages of a client without a workload. One lasts from a missed step to the next. After the last of them it ends where the
+ * The outages of a client without a workload. An outage lasts from a missed step to the next. After the last of them it ends where the
  * script stops looking, since a long pause shows nothing (Hauer et al., Meaningful Availability, NSDI 2020).
  */
 final class ScriptOutages implements ClientOutages {
@@ -81,7 +81,9 @@ final class ScriptOutages implements ClientOutages {
                 step.invokedNanos(),
                 Math.min(
                         nextNanos,
-                        Math.max(step.returnedNanos(), step.invokedNanos() + OutageRules.PAUSE_NANOS)));
+                        Math.max(
+                                step.returnedNanos(),
+                                step.invokedNanos() + OutageRules.PAUSE_NANOS)));
     }
 
     @Override

@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /** A latency as readers get it. If a percentile falls on a request without a result, readers get the time that it waited. */
 public record ShownLatency(OperationLatency measure, RequestAccount account, boolean atLeast) {
-    /** The result is empty if the measure is no latency, or has nothing to measure. */
+    /** The latency of this name; empty if the measure is no latency, or has nothing to measure. */
     public static Optional<ShownLatency> of(String name, Dossier run) {
         return OperationLatency.named(name)
                 .map(latency -> new ShownLatency(
@@ -44,7 +44,7 @@ public record ShownLatency(OperationLatency measure, RequestAccount account, boo
                 && counted().count() * percentile.perMille() <= 1000 * ended;
     }
 
-    /** Whether it is no p99 of too few requests. */
+    /** Whether readers get this latency. A p99 of too few requests is not shown. */
     public boolean exists() {
         return !Percentile.P99.equals(measure.percentile()) || counted().hasP99();
     }

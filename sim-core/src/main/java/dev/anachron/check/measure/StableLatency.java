@@ -52,7 +52,7 @@ public record StableLatency(int percent) implements Measure {
                         (int) Math.min(sorted.length - 1, (long) sorted.length * percent / 100)];
     }
 
-    /** Of the items that the last read of a set has. */
+    /** The latencies of the items that the last read of a set has. */
     private static LongStream millis(History set) {
         List<Operation> reads = set.reads().toList();
         if (reads.isEmpty()) {

@@ -3,32 +3,21 @@ package dev.anachron.check.measure;
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.ClientMeasure;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.ProofRoles;
-import dev.anachron.check.Violation;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
 
 import java.util.List;
 
 /** The share of {@linkplain StaleReads stale reads}. */
-public final class StalePercentage extends AbstractMeasure implements ClientMeasure {
+public final class StalePercentage extends AbstractMeasure
+        implements ClientMeasure, AboutStaleReads {
     public StalePercentage() {
-        super("stale-share", "How many in a hundred answered reads were stale.");
-    }
-
-    @Override
-    public String unit() {
-        return "%";
+        super("stale-share", "%", "How many in a hundred answered reads were stale.");
     }
 
     @Override
     public double measure(Dossier run, String clients) {
         List<ReadStaleness> reads = Staleness.measured(run, clients);
         return 100.0 * reads.stream().filter(ReadStaleness::stale).count() / reads.size();
-    }
-
-    @Override
-    public Violation violation(Dossier run, String clients) {
-        return ProofRoles.ofStalest(run, clients);
     }
 }

@@ -5,8 +5,6 @@ import dev.anachron.base.Version;
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.ClientMeasure;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.ProofRoles;
-import dev.anachron.check.Violation;
 import dev.anachron.check.lost.Losses;
 import dev.anachron.check.staleness.CommitTimes;
 import dev.anachron.check.staleness.ReadStaleness;
@@ -26,7 +24,7 @@ import java.util.stream.Collectors;
  * How many reads were stale: a newer write had been committed or acknowledged when they began. While a
  * committed write is not yet acknowledged, linearizability allows the older value.
  */
-public final class StaleReads extends AbstractMeasure implements ClientMeasure {
+public final class StaleReads extends AbstractMeasure implements ClientMeasure, AboutStaleReads {
     public StaleReads() {
         super(
                 "stale-reads",
@@ -38,12 +36,12 @@ public final class StaleReads extends AbstractMeasure implements ClientMeasure {
 
     @Override
     public double measure(Dossier run, String clients) {
+        List<ReadStaleness> reads = Staleness.measured(run, clients);
         int stale = 0;
-        for (ReadStaleness read : Staleness.measured(run, clients)) {
+        for (ReadStaleness read : reads) {
             stale += read.stale() ? 1 : 0;
         }
-        boolean noneSelected =
-                Staleness.measured(run, clients).isEmpty() && !Staleness.of(run).isEmpty();
+        boolean noneSelected = reads.isEmpty() && !Staleness.of(run).isEmpty();
         return Staleness.isKnown(run) && !noneSelected ? stale : Double.NaN;
     }
 
@@ -62,25 +60,21 @@ public final class StaleReads extends AbstractMeasure implements ClientMeasure {
                 .filter(ReadStaleness::stale)
                 .filter(stale -> {
                     Operation read = stale.read();
-                    List<Operation> own = byKey.getOrDefault(read.command().key(), List.of());
+                    List<Operation> lostOfKey =
+                            byKey.getOrDefault(read.command().key(), List.of());
                     int missed = stale.missedWrites();
-                    if (own.size() < missed
-                            || !own.get(missed - 1).precedes(read)
+                    if (lostOfKey.size() < missed
+                            || !lostOfKey.get(missed - 1).precedes(read)
                             || versions.contains(read.version())) {
                         return false;
                     }
                     // A sum shows how many additions it lacks, but not which.
-                    return own.getFirst().command() instanceof Command.Add
+                    return lostOfKey.getFirst().command() instanceof Command.Add
                             || CommitTimes.of(run.part(read)).missed(read).stream()
                                             .filter(commit -> versions.contains(commit.entry()))
                                             .count()
                                     == missed;
                 })
                 .count();
-    }
-
-    @Override
-    public Violation violation(Dossier run, String clients) {
-        return ProofRoles.ofStalest(run, clients);
     }
 }

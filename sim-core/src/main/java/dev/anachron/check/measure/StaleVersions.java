@@ -3,13 +3,13 @@ package dev.anachron.check.measure;
 import dev.anachron.check.AbstractMeasure;
 import dev.anachron.check.ClientMeasure;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.ProofRoles;
-import dev.anachron.check.Violation;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
 
+import java.util.List;
+
 /** How far behind the worst read was, in writes. */
-public final class StaleVersions extends AbstractMeasure implements ClientMeasure {
+public final class StaleVersions extends AbstractMeasure implements ClientMeasure, AboutStaleReads {
     public StaleVersions() {
         super(
                 "staleness.versions.max",
@@ -18,15 +18,11 @@ public final class StaleVersions extends AbstractMeasure implements ClientMeasur
 
     @Override
     public double measure(Dossier run, String clients) {
+        List<ReadStaleness> reads = Staleness.measured(run, clients);
         int most = 0;
-        for (ReadStaleness read : Staleness.measured(run, clients)) {
+        for (ReadStaleness read : reads) {
             most = Math.max(most, read.missedWrites());
         }
-        return Staleness.measured(run, clients).isEmpty() ? Double.NaN : most;
-    }
-
-    @Override
-    public Violation violation(Dossier run, String clients) {
-        return ProofRoles.ofStalest(run, clients);
+        return reads.isEmpty() ? Double.NaN : most;
     }
 }

@@ -43,10 +43,10 @@ public record StalenessTime(Percentile percentile) implements ClientMeasure {
 
     @Override
     public double measure(Dossier run, String clients) {
-        long[] stale = sorted(run, clients);
-        return stale.length == 0 && !Staleness.measured(run, clients).isEmpty()
-                ? 0
-                : percentile.ofSortedNanos(stale);
+        List<ReadStaleness> reads = Staleness.measured(run, clients);
+        double millis = percentile.ofNanos(
+                reads.stream().filter(ReadStaleness::stale).mapToLong(ReadStaleness::staleNanos));
+        return Double.isNaN(millis) && !reads.isEmpty() ? 0 : millis;
     }
 
     /** The stale read that has this staleness; none if no read was stale. */
@@ -55,19 +55,8 @@ public record StalenessTime(Percentile percentile) implements ClientMeasure {
         return Staleness.measured(run, clients).stream()
                 .filter(read -> read.stale() && SimTime.toMillis(read.staleNanos()) == millis)
                 .limit(1)
-                .map(read -> new Evidence(
-                        read.read().id(),
-                        read.read().invokedNanos(),
-                        read.read().text()))
+                .map(read -> Evidence.of(read.read()))
                 .toList();
-    }
-
-    private static long[] sorted(Dossier run, String clients) {
-        return Staleness.measured(run, clients).stream()
-                .filter(ReadStaleness::stale)
-                .mapToLong(ReadStaleness::staleNanos)
-                .sorted()
-                .toArray();
     }
 
     @Override

@@ -15,12 +15,8 @@ public final class Throughput extends AbstractMeasure implements ClientMeasure {
     public Throughput() {
         super(
                 "throughput",
+                "/s",
                 "How many operations succeeded per second while a workload of their clients ran.");
-    }
-
-    @Override
-    public String unit() {
-        return "/s";
     }
 
     @Override

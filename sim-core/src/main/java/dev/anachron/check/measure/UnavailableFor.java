@@ -10,13 +10,9 @@ public final class UnavailableFor extends AbstractMeasure {
     public UnavailableFor() {
         super(
                 "unavailable-for",
+                "ms",
                 "The longest outage: a time in which the requests of one client were missed, or no node was running."
                         + " It may concern only reads, only writes, one shard or some keys.");
-    }
-
-    @Override
-    public String unit() {
-        return "ms";
     }
 
     @Override

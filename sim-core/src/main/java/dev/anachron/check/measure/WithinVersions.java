@@ -3,8 +3,6 @@ package dev.anachron.check.measure;
 import dev.anachron.check.ClientMeasure;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Measure;
-import dev.anachron.check.ProofRoles;
-import dev.anachron.check.Violation;
 import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
 
@@ -16,7 +14,7 @@ import java.util.List;
  *
  * @param versions the number k, including the newest version
  */
-public record WithinVersions(int versions) implements ClientMeasure {
+public record WithinVersions(int versions) implements ClientMeasure, AboutStaleReads {
     public static final List<Measure> ALL = List.of(
             new WithinVersions(1),
             new WithinVersions(2),
@@ -57,10 +55,5 @@ public record WithinVersions(int versions) implements ClientMeasure {
             within += read.missedWrites() < versions ? 1 : 0;
         }
         return reads.isEmpty() ? Double.NaN : 100.0 * within / reads.size();
-    }
-
-    @Override
-    public Violation violation(Dossier run, String clients) {
-        return ProofRoles.ofStalest(run, clients);
     }
 }

@@ -21,13 +21,13 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
- * The outages of a client with a workload. One lasts from a missed request until the last one of its {@linkplain RequestSeries
+ * The outages of a client with a workload. An outage lasts from a missed request until the last one of its {@linkplain RequestSeries
  * series} that was missed in a row stops showing trouble, or until an answer on time in that series.
  */
 final class WorkloadOutages implements ClientOutages {
     private static final Dossier.Question<LongSummaryStatistics> TIMELY_ANSWER_NANOS =
             run -> OutageRules.withoutIdleClients(run)
-                    .filter(client -> client.ok() && !Deadline.isMissed(client, run))
+                    .filter(request -> request.ok() && !Deadline.isMissed(request, run))
                     .mapToLong(Operation::returnedNanos)
                     .summaryStatistics();
 
@@ -50,7 +50,7 @@ final class WorkloadOutages implements ClientOutages {
     private final List<Interval> open = new ArrayList<>();
     private final List<Interval> unavailable = new ArrayList<>();
 
-    /** @param requests those of all its series, in the order of their calls */
+    /** @param requests the requests of all the client's series, in the order of their calls */
     WorkloadOutages(
             Dossier run, Interval workload, List<Operation> requests, List<RequestSeries> all) {
         this.run = run;
@@ -191,7 +191,9 @@ final class WorkloadOutages implements ClientOutages {
                 new Interval(callNanos, endedNanos),
                 new Interval(
                                 OutageRules.isDown(part, callNanos) ? callNanos : fromNanos,
-                                OutageRules.isDown(part, last.invokedNanos()) ? endedNanos : toNanos)
+                                OutageRules.isDown(part, last.invokedNanos())
+                                        ? endedNanos
+                                        : toNanos)
                         .within(workload));
     }
 
@@ -205,7 +207,7 @@ final class WorkloadOutages implements ClientOutages {
                 .orElse(outage.toNanos());
     }
 
-    /** Whether the mean pause between its requests outlasts their deadline. */
+    /** Whether the mean pause between the client's requests outlasts their deadline. */
     private boolean asksRarely() {
         if (requests.isEmpty()) {
             return false;

@@ -4,12 +4,9 @@ import dev.anachron.base.Command;
 import dev.anachron.base.Value;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.ObjectKind;
-import dev.anachron.check.txn.IsolationChecker;
-import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -31,7 +28,6 @@ record Accesses(
     Accesses(boolean ofTransactions) {
         this(new ArrayList<>(), new ArrayList<>(), new LinkedHashSet<>(), ofTransactions);
     }
-
 
     void add(Operation operation) {
         if (operation.isRead()) {

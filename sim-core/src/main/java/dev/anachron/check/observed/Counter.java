@@ -105,7 +105,7 @@ final class Counter implements DataType {
         return lacksReset ? ObservedRead.of(read, List.of(reset)) : null;
     }
 
-    /** Such a read lacks all additions, even if they cancel out. */
+    /** A read that finds no value lacks all additions, even if they cancel out. */
     private static boolean hasNoValue(Operation read, Period period) {
         return read.value().equals(Value.NIL) && !period.bounds.isEmpty();
     }

@@ -42,12 +42,12 @@ final class Elements implements DataType {
         final Writes added = new Writes();
         final Writes removed = new Writes();
 
-        /** Whether a write of the whole object contains it. */
+        /** Whether a write of the whole object contains the item. */
         boolean written;
 
         boolean isOpen;
 
-        /** How often the latest value has it. */
+        /** How often the latest value has the item. */
         int copies;
     }
 

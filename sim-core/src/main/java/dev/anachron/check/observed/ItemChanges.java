@@ -72,7 +72,7 @@ public final class ItemChanges {
         countWords(next, head, 1);
     }
 
-    /** Counts those that reach beyond the common beginning. */
+    /** Counts the words that reach beyond the common beginning. */
     private void countWords(String text, int head, int sign) {
         for (int length = nextWordLength(0); length > 0; length = nextWordLength(length)) {
             for (int end = Math.max(length, head + 1); end <= text.length(); end++) {

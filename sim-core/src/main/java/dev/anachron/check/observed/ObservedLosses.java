@@ -10,6 +10,7 @@ import dev.anachron.check.Dossier;
 import dev.anachron.check.Operations;
 import dev.anachron.check.order.Effect;
 import dev.anachron.history.Operation;
+import dev.anachron.trace.Aftermath;
 import dev.anachron.trace.Span;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -196,14 +197,15 @@ public final class ObservedLosses {
 
     /** Whether all replicas show the same sum, and it is not what each has acknowledged itself. */
     private static boolean isOneSum(ObservedObject counter, List<Operation> reads) {
-        Map<NodeId, Long> own = new LinkedHashMap<>();
+        Map<NodeId, Long> acknowledgedByNode = new LinkedHashMap<>();
         counter.acknowledged()
-                .forEach(operation -> own.merge(
+                .forEach(operation -> acknowledgedByNode.merge(
                         SettlingTimes.node(operation), Operations.delta(operation), Long::sum));
         return reads.stream().map(Operation::value).distinct().count() == 1
                 && !reads.stream()
                         .allMatch(read -> read.value()
-                                .equals(Value.of(own.getOrDefault(SettlingTimes.node(read), 0L))));
+                                .equals(Value.of(acknowledgedByNode.getOrDefault(
+                                        SettlingTimes.node(read), 0L))));
     }
 
     private static boolean isLongBefore(Operation write, Operation read) {
@@ -261,7 +263,7 @@ public final class ObservedLosses {
     /** A write that reads never showed again after a crash of its node or for a long time, although its loss is not proven. */
     public Optional<Missing> doubtful() {
         for (ObservedObject object : ObservedObject.of(run)) {
-            ObservedRead last = object.reads().isEmpty() ? null : object.reads().getLast();
+            ObservedRead last = object.lastRead();
             Operation write = last == null ? null : last.first();
             if (last != null
                     && write != null
@@ -288,7 +290,7 @@ public final class ObservedLosses {
 
     /** Whether the last read lacks nothing and follows the last crash, and no change can have hidden a loss. */
     private boolean isConfirmed(ObservedObject object) {
-        ObservedRead last = object.reads().isEmpty() ? null : object.reads().getLast();
+        ObservedRead last = object.lastRead();
         return last != null
                 && last.missed() == 0
                 && last.read().invokedNanos() > recovery().lastCrashNanos()
@@ -297,16 +299,13 @@ public final class ObservedLosses {
 
     /** Once something has gone wrong, a change that overwrites or removes can hide a loss, and so can an addition without an answer. */
     private boolean mayHideLoss(ObservedObject object) {
+        Aftermath aftermath = run.trace().aftermath();
         long troubleNanos = Stream.of(
                         run.timeline().faults().stream()
-                                .filter(span -> run.trace()
-                                        .aftermath()
-                                        .hadEffect(span.began().fault()))
+                                .filter(span -> aftermath.hadEffect(span.began().fault()))
                                 .map(Span::fromNanos),
                         run.timeline().stops().stream()
-                                .filter(span -> run.trace()
-                                        .aftermath()
-                                        .hadEffect(span.began().fault()))
+                                .filter(span -> aftermath.hadEffect(span.began().fault()))
                                 .map(Span::fromNanos),
                         object.reads().stream()
                                 .filter(read -> read.missed() > 0)

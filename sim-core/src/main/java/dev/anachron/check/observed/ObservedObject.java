@@ -1,13 +1,13 @@
 package dev.anachron.check.observed;
 
-import java.util.Collection;
-import dev.anachron.history.History;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Dossier.Question;
 import dev.anachron.check.ObjectKind;
 import dev.anachron.check.txn.IsolationChecker;
+import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -44,7 +44,7 @@ record ObservedObject(Accesses accesses, DataType type, List<ObservedRead> reads
         return objects;
     }
 
-        private static Collection<Accesses> accessesByObject(Dossier run) {
+    private static Collection<Accesses> accessesByObject(Dossier run) {
         if (IsolationChecker.judges(run.history())) {
             return new TransactionAccesses(run.history()).byObject();
         }
@@ -57,7 +57,7 @@ record ObservedObject(Accesses accesses, DataType type, List<ObservedRead> reads
         return all;
     }
 
-private static @Nullable DataType type(Accesses accesses, Dossier run) {
+    private static @Nullable DataType type(Accesses accesses, Dossier run) {
         ObjectKind kind = accesses.kind(run);
         if (kind instanceof ObjectKind.Counter) {
             return new Counter(accesses, run);
@@ -82,5 +82,10 @@ private static @Nullable DataType type(Accesses accesses, Dossier run) {
 
     Stream<Operation> acknowledged() {
         return accesses.changes().stream().filter(Operation::ok);
+    }
+
+    @Nullable
+    ObservedRead lastRead() {
+        return reads.isEmpty() ? null : reads.getLast();
     }
 }

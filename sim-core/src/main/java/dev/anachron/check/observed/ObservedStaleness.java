@@ -24,20 +24,17 @@ public final class ObservedStaleness {
     /** The first acknowledged change that a read certainly lacks. */
     public static Optional<Operation> firstMissed(Operation read, Dossier run) {
         List<ObservedRead> all = of(run);
-        return all
-                .subList(
-                        firstIndex(all, observedRead -> observedRead.read().id() >= read.id()),
-                        firstIndex(all, observedRead -> observedRead.read().id() > read.id()))
-                .stream()
-                .flatMap(observedRead -> Stream.ofNullable(observedRead.first()))
+        int from = firstIndex(all, observed -> observed.read().id() >= read.id());
+        int to = firstIndex(all, observed -> observed.read().id() > read.id());
+        return all.subList(from, to).stream()
+                .flatMap(observed -> Stream.ofNullable(observed.first()))
                 .min(Comparator.comparingLong(Operation::returnedNanos));
     }
 
     private static List<ObservedRead> find(Dossier run) {
         List<ObservedRead> reads = new ArrayList<>();
         ObservedObject.of(run).forEach(object -> reads.addAll(object.reads()));
-        reads.sort(
-                (left, right) -> Integer.compare(left.read().id(), right.read().id()));
+        reads.sort(Comparator.comparingInt(observed -> observed.read().id()));
         return reads;
     }
 }

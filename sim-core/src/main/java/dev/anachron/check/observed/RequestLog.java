@@ -22,7 +22,7 @@ public final class RequestLog {
 
     private record Direction(String key, int sign) {}
 
-    /** By client and time. */
+    /** The requests below the strongest level, by client and time. */
     private final Set<Call> weakReads = new LinkedHashSet<>();
 
     private final Set<Direction> repeated = new LinkedHashSet<>();

@@ -87,7 +87,8 @@ final class SettlingTimes {
                         .add(change));
         acknowledgements
                 .values()
-                .forEach(own -> own.sort(Comparator.comparingLong(Operation::returnedNanos)));
+                .forEach(changes ->
+                        changes.sort(Comparator.comparingLong(Operation::returnedNanos)));
     }
 
     private static void add(Span<?> span, boolean lasting, List<Interval> times) {
@@ -152,10 +153,9 @@ final class SettlingTimes {
 
     /** Whether another read of the object has just lacked nothing, as on the other side of a split brain. */
     private boolean isShownElsewhere(Operation read) {
-        return hasAny(
-                freshReads.computeIfAbsent(read.command().key(), this::freshReadsOf),
-                read.invokedNanos() - OF_NODE_NANOS,
-                read.invokedNanos());
+        List<Long> times = freshReads.computeIfAbsent(read.command().key(), this::freshReadsOf);
+        int first = firstIndex(times, nanos -> nanos > read.invokedNanos() - OF_NODE_NANOS);
+        return first < times.size() && times.get(first) <= read.invokedNanos();
     }
 
     private List<Long> freshReadsOf(String key) {
@@ -201,16 +201,8 @@ final class SettlingTimes {
     private List<Operation> acknowledged(NodeId node, long afterNanos, long untilNanos) {
         List<Operation> all = acknowledgements.getOrDefault(node, List.of());
         int first = firstIndex(all, operation -> operation.returnedNanos() > afterNanos);
-        return all.subList(
-                first,
-                Math.max(
-                        first,
-                        firstIndex(all, operation -> operation.returnedNanos() > untilNanos)));
-    }
-
-    private static boolean hasAny(List<Long> times, long afterNanos, long untilNanos) {
-        int first = firstIndex(times, nanos -> nanos > afterNanos);
-        return first < times.size() && times.get(first) <= untilNanos;
+        int end = firstIndex(all, operation -> operation.returnedNanos() > untilNanos);
+        return all.subList(first, Math.max(first, end));
     }
 
     /** When a node last crashed; -1 if none did. */

@@ -18,15 +18,15 @@ final class SumBound {
     private final long start;
 
     /** The changes that a read must show, in the order of their answers. */
-    private final List<Step> required;
+    private final List<RunningSum> required;
 
     /** The changes in the other direction, which a read may show, in the order of their calls. */
-    private final List<Step> allowed;
+    private final List<RunningSum> allowed;
 
     private final long largest;
 
     /** @param sum the amounts of this change and of those before it */
-    private record Step(Operation change, long sum) {}
+    private record RunningSum(Operation change, long sum) {}
 
     /**
      * A bound from these additions.
@@ -47,10 +47,10 @@ final class SumBound {
                 required.stream().mapToLong(step -> amount(step.change)).max().orElse(1);
     }
 
-    private List<Step> steps(Stream<Operation> changes) {
-        List<Step> steps = new ArrayList<>();
+    private List<RunningSum> steps(Stream<Operation> changes) {
+        List<RunningSum> steps = new ArrayList<>();
         changes.forEachOrdered(change ->
-                steps.add(new Step(change, sum(steps, steps.size()) + amount(change))));
+                steps.add(new RunningSum(change, sum(steps, steps.size()) + amount(change))));
         return steps;
     }
 
@@ -60,7 +60,7 @@ final class SumBound {
                 && requests.repeatsAddition(allowed.getFirst().change.command().key(), -sign);
     }
 
-    /** The latest additions count as missed. */
+    /** What a read lacks by this bound. The latest additions count as missed. */
     ObservedRead observe(Operation read) {
         long shown = shown(read);
         int end = firstIndex(required, step -> step.change.returnedNanos() >= read.invokedNanos());
@@ -82,7 +82,7 @@ final class SumBound {
     /** The fewest of these additions that explain the difference. */
     List<Operation> lacked(Operation read, Predicate<Operation> due) {
         List<Operation> candidates = required.stream()
-                .map(Step::change)
+                .map(RunningSum::change)
                 .filter(operation -> operation.precedes(read) && due.test(operation))
                 .sorted(Comparator.comparingLong(operation -> -amount(operation)))
                 .toList();
@@ -119,7 +119,7 @@ final class SumBound {
         return sign * (Operations.number(read.value()) - start) - other;
     }
 
-    private static long sum(List<Step> steps, int count) {
+    private static long sum(List<RunningSum> steps, int count) {
         return count == 0 ? 0 : steps.get(count - 1).sum;
     }
 

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Some changes of one object, for questions about their order in real time. */
 public final class Writes {
-    /** In the order of their calls. */
+    /** The changes, in the order of their calls. */
     private final List<Entry> all = new ArrayList<>(1);
 
     /** @param lastToEnd among this change and those that were called before it */

@@ -171,10 +171,11 @@ final class AmbiguousAnswers {
     private int[] additions(int object, long missing) {
         IntList found = new IntList();
         for (int slot = writers.begin(object); slot < writers.end(object); slot++) {
-            int[] own = writers.changes(slot);
-            long least = sums[own[own.length - 1]] - missing;
+            int[] ofChain = writers.changes(slot);
+            long least = sums[ofChain[ofChain.length - 1]] - missing;
             if (least > 0) {
-                found.add(own[BinarySearch.first(0, own.length - 1, i -> sums[own[i]] >= least)]);
+                found.add(ofChain[
+                        BinarySearch.first(0, ofChain.length - 1, i -> sums[ofChain[i]] >= least)]);
             }
         }
         return found.toArray();
@@ -195,7 +196,7 @@ final class AmbiguousAnswers {
         };
     }
 
-    /** Every change that left the value was followed by one that is due. */
+    /** What a read lacks if every change that left its value was followed by one that is due; otherwise null. */
     private @Nullable Lack overwritten(int read, int[] due) {
         IntList older = new IntList();
         IntList newer = new IntList();
@@ -262,26 +263,26 @@ final class AmbiguousAnswers {
 
     /** The changes of the same object by the same chain, up to and including this one. */
     private IntStream upTo(int change) {
-        int[] own = writers.changes(slots[change]);
-        return Arrays.stream(own, 0, Arrays.binarySearch(own, change) + 1);
+        int[] ofChain = writers.changes(slots[change]);
+        return Arrays.stream(ofChain, 0, Arrays.binarySearch(ofChain, change) + 1);
     }
 
-    /** An item is missing that no client removes, or one is there that was removed for good. */
+    /** What a read lacks if it misses an item that no client removes, or shows one that was removed for good. */
     private @Nullable Lack wrongItem(int read, int[] due) {
         int object = on.object(read);
-        Set<Value> there = new LinkedHashSet<>(found(read));
+        Set<Value> shown = new LinkedHashSet<>(found(read));
         for (int last : due) {
             for (int change : prefixes ? upTo(last).toArray() : new int[] {last}) {
                 work++;
                 Command command = on.operation(change).command();
                 Value item = Operations.addedItem(command);
                 if (item != null
-                        && !there.contains(item)
+                        && !shown.contains(item)
                         && !dequeued[object]
                         && !removed.contains(List.of(object, item))) {
                     return new Lack(new int[] {last}, new int[] {change});
                 }
-                if (command instanceof Command.Remove remove && there.contains(remove.item())) {
+                if (command instanceof Command.Remove remove && shown.contains(remove.item())) {
                     List<Integer> inserted = leaving(object, remove.item());
                     if (inserted.stream().allMatch(insertion -> on.madeBefore(insertion, change))) {
                         return new Lack(

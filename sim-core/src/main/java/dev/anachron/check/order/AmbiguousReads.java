@@ -1,6 +1,5 @@
 package dev.anachron.check.order;
 
-import java.util.Optional;
 import dev.anachron.check.SearchResult;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
@@ -8,6 +7,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -32,9 +32,11 @@ public final class AmbiguousReads {
     private static final long VIEWS_WORK = 300_000_000;
 
     /** The dependencies after a plausible choice of the change that each ambiguous read of a register saw. */
-private static final Function<Dependencies, Optional<Dependencies>> CHOICE = on -> Optional.ofNullable(byViews(on.whole())).map(seen -> Dependencies.choosing(on.history(), seen));
+    private static final Dependencies.Derivation<Optional<Dependencies>> CHOICE =
+            on -> Optional.ofNullable(byViews(on.whole()))
+                    .map(seen -> Dependencies.choosing(on.history(), seen));
 
-private AmbiguousReads() {}
+    private AmbiguousReads() {}
 
     /**
      * Tries to settle an open verdict.
@@ -87,15 +89,25 @@ private AmbiguousReads() {}
             return Verdict.valid(
                     "For every read, there are changes with the sum that it returned.");
         }
-        if (!isWorthSearching(on, first, on.knowledge().doubt()) || on.knowledge().opaque()) {
-return first;
-}
-return on.shared(CHOICE).filter(chosen -> Reads.thinAir(chosen) == null).map(decide).filter(verdict -> verdict.status() == Status.VALID).orElse(first);
-}
+        if (!isWorthSearching(on, first, on.knowledge().doubt())
+                || on.knowledge().opaque()) {
+            return first;
+        }
+        return on.shared(CHOICE)
+                .filter(chosen -> Reads.thinAir(chosen) == null)
+                .map(decide)
+                .filter(verdict -> verdict.status() == Status.VALID)
+                .orElse(first);
+    }
 
-private static boolean isWorthSearching(Dependencies on, Verdict first, @Nullable String doubt) {
-return first.status() == Status.UNKNOWN && doubt != null && !on.knowledge().byStore() && on.knowledge().severalValues() < 0 && on.size() <= OPERATIONS;
-}
+    private static boolean isWorthSearching(
+            Dependencies on, Verdict first, @Nullable String doubt) {
+        return first.status() == Status.UNKNOWN
+                && doubt != null
+                && !on.knowledge().byStore()
+                && on.knowledge().severalValues() < 0
+                && on.size() <= OPERATIONS;
+    }
 
     /**
      * Which change each operation saw, by their numbers in the history, according to one view of

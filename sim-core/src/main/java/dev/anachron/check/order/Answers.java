@@ -1,6 +1,5 @@
 package dev.anachron.check.order;
 
-import java.util.function.Function;
 import dev.anachron.base.BinarySearch;
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
@@ -12,15 +11,14 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Which changes an answer certainly includes, and which it certainly lacks. */
 final class Answers {
     /** The answers without the ambiguous ones. Two guarantees share them. */
-static final Function<Dependencies, Answers> CERTAIN = on -> new Answers(on, null);
+    static final Dependencies.Derivation<Answers> CERTAIN = on -> new Answers(on, null);
 
-private static final int[] NOTHING = {};
+    private static final int[] NOTHING = {};
 
     private final Dependencies on;
     private final @Nullable AmbiguousAnswers ambiguous;
@@ -35,7 +33,6 @@ private static final int[] NOTHING = {};
 
     /** By object and value, the changes that may have left it, in the order of their invocation. */
     private final Map<List<Object>, List<Operation>> byValue = new LinkedHashMap<>();
-
 
     /**
      * Examines the answers of a history.
@@ -178,9 +175,7 @@ private static final int[] NOTHING = {};
         }
         for (int change : due) {
             if (on.shows(read) ? shownBy[change] != read + 1 : older(read, change)) {
-                return new Lack(
-                        new int[] {change},
-                        source >= 0 ? new int[] {source} : NOTHING);
+                return new Lack(new int[] {change}, source >= 0 ? new int[] {source} : NOTHING);
             }
         }
         return null;

@@ -22,17 +22,17 @@ public final class ByVersion<T> {
 
     /** The item of that version; null if there is none. */
     public @Nullable T get(Version version) {
-        Item<T> there = first.get(version.position());
-        if (there != null && !there.version().equals(version)) {
-            there = others.get(version);
+        Item<T> found = first.get(version.position());
+        if (found != null && !found.version().equals(version)) {
+            found = others.get(version);
         }
-        return there == null ? null : there.item();
+        return found == null ? null : found.item();
     }
 
-    /** Puts an item there; it replaces an earlier one. */
+    /** Gives a version its item, in place of an earlier one. */
     public void put(Version version, T item) {
-        Item<T> there = first.get(version.position());
-        if (there == null || there.version().equals(version)) {
+        Item<T> found = first.get(version.position());
+        if (found == null || found.version().equals(version)) {
             first.put(version.position(), new Item<>(version, item));
         } else {
             others.put(version, new Item<>(version, item));
@@ -43,9 +43,9 @@ public final class ByVersion<T> {
     public List<T> inOrder() {
         List<Item<T>> all = new ArrayList<>(others.values());
         for (long position = 1; position <= first.last(); position++) {
-            Item<T> there = first.get(position);
-            if (there != null) {
-                all.add(there);
+            Item<T> found = first.get(position);
+            if (found != null) {
+                all.add(found);
             }
         }
         if (!others.isEmpty()) {

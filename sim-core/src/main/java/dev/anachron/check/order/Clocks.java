@@ -65,8 +65,8 @@ public final class Clocks {
             vector[chain] = Math.max(vector[chain], other[chain]);
         }
         if (before < on.size()) {
-            int own = on.chain(before);
-            vector[own] = Math.max(vector[own], on.place(before));
+            int ofBefore = on.chain(before);
+            vector[ofBefore] = Math.max(vector[ofBefore], on.place(before));
         }
     }
 

@@ -55,7 +55,8 @@ public final class Cycle {
                 break;
             }
             int limit = best.isEmpty() ? Integer.MAX_VALUE : cost(best) - 1;
-            List<PathStep> back = cycle.path(order.to(edge), order.from(edge), order.edges(), limit);
+            List<PathStep> back =
+                    cycle.path(order.to(edge), order.from(edge), order.edges(), limit);
             if (back != null) {
                 List<PathStep> steps = new ArrayList<>();
                 steps.add(new PathStep(order.from(edge), order.to(edge), edge));
@@ -70,7 +71,8 @@ public final class Cycle {
     private boolean mayStart(int edge) {
         ClientOrder clients = order.dependencies().clientOrder();
         int from = order.from(edge);
-        return !order.isJunction(from) && !(own(edge) && clients.isOpen(clients.client(from)));
+        return !order.isJunction(from)
+                && !(isClientOrder(edge) && clients.isOpen(clients.client(from)));
     }
 
     /** Joins a step that ends at a junction with the next one. */
@@ -92,7 +94,7 @@ public final class Cycle {
     }
 
     /**
-     * The edges from which to look for a cycle. Those of one cycle come first, so that the search
+     * The edges from which to look for a cycle. The edges of one cycle come first, so that the search
      * finds at least this one. Then come all others between operations that may be on a cycle:
      * edges with a reason before edges without, and later edges before earlier ones.
      */
@@ -241,7 +243,7 @@ public final class Cycle {
             for (int at = out.begin(now); at < out.end(now); at++) {
                 int edge = out.edge(at);
                 int later = order.to(edge);
-                int cost = own(edge) ? 0 : 1;
+                int cost = isClientOrder(edge) ? 0 : 1;
                 if (edge < edges && distance[now] + cost < distance[later]) {
                     distance[later] = distance[now] + cost;
                     reachedBy[later] = edge;
@@ -267,19 +269,22 @@ public final class Cycle {
         while (now != from) {
             int end = now;
             int edge = reachedBy[now];
-            if (edge == SESSION || own(edge)) {
-                while (now != from && (reachedBy[now] == SESSION || own(reachedBy[now]))) {
-                    now = own(reachedBy[now]) ? order.from(reachedBy[now]) : order.previous(now);
+            if (edge == SESSION || isClientOrder(edge)) {
+                while (now != from
+                        && (reachedBy[now] == SESSION || isClientOrder(reachedBy[now]))) {
+                    now = isClientOrder(reachedBy[now])
+                            ? order.from(reachedBy[now])
+                            : order.previous(now);
                 }
             } else {
                 now = order.from(edge);
             }
-            steps.addFirst(new PathStep(now, end, own(edge) ? SESSION : edge));
+            steps.addFirst(new PathStep(now, end, isClientOrder(edge) ? SESSION : edge));
         }
         return List.copyOf(steps);
     }
 
-    private boolean own(int edge) {
+    private boolean isClientOrder(int edge) {
         return edge >= 0 && order.why(edge) == Order.OWN;
     }
 }

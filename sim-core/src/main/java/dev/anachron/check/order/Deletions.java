@@ -76,8 +76,8 @@ final class Deletions {
         return newest;
     }
 
-    /** Null unless the read found nothing in an object that was deleted. */
-    private @Nullable OfObject before(Operation read) {
+    /** The deletions of a read's object; null unless the read found nothing and there are some. */
+    private @Nullable OfObject deletionsBehind(Operation read) {
         OfObject object = read.version().equals(Version.NONE) && read.value().equals(Value.NIL)
                 ? byObject.get(read.command().key())
                 : null;
@@ -86,7 +86,7 @@ final class Deletions {
 
     /** The version that a read returned. */
     Version seen(Operation read) {
-        OfObject object = before(read);
+        OfObject object = deletionsBehind(read);
         if (object == null) {
             return read.version();
         }
@@ -101,7 +101,7 @@ final class Deletions {
      */
     Version seenAfter(Version known, Operation read) {
         Version newest = seen(read);
-        OfObject object = before(read);
+        OfObject object = deletionsBehind(read);
         if (object == null || !precedes.test(newest, known)) {
             return newest;
         }

@@ -1,26 +1,22 @@
 package dev.anachron.check.order;
 
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.LinkedHashMap;
-import dev.anachron.trace.Timestamps;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.base.VersionNotation;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Dossier.Question;
 import dev.anachron.check.ObjectKind;
-import dev.anachron.check.Verdict;
-import dev.anachron.check.Verdict.Status;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.SessionStep;
+import dev.anachron.trace.Timestamps;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.function.IntPredicate;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,19 +42,19 @@ import org.jspecify.annotations.Nullable;
  * <p>Callers must not modify the arrays that they get.
  */
 public final class Dependencies {
-/** In place of the number of an operation: there is none. */
-public static final int NONE = Source.NONE;
-
-
-
-
+    /** In place of the number of an operation: there is none. */
+    public static final int NONE = Source.NONE;
 
     private static final int[] NOTHING = {};
-private static final Function<Dependencies, Dependencies> WHOLE = on -> whole(on.history());
-private static final Function<Dependencies, Dependencies> BY_ANSWERS = on -> choosing(on.history(), Collections.emptyMap());
-private static final Function<Dependencies, Boolean> STORE_GIVES_SUMS = on -> !on.versions.wentBack() && Replay.givesSums(on.run);
-private static final Function<Dependencies, Boolean> SOURCES_BY_STORE = on -> on.history().operations().stream()
-.anyMatch(operation -> Effect.deletes(operation.command()) || operation.value().equals(Value.of(false)));
+    private static final Derivation<Dependencies> WHOLE = on -> whole(on.history());
+    private static final Derivation<Dependencies> BY_ANSWERS =
+            on -> choosing(on.history(), Collections.emptyMap());
+    private static final Derivation<Boolean> STORE_GIVES_SUMS =
+            on -> !on.versions.wentBack() && Replay.givesSums(on.run);
+    private static final Derivation<Boolean> SOURCES_BY_STORE =
+            on -> on.history().operations().stream()
+                    .anyMatch(operation -> Effect.deletes(operation.command())
+                            || operation.value().equals(Value.of(false)));
 
     private static final Question<Dependencies> QUESTION =
             run -> new Dependencies(SourceFinder.of(run, isByStore(run)));
@@ -69,102 +65,111 @@ private static final Function<Dependencies, Boolean> SOURCES_BY_STORE = on -> on
             && Replay.explains(run);
 
     final Operation[] operations;
-private final int[] object;
-final boolean[] change;
-private final int[] source;
-private final int[][] shown;
-private final boolean[] inOrder;
-private final int[] chain;
-private final int[] place;
-private final int[] after;
-private final int[][] chains;
-private final int sessions;
-private final ClientOrder clientOrder;
-private final int[] previousChange;
+    private final int[] object;
+    final boolean[] change;
+    private final int[] source;
+    private final int[][] shown;
+    private final boolean[] inOrder;
+    private final int[] chain;
+    private final int[] place;
+    private final int[] after;
+    private final int[][] chains;
+    private final int sessions;
+    private final ClientOrder clientOrder;
+    private final int[] previousChange;
 
-/** The order of the store as edges: the change in {@code storeBefore} precedes that in {@code storeAfter}. */
-final int[] storeBefore;
+    /** The order of the store as edges: the change in {@code storeBefore} precedes that in {@code storeAfter}. */
+    final int[] storeBefore;
 
-final int[] storeAfter;
-final VersionOrder versions;
-private final Dossier run;
-private final ObjectKind[] kinds;
-private final long[] firstChangeNanos;
-private final Knowledge knowledge;
-private final Map<Function<Dependencies, ?>, Object> sharedResults = new LinkedHashMap<>();
-private @Nullable Writers writers;
+    final int[] storeAfter;
+    final VersionOrder versions;
+    private final Dossier run;
+    private final ObjectKind[] kinds;
+    private final long[] firstChangeNanos;
+    private final Knowledge knowledge;
+    private final Map<Derivation<?>, Object> sharedResults = new LinkedHashMap<>();
+    private @Nullable Writers writers;
 
+    /** A way to compute something from dependencies. Each should be a constant, since it is the key of its result. */
+    interface Derivation<T> {
+        T from(Dependencies on);
+    }
 
-private Dependencies(SourceFinder found) {
-this.run = found.run;
-this.versions = found.versions;
-this.knowledge = found.knowledge();
-this.operations = found.kept.toArray(new Operation[0]);
-this.object = found.object.toArray();
-this.change = found.change;
-this.source = found.source;
-this.shown = found.shown;
-this.storeBefore = found.storeOrder.before.toArray();
-this.storeAfter = found.storeOrder.after.toArray();
-this.kinds = new ObjectKind[found.byObject.size()];
-this.inOrder = new boolean[kinds.length];
-this.firstChangeNanos = new long[kinds.length];
-for (int i = 0; i < kinds.length; i++) {
-ObjectChanges changes = found.byObject.get(i);
-kinds[i] = changes.kind;
-inOrder[i] = changes.inOrder();
-firstChangeNanos[i] = changes.firstChangeNanos;
-}
-Map<String, Integer> connections = new LinkedHashMap<>();
-this.chain = new int[operations.length];
-Arrays.setAll(chain, i -> connections.computeIfAbsent(operations[i].client().name(), _ -> connections.size()));
-this.sessions = connections.size();
-this.place = new int[operations.length];
-this.after = new int[operations.length];
-this.chains = buildChains();
-beginAfterContents();
-this.clientOrder = ClientOrder.of(found.kept);
-this.previousChange = previousChanges();
-}
+    private Dependencies(SourceFinder found) {
+        this.run = found.run;
+        this.versions = found.versions;
+        this.knowledge = found.knowledge();
+        this.operations = found.kept.toArray(new Operation[0]);
+        this.object = found.object.toArray();
+        this.change = found.change;
+        this.source = found.source;
+        this.shown = found.shown;
+        this.storeBefore = found.storeOrder.before.toArray();
+        this.storeAfter = found.storeOrder.after.toArray();
+        this.kinds = new ObjectKind[found.byObject.size()];
+        this.inOrder = new boolean[kinds.length];
+        this.firstChangeNanos = new long[kinds.length];
+        for (int i = 0; i < kinds.length; i++) {
+            ObjectChanges changes = found.byObject.get(i);
+            kinds[i] = changes.kind;
+            inOrder[i] = changes.inOrder();
+            firstChangeNanos[i] = changes.firstChangeNanos;
+        }
+        Map<String, Integer> connections = new LinkedHashMap<>();
+        this.chain = new int[operations.length];
+        Arrays.setAll(
+                chain,
+                i -> connections.computeIfAbsent(
+                        operations[i].client().name(), _ -> connections.size()));
+        this.sessions = connections.size();
+        this.place = new int[operations.length];
+        this.after = new int[operations.length];
+        this.chains = buildChains();
+        beginAfterContents();
+        this.clientOrder = ClientOrder.of(found.kept);
+        this.previousChange = previousChanges();
+    }
 
-/** Appends each operation to its connection's chain, but moves one of unknown outcome to a new chain. */
-private int[][] buildChains() {
-List<IntList> all = new ArrayList<>();
-while (all.size() < sessions) {
-all.add(new IntList());
-}
-Arrays.fill(after, NONE);
-for (int i = 0; i < size(); i++) {
-if (!operations[i].ok()) {
-IntList session = all.get(chain[i]);
-after[i] = session.size() == 0 ? NONE : session.last();
-chain[i] = all.size();
-all.add(new IntList());
-}
-all.get(chain[i]).add(i);
-place[i] = all.get(chain[i]).size();
-}
-return all.stream().map(IntList::toArray).toArray(int[][]::new);
-}
+    /** Appends each operation to its connection's chain, but moves one of unknown outcome to a new chain. */
+    private int[][] buildChains() {
+        List<IntList> all = new ArrayList<>();
+        while (all.size() < sessions) {
+            all.add(new IntList());
+        }
+        Arrays.fill(after, NONE);
+        for (int i = 0; i < size(); i++) {
+            if (!operations[i].ok()) {
+                IntList session = all.get(chain[i]);
+                after[i] = session.size() == 0 ? NONE : session.last();
+                chain[i] = all.size();
+                all.add(new IntList());
+            }
+            all.get(chain[i]).add(i);
+            place[i] = all.get(chain[i]).size();
+        }
+        return all.stream().map(IntList::toArray).toArray(int[][]::new);
+    }
 
-/** What objects held before the history began comes before everything else, even for models without real time. */
-private void beginAfterContents() {
-int contents = 0;
-while (contents < size() && operations[contents].process() == Operation.BEFORE_ALL) {
-contents++;
-}
-for (int i = contents; contents > 0 && i < size(); i++) {
-if (place[i] == 1 && after[i] == NONE) {
-after[i] = contents - 1;
-}
-}
-}
+    /** What objects held before the history began comes before everything else, even for models without real time. */
+    private void beginAfterContents() {
+        int contents = 0;
+        while (contents < size() && operations[contents].process() == Operation.BEFORE_ALL) {
+            contents++;
+        }
+        for (int i = contents; contents > 0 && i < size(); i++) {
+            if (place[i] == 1 && after[i] == NONE) {
+                after[i] = contents - 1;
+            }
+        }
+    }
 
     private int[] previousChanges() {
         int[] previous = new int[size()];
         int[] last = new int[objects()];
         Arrays.fill(previous, NONE);
-        for (int[] members : chains) { Arrays.fill(last, NONE); for (int operation : members) {
+        for (int[] members : chains) {
+            Arrays.fill(last, NONE);
+            for (int operation : members) {
                 if (change[operation]) {
                     int before = last[object[operation]];
                     previous[operation] = before < 0 ? changeBefore(operation) : before;
@@ -187,21 +192,21 @@ after[i] = contents - 1;
         return run.answer(QUESTION);
     }
 
-/** The dependencies that the answers alone tell, including the changes of unknown outcome that no operation is known to have seen. */
-static Dependencies whole(History history) {
-return new Dependencies(SourceFinder.keepingUnseen(history));
-}
+    /** The dependencies that the answers alone tell, including the changes of unknown outcome that no operation is known to have seen. */
+    static Dependencies whole(History history) {
+        return new Dependencies(SourceFinder.keepingUnseen(history));
+    }
 
-/** The result of a function that several checkers need, computed once. The function must be a constant. */
-<T> T shared(Function<Dependencies, T> function) {
-@SuppressWarnings("unchecked") // a function is mapped to its own result
-T result = (T) sharedResults.get(function);
-if (result == null) {
-result = function.apply(this);
-sharedResults.put(function, result);
-}
-return result;
-}
+    /** A result that several checkers need, computed once. */
+    <T> T shared(Derivation<T> derivation) {
+        @SuppressWarnings("unchecked") // a derivation is mapped to its own result
+        T result = (T) sharedResults.get(derivation);
+        if (result == null) {
+            result = derivation.from(this);
+            sharedResults.put(derivation, result);
+        }
+        return result;
+    }
 
     /** Tells {@link Knowledge#byStore} without computing the dependencies. */
     public static boolean isByStore(Dossier run) {
@@ -231,24 +236,24 @@ return result;
         return writers;
     }
 
-/** These dependencies without versions, and with all changes of unknown outcome. */
-Dependencies whole() {
-return shared(WHOLE);
-}
+    /** These dependencies without versions, and with all changes of unknown outcome. */
+    Dependencies whole() {
+        return shared(WHOLE);
+    }
 
     /** The dependencies of this history as far as the answers alone tell them, without versions. */
     public Dependencies byAnswers() {
         return shared(BY_ANSWERS);
     }
 
-/**
- * The dependencies without versions, after a choice for the answers that do not tell which change they saw.
- *
- * @param seen from an operation to the change that it saw, both by their numbers in the history
- */
-static Dependencies choosing(History history, Map<Integer, Integer> seen) {
-return new Dependencies(SourceFinder.choosing(history, seen));
-}
+    /**
+     * The dependencies without versions, after a choice for the answers that do not tell which change they saw.
+     *
+     * @param seen from an operation to the change that it saw, both by their numbers in the history
+     */
+    static Dependencies choosing(History history, Map<Integer, Integer> seen) {
+        return new Dependencies(SourceFinder.choosing(history, seen));
+    }
 
     /** Whether the answers may show a breach that the versions of a run do not show. */
     boolean answersTellMore() {
@@ -266,7 +271,8 @@ return new Dependencies(SourceFinder.choosing(history, seen));
 
     /** Whether versions tell what was read of a counter, a list or a set. */
     boolean sumsByStore() {
-        for (int i = 0; knowledge.byStore() && i < objects(); i++) { if (!isRegister(i)) {
+        for (int i = 0; knowledge.byStore() && i < objects(); i++) {
+            if (!isRegister(i)) {
                 return true;
             }
         }
@@ -282,8 +288,6 @@ return new Dependencies(SourceFinder.choosing(history, seen));
     boolean storeGivesSums() {
         return shared(STORE_GIVES_SUMS);
     }
-
-
 
     /** The whole history, including the operations that are left out here. */
     public History history() {
@@ -389,7 +393,6 @@ return new Dependencies(SourceFinder.choosing(history, seen));
         return kinds[object];
     }
 
-
     /** Whether the store is known to keep a later change of an object before an earlier one. */
     public boolean reversed(int earlier, int later) {
         return keptBefore(operations[later], operations[earlier]);
@@ -437,8 +440,8 @@ return new Dependencies(SourceFinder.choosing(history, seen));
      * returned.
      */
     public boolean missed(int read) {
-        boolean nothing =
-                source[read] == Source.INITIAL || (source[read] == Source.SHOWN && shown[read].length == 0);
+        boolean nothing = source[read] == Source.INITIAL
+                || (source[read] == Source.SHOWN && shown[read].length == 0);
         return nothing
                 && !change[read]
                 && firstChangeNanos[object[read]] <= operations[read].returnedNanos();

@@ -1,8 +1,8 @@
 package dev.anachron.check.order;
 
-import dev.anachron.check.Operations;
 import dev.anachron.base.Command;
 import dev.anachron.base.Value;
+import dev.anachron.check.Operations;
 import dev.anachron.history.Operation;
 
 import org.jspecify.annotations.Nullable;

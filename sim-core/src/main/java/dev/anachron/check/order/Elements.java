@@ -41,7 +41,8 @@ public final class Elements {
                 .forEach(place -> parts.add(place, operations.get(place).command()));
         List<Operation> split = new ArrayList<>(operations);
         split.replaceAll(read -> {
-            int[] shown = read.isRead() && parts.tell() ? parts.shown(read.value()) : null;
+            int[] shown =
+                    read.isRead() && parts.areToldByReads() ? parts.shown(read.value()) : null;
             return shown == null
                     ? read
                     : read.part(
@@ -67,7 +68,7 @@ public final class Elements {
     }
 
     /** Whether a read tells which changes it saw. */
-    boolean tell() {
+    boolean areToldByReads() {
         return kind.hasItems()
                 && kind.grows()
                 && !twice
@@ -135,7 +136,7 @@ public final class Elements {
             }
             changes.add(change);
         }
-        return once(changes);
+        return withoutRepeats(changes);
     }
 
     private int @Nullable [] divided(String text) {
@@ -150,14 +151,13 @@ public final class Elements {
             changes.add(first.getValue());
             at += first.getKey().length();
         }
-        return once(changes);
+        return withoutRepeats(changes);
     }
 
-    /** Null if a change is shown twice, because each element was put there once. */
-    private int @Nullable [] once(IntList changes) {
+    /** The changes; null if one is shown twice, because each element was put there once. */
+    private int @Nullable [] withoutRepeats(IntList changes) {
         int[] all = changes.toArray();
         long different = Arrays.stream(all).distinct().count();
         return different == all.length ? all : null;
     }
-
 }

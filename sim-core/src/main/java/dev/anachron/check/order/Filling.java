@@ -49,10 +49,10 @@ final class Filling {
     }
 
     /**
-     * Ways to divide the changes into chains. Those of an open client are tried in the order of their
+     * Ways to divide the changes into chains. The changes of an open client are tried in the order of their
      * answers, in the order of their beginnings, and connection by connection.
      */
-    static List<List<int[]>> lines(Dependencies on) {
+    static List<List<int[]>> divisionsIntoChains(Dependencies on) {
         List<int[]> connections = changes(on, Arrays.stream(on.chains()));
         ClientOrder clients = on.clientOrder();
         return clients.anyOpen()
@@ -132,7 +132,7 @@ final class Filling {
         int[][] taken = new int[placed.length][];
         for (int chain = 0; chain < placed.length; chain++) {
             taken[chain] = new int[missing + 1];
-            cost = with(chain, gap, cost, taken[chain]);
+            cost = addChain(chain, gap, cost, taken[chain]);
         }
         if (cost[missing] >= NEVER) {
             return false;
@@ -150,7 +150,7 @@ final class Filling {
      *
      * @param taken gets the number of this chain's changes in the cheapest selection for each sum
      */
-    private long[] with(int chain, int gap, long[] cost, int[] taken) {
+    private long[] addChain(int chain, int gap, long[] cost, int[] taken) {
         long[] best = cost.clone();
         int[] changes = chains.get(chain);
         long sum = 0;

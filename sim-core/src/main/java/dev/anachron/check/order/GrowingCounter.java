@@ -87,7 +87,7 @@ final class GrowingCounter {
     /** Prepares to judge a serialization; null if it contains anything but one such counter. */
     static @Nullable GrowingCounter of(Serialization goal) {
         int[] sorted = goal.order().sorted();
-        if (sorted == null || !only(goal.order().dependencies())) {
+        if (sorted == null || !isOnlyObject(goal.order().dependencies())) {
             return null;
         }
         // reads that the order leaves out can be at any place
@@ -104,7 +104,7 @@ final class GrowingCounter {
      * Whether the history has only one counter, to which clients only add, and only reads return
      * its value.
      */
-    static boolean only(Dependencies on) {
+    static boolean isOnlyObject(Dependencies on) {
         for (int i = 0; i < on.size(); i++) {
             Operation operation = on.operation(i);
             boolean adds = operation.command() instanceof Command.Add add
@@ -145,9 +145,9 @@ final class GrowingCounter {
         Incidence out = goal.order().byStart();
         forgetJunctions();
         for (int now : sorted) {
-            after(now, goal.order().previous(now));
+            placeAfter(now, goal.order().previous(now));
             for (int at = in.begin(now); at < in.end(now); at++) {
-                after(now, strictest[goal.order().from(in.edge(at))]);
+                placeAfter(now, strictest[goal.order().from(in.edge(at))]);
             }
             if (judged(now)) {
                 if (first[now] > gap(now)) {
@@ -162,9 +162,9 @@ final class GrowingCounter {
         forgetJunctions();
         for (int i = sorted.length - 1; i >= 0; i--) {
             int now = sorted[i];
-            before(now, goal.order().next(now));
+            placeBefore(now, goal.order().next(now));
             for (int at = out.begin(now); at < out.end(now); at++) {
-                before(now, strictest[goal.order().to(out.edge(at))]);
+                placeBefore(now, strictest[goal.order().to(out.edge(at))]);
             }
             if (judged(now)) {
                 last[now] = gap(now);
@@ -196,7 +196,7 @@ final class GrowingCounter {
         return operation < 0 ? -1 : 2 * first[operation] + (judged(operation) ? 1 : 0);
     }
 
-    private void after(int now, int earlier) {
+    private void placeAfter(int now, int earlier) {
         if (goal.order().isJunction(now)) {
             if (strictness(earlier) > strictness(strictest[now])) {
                 strictest[now] = earlier;
@@ -214,7 +214,7 @@ final class GrowingCounter {
         }
     }
 
-    private void before(int now, int later) {
+    private void placeBefore(int now, int later) {
         if (goal.order().isJunction(now)) {
             if (later >= 0 && (strictest[now] < 0 || last[later] < last[strictest[now]])) {
                 strictest[now] = later;
@@ -225,7 +225,7 @@ final class GrowingCounter {
         }
     }
 
-    private long before(int gap) {
+    private long sumBefore(int gap) {
         return gap == 0 ? 0 : sums[gap - 1];
     }
 
@@ -253,7 +253,7 @@ final class GrowingCounter {
                     needed[last[change]] += Operations.delta(on.operation(change));
                 }
             }
-            long least = before(from);
+            long least = sumBefore(from);
             for (int gap = from; gap < sums.length; gap++) {
                 least += needed[gap];
                 if (least > sums[gap]) {
@@ -299,9 +299,9 @@ final class GrowingCounter {
      */
     boolean fits() {
         int tries = (int) Math.min(TRIES, WORK / (sorted.length + 1L) + 1);
-        List<List<int[]>> lines = Filling.lines(on);
+        List<List<int[]>> divisions = Filling.divisionsIntoChains(on);
         for (int salt = 0; salt < tries; salt++) {
-            for (List<int[]> chains : lines) {
+            for (List<int[]> chains : divisions) {
                 Filling filling = new Filling(on, chains, first, last, salt);
                 if (filling.fill(sums) && keepsOrder(filling)) {
                     return true;

@@ -93,8 +93,9 @@ public final class InterleavingSearch {
         return steps;
     }
 
-    /** A choice: the length of the path, and the chain that was tried last. */
+    /** Searches with at most {@code budget} steps. */
     public SearchResult run(long budget) {
+        // For each open choice, the length of the path and the chain that was tried last.
         IntList lengths = new IntList();
         IntList tried = new IntList();
         int next = Dependencies.NONE;
@@ -136,8 +137,8 @@ public final class InterleavingSearch {
     }
 
     private int head(int chain) {
-        int[] own = on.chains()[chain];
-        return done[chain] < own.length ? own[done[chain]] : Dependencies.NONE;
+        int[] members = on.chains()[chain];
+        return done[chain] < members.length ? members[done[chain]] : Dependencies.NONE;
     }
 
     private void readAll() {

@@ -35,7 +35,7 @@ final class ItemHistories {
     }
 
     /**
-     * Leaves out a read that only repeats an earlier one of its client, if that one followed all the
+     * The operations of each item. Leaves out a read that only repeats an earlier one of its client, if that one followed all the
      * client's changes of the item and all its other answers about it.
      */
     static Map<Value, List<Operation>> of(Dependencies set) {
@@ -83,12 +83,10 @@ final class ItemHistories {
             }
             news.addAll(unsettled.keySet());
             for (Value newItem : news) {
+                Value answer =
+                        now.contains(newItem) ? new Value.Items(List.of(newItem)) : Value.NIL;
                 byItem.computeIfAbsent(newItem, _ -> new ArrayList<>())
-                        .add(answered(
-                                operation,
-                                now.contains(newItem)
-                                        ? new Value.Items(List.of(newItem))
-                                        : Value.NIL));
+                        .add(operation.part(operation.command(), operation.outcome(), answer));
             }
         }
     }
@@ -102,10 +100,6 @@ final class ItemHistories {
 
     private static Operation lastAnswered(Operation left, Operation right) {
         return left.returnedNanos() < right.returnedNanos() ? right : left;
-    }
-
-    private static Operation answered(Operation read, Value value) {
-        return read.part(read.command(), read.outcome(), value);
     }
 
     /** The verdict on a breach in the history of one item, with the whole answers of its reads. */

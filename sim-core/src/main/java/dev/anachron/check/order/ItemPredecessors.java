@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds a read of a set with removals or repeated insertions that shows an item without its
- * predecessor. It needs no search, since it looks only for items that no client removes.
+ * predecessor. This needs no search, since it looks only for items that no client removes.
  */
 final class ItemPredecessors {
     private final PredecessorRule rule;
@@ -33,19 +33,18 @@ final class ItemPredecessors {
     private final Map<Value, Integer> numbers = new LinkedHashMap<>();
     private final Map<NodeId, Known> known = new LinkedHashMap<>();
 
-    /** The items that a client's next insertion follows, each with the operation that made it so. */
+    /** An item with its number, and the operation since which a client knows it. */
+    private record Predecessor(int number, Value item, Operation since) {}
+
+    /** The items that a client's next insertion follows. */
     private static final class Known {
         private final BitSet has = new BitSet();
-        private final IntList numbers = new IntList();
-        private final List<Value> items = new ArrayList<>();
-        private final List<Operation> since = new ArrayList<>();
+        private final List<Predecessor> items = new ArrayList<>();
 
         void add(int number, Value item, Operation operation) {
             if (!has.get(number)) {
                 has.set(number);
-                numbers.add(number);
-                items.add(item);
-                since.add(operation);
+                items.add(new Predecessor(number, item, operation));
             }
         }
     }
@@ -91,28 +90,28 @@ final class ItemPredecessors {
 
     private void learn(SessionStep step) {
         Operation operation = step.operation();
-        Known own = knownTo(operation.client());
+        Known ofClient = knownTo(operation.client());
         List<Value> items = Value.items(operation.value());
         if (operation.command() instanceof Command.Insert insert) {
             if (!step.answer()) {
                 insertions
                         .computeIfAbsent(insert.item(), _ -> new ArrayList<>(1))
-                        .add(new Insertion(operation, own.items.size()));
+                        .add(new Insertion(operation, ofClient.items.size()));
             }
             items = List.of(insert.item());
         }
         if (step.answer() && operation.isRead() == (rule == PredecessorRule.READ_CHANGES)) {
             items.stream()
                     .filter(item -> !removed.contains(item))
-                    .forEach(item -> own.add(number(item), item, operation));
+                    .forEach(item -> ofClient.add(number(item), item, operation));
         }
     }
 
     private @Nullable Verdict breach(Operation read) {
-        BitSet there = new BitSet();
+        BitSet shown = new BitSet();
         Map<NodeId, Insertion> latest = new LinkedHashMap<>();
         for (Value item : Value.items(read.value())) {
-            there.set(number(item));
+            shown.set(number(item));
             List<Insertion> all = insertions.getOrDefault(item, List.of());
             if (all.size() == 1) {
                 latest.merge(
@@ -122,14 +121,13 @@ final class ItemPredecessors {
             }
         }
         for (Insertion seen : latest.values()) {
-            Known due = knownTo(seen.operation().client());
-            for (int at = 0; at < seen.predecessors(); at++) {
-                if (!there.get(due.numbers.get(at))) {
+            List<Predecessor> ofWriter = knownTo(seen.operation().client()).items;
+            for (Predecessor due : ofWriter.subList(0, seen.predecessors())) {
+                if (!shown.get(due.number)) {
                     return Verdict.invalid(
-                            seen.operation().text() + " after "
-                                    + due.since.get(at).text() + ": yet " + read.text()
-                                    + ", without " + due.items.get(at).text() + ".",
-                            Stream.of(due.since.get(at), seen.operation(), read)
+                            seen.operation().text() + " after " + due.since.text() + ": yet "
+                                    + read.text() + ", without " + due.item.text() + ".",
+                            Stream.of(due.since, seen.operation(), read)
                                     .map(operation ->
                                             TimedEvidence.of(operation, OperationWords.USUAL))
                                     .toList());

@@ -1,6 +1,7 @@
 package dev.anachron.check.order;
 
 import org.jspecify.annotations.Nullable;
+
 /**
  * What the answers of a history leave open.
  *

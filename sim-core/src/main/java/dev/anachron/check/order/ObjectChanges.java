@@ -1,12 +1,12 @@
 package dev.anachron.check.order;
 
-import dev.anachron.check.Operations;
-import dev.anachron.base.SimTime;
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
+import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.check.ObjectKind;
+import dev.anachron.check.Operations;
 import dev.anachron.history.Operation;
 import dev.anachron.history.OperationWords;
 import java.util.LinkedHashMap;
@@ -24,9 +24,9 @@ final class ObjectChanges {
     static final int AMBIGUOUS = -5;
 
     private final Map<Value, Integer> byValue = new LinkedHashMap<>();
-    
-/** By a value that was left before, the second change that left it. */
-private final Map<Value, Integer> second = new LinkedHashMap<>();
+
+    /** By a value that was left before, the second change that left it. */
+    private final Map<Value, Integer> second = new LinkedHashMap<>();
     /** By a value that was left before, the clients that left it again. */
     private final Map<Value, Set<NodeId>> repeaters = new LinkedHashMap<>();
 
@@ -34,8 +34,8 @@ private final Map<Value, Integer> second = new LinkedHashMap<>();
     final ObjectKind kind;
     private final Elements elements;
 
-/** When the first change was invoked. */
-long firstChangeNanos = SimTime.NEVER;
+    /** When the first change was invoked. */
+    long firstChangeNanos = SimTime.NEVER;
 
     ObjectChanges(ObjectKind kind) {
         this.kind = kind;
@@ -46,10 +46,10 @@ long firstChangeNanos = SimTime.NEVER;
     void add(int index, Operation operation, Version version) {
         Command command = operation.command();
         boolean refused = Operations.isRefused(operation);
-elements.add(index, command);
-if (!operation.isRead() && !refused) {
-firstChangeNanos = Math.min(firstChangeNanos, operation.invokedNanos());
-}
+        elements.add(index, command);
+        if (!operation.isRead() && !refused) {
+            firstChangeNanos = Math.min(firstChangeNanos, operation.invokedNanos());
+        }
         if (command.readsOnly() || refused) {
             return;
         }
@@ -76,12 +76,12 @@ firstChangeNanos = Math.min(firstChangeNanos, operation.invokedNanos());
      */
     @Nullable
     Elements elements() {
-        return elements.tell() ? elements : null;
+        return elements.areToldByReads() ? elements : null;
     }
 
     /** Whether reads also show the order of the changes. */
     boolean inOrder() {
-        return kind.appends() && elements.tell();
+        return kind.appends() && elements.areToldByReads();
     }
 
     /** Why reads of the object do not tell which changes they saw, as a sentence. */

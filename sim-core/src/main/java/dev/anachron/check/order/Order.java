@@ -120,18 +120,18 @@ public final class Order {
      * order.
      */
     public static Order ofView(Dependencies on, int client) {
-        int[] own = on.clientOrder().select(client, any -> true);
+        int[] ofClient = on.clientOrder().select(client, any -> true);
         boolean[] within = on.change.clone();
-        for (int operation : own) {
+        for (int operation : ofClient) {
             within[operation] = true;
         }
         Order order = new Order(on, within, true);
-        for (int operation : own) {
+        for (int operation : ofClient) {
             if (on.source(operation) >= 0) {
                 order.add(on.source(operation), operation, GIVEN);
             }
         }
-        for (int operation : own) {
+        for (int operation : ofClient) {
             if (on.knowledge().shown() && on.place(operation) == 1) {
                 order.addShown(on.chains()[on.chain(operation)]);
             }
@@ -145,11 +145,11 @@ public final class Order {
      */
     private void addShown(int[] chain) {
         boolean[] known = new boolean[on.size()];
-        for (int own : chain) {
-            for (int change : on.shown(own)) {
+        for (int read : chain) {
+            for (int change : on.shown(read)) {
                 if (!known[change]) {
                     known[change] = true;
-                    add(change, own, GIVEN);
+                    add(change, read, GIVEN);
                 }
             }
         }
@@ -167,10 +167,7 @@ public final class Order {
 
     /** Adds the order in which the store applied the changes of each object, if it is known. */
     public Order withStore() {
-        for (int i = 0; i < on.storeBefore.length; i++) {
-            add(on.storeBefore[i], on.storeAfter[i], GIVEN);
-        }
-        return this;
+        return withStore(_ -> true);
     }
 
     /**
@@ -178,8 +175,12 @@ public final class Order {
      * result of all changes before it, not only of the last one.
      */
     public Order withSums() {
+        return withStore(object -> !on.isRegister(object));
+    }
+
+    private Order withStore(IntPredicate objects) {
         for (int i = 0; i < on.storeBefore.length; i++) {
-            if (!on.isRegister(on.object(on.storeBefore[i]))) {
+            if (objects.test(on.object(on.storeBefore[i]))) {
                 add(on.storeBefore[i], on.storeAfter[i], GIVEN);
             }
         }

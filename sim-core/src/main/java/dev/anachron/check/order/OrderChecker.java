@@ -1,10 +1,11 @@
 package dev.anachron.check.order;
 
-import java.util.function.Function;
 import dev.anachron.check.AbstractChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
+
+import java.util.function.Function;
 
 /** A checker of a model that covers all objects together and is judged by {@link Dependencies}. */
 public abstract class OrderChecker extends AbstractChecker {
@@ -79,20 +80,24 @@ public abstract class OrderChecker extends AbstractChecker {
     }
 
     /**
- * The verdict by a run's versions, unless the answers alone show a breach: a version does not tell that a set has lost
- * an item. So versions that do not give the answers prove nothing, either.
- */
-public static Verdict byVersionsAndAnswers(Dependencies on, Function<Dependencies, Verdict> judge) {
-Verdict first = judge.apply(on);
-if (first.status() == Status.INVALID || !on.answersTellMore()) {
-return first;
-}
-Verdict answered = judge.apply(on.byAnswers());
-boolean unproven = first.status() == Status.VALID && answered.status() == Status.UNKNOWN && on.sumsByStore() && !on.storeGivesSums();
-return unproven || SessionSearch.contests(answered) ? answered : first;
-}
+     * The verdict by a run's versions, unless the answers alone show a breach: a version does not tell that a set has lost
+     * an item. So versions that do not give the answers prove nothing, either.
+     */
+    public static Verdict byVersionsAndAnswers(
+            Dependencies on, Function<Dependencies, Verdict> judge) {
+        Verdict first = judge.apply(on);
+        if (first.status() == Status.INVALID || !on.answersTellMore()) {
+            return first;
+        }
+        Verdict answered = judge.apply(on.byAnswers());
+        boolean unproven = first.status() == Status.VALID
+                && answered.status() == Status.UNKNOWN
+                && on.sumsByStore()
+                && !on.storeGivesSums();
+        return unproven || SessionSearch.contests(answered) ? answered : first;
+    }
 
-/** Versions only suggest which deletion a read of nothing saw, and what an unmet condition found. So they prove no violation. */
+    /** Versions only suggest which deletion a read of nothing saw, and what an unmet condition found. So they prove no violation. */
     private Verdict unlessAnswersDiffer(Dependencies on, Verdict asStored) {
         if (asked != Asked.ANY || !on.sourcesByStore()) {
             return asStored;

@@ -38,7 +38,7 @@ final class OwnAdditions {
      *
      * @param any whether there is one, so that the counter has a value
      * @param down the sum of the negative ones that leave no gap between the sums
-     * @param up the same of the positive ones
+     * @param up the sum of the positive ones that leave no gap
      */
     private record Sums(boolean any, long all, long down, long up) {
         static final Sums NONE = new Sums(false, 0, 0, 0);
@@ -71,16 +71,17 @@ final class OwnAdditions {
         Version newest = Version.NONE;
         long greatest = Long.MIN_VALUE;
         for (SessionStep step : session) {
-            Operation own = step.operation();
-            if (step.answer() && !own.isRead() && !own.version().equals(Version.NONE)) {
-                newest = newest.max(own.version());
-                greatest = own.command().answers()
-                        ? Math.max(greatest, Operations.sum(own))
+            Operation operation = step.operation();
+            if (step.answer() && !operation.isRead() && !operation.version().equals(Version.NONE)) {
+                newest = newest.max(operation.version());
+                greatest = operation.command().answers()
+                        ? Math.max(greatest, Operations.sum(operation))
                         : greatest;
             } else if (!step.answer()
-                    && own.ok()
-                    && own.isRead()
-                    && (own.version().compareTo(newest) < 0 || Operations.sum(own) < greatest)) {
+                    && operation.ok()
+                    && operation.isRead()
+                    && (operation.version().compareTo(newest) < 0
+                            || Operations.sum(operation) < greatest)) {
                 return false;
             }
         }
@@ -98,17 +99,18 @@ final class OwnAdditions {
         Map<Integer, Sums> dueFor = new LinkedHashMap<>();
         BitSet small = new BitSet();
         for (SessionStep step : session) {
-            Operation own = step.operation();
-            long delta = own.mayChange() ? Operations.delta(own) : 0;
-            if (own.isRead() && !step.answer()) {
+            Operation operation = step.operation();
+            long delta = operation.mayChange() ? Operations.delta(operation) : 0;
+            if (operation.isRead() && !step.answer()) {
                 dueFor.put(step.place(), acknowledged);
-            } else if (own.isRead()) {
-                if (!gives(own.value(), Objects.requireNonNull(dueFor.remove(step.place())))) {
+            } else if (operation.isRead()) {
+                if (!gives(
+                        operation.value(), Objects.requireNonNull(dueFor.remove(step.place())))) {
                     return false;
                 }
-            } else if (own.mayChange() && step.answer()) {
+            } else if (operation.mayChange() && step.answer()) {
                 acknowledged = acknowledged.plus(delta, small.get(step.place()));
-            } else if (own.mayChange() && own.ok()) {
+            } else if (operation.mayChange() && operation.ok()) {
                 small.set(step.place(), leavesNoGap(delta));
                 begun = begun.plus(delta, leavesNoGap(delta));
             } else {

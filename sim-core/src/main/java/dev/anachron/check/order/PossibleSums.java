@@ -5,7 +5,9 @@ import dev.anachron.check.Verdict;
 import dev.anachron.history.Operation;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,13 +48,13 @@ final class PossibleSums {
         int first = Dependencies.NONE;
         long most = 0;
         long[] later = new long[on.objects()];
-        List<List<Integer>> unanswered = unanswered();
+        Map<Integer, List<Integer>> unanswered = unanswered();
         for (int[] chain : on.chains()) {
             Arrays.fill(later, 0);
             for (int at = chain.length - 1; at >= 0; at--) {
                 int now = chain[at];
                 int object = on.object(now);
-                for (int change : unanswered.get(now)) {
+                for (int change : unanswered.getOrDefault(now, List.of())) {
                     later[on.object(change)] += Operations.delta(on.operation(change));
                 }
                 long possible = all[object] - (precedesOwn(now) ? later[object] : 0);
@@ -77,17 +79,11 @@ final class PossibleSums {
     }
 
     /** By operation, the changes without an answer that its client made next. */
-    private List<List<Integer>> unanswered() {
-        List<List<Integer>> next = new ArrayList<>();
-        for (int i = 0; i < on.size(); i++) {
-            next.add(List.of());
-        }
-        for (int i = 0; i < on.size(); i++) {
-            if (on.after(i) >= 0 && !on.operation(i).ok() && goal.has(i)) {
-                List<Integer> both = new ArrayList<>(next.get(on.after(i)));
-                both.add(i);
-                next.set(on.after(i), both);
-            }
+    private Map<Integer, List<Integer>> unanswered() {
+        Map<Integer, List<Integer>> next = new LinkedHashMap<>();
+        for (int change :
+                on.select(i -> on.after(i) >= 0 && !on.operation(i).ok() && goal.has(i))) {
+            next.computeIfAbsent(on.after(change), _ -> new ArrayList<>()).add(change);
         }
         return next;
     }

@@ -63,7 +63,6 @@ public final class Propagation {
     private long work;
     private boolean tested;
 
-
     /**
      * The result for a history.
      *
@@ -76,7 +75,10 @@ public final class Propagation {
     private record Due(int change, int seen, int witness, int through) {}
 
     private Propagation(
-            Dependencies on, PredecessorRule rule, @Nullable AmbiguousAnswers ambiguous, long budget) {
+            Dependencies on,
+            PredecessorRule rule,
+            @Nullable AmbiguousAnswers ambiguous,
+            long budget) {
         this.budget = budget;
         this.on = on;
         Writers writers = on.writers();
@@ -98,15 +100,17 @@ public final class Propagation {
     }
 
     /**
- * Judges all reads: first by the changes that each shows itself, then by what its client had seen.
- *
+     * Judges all reads: first by the changes that each shows itself, then by what its client had seen.
+     *
      * @param demanded the order of changes that the model demands, without a cycle
      */
     public static Result of(Order demanded, PredecessorRule rule, long budget) {
         Dependencies on = demanded.dependencies();
-Verdict shown = ShownPredecessors.missing(demanded, rule);
-if (shown != null || IntStream.range(0, on.clientOrder().clients()).noneMatch(client -> readsSeveral(on, client))) {
-return new Result(shown, false);
+        Verdict shown = ShownPredecessors.missing(demanded, rule);
+        if (shown != null
+                || IntStream.range(0, on.clientOrder().clients())
+                        .noneMatch(client -> readsSeveral(on, client))) {
+            return new Result(shown, false);
         }
         Propagation certain = new Propagation(on, rule, null, budget);
         Verdict verdict = certain.lacking();
@@ -163,9 +167,9 @@ return new Result(shown, false);
 
     private void forget() {
         predecessors.forget();
-        for (IntList some : dueSlots.values()) {
-            for (int at = 0; at < some.size(); at++) {
-                due[some.get(at)] = null;
+        for (IntList dueOfObject : dueSlots.values()) {
+            for (int at = 0; at < dueOfObject.size(); at++) {
+                due[dueOfObject.get(at)] = null;
             }
         }
         dueSlots.clear();
@@ -186,39 +190,39 @@ return new Result(shown, false);
     }
 
     /** Keeps the slots few: a change is superfluous if its open client has made a later one that is due. */
-    private void dropSuperfluous(IntList some) {
+    private void dropSuperfluous(IntList dueOfObject) {
         ClientOrder clients = on.clientOrder();
         Map<Integer, Integer> latest = new LinkedHashMap<>();
-        for (int at = 0; at < some.size(); at++) {
-            int change = dueIn(some.get(at)).change();
+        for (int at = 0; at < dueOfObject.size(); at++) {
+            int change = dueIn(dueOfObject.get(at)).change();
             if (clients.isOpen(clients.client(change))) {
                 latest.merge(clients.client(change), change, Math::max);
             }
         }
         int kept = 0;
-        for (int at = 0; at < some.size(); at++) {
-            int change = dueIn(some.get(at)).change();
+        for (int at = 0; at < dueOfObject.size(); at++) {
+            int change = dueIn(dueOfObject.get(at)).change();
             if (clients.precedes(change, latest.getOrDefault(clients.client(change), change))) {
-                due[some.get(at)] = null;
+                due[dueOfObject.get(at)] = null;
             } else {
-                some.set(kept++, some.get(at));
+                dueOfObject.set(kept++, dueOfObject.get(at));
             }
         }
-        some.cut(kept);
+        dueOfObject.cut(kept);
     }
 
     private @Nullable Verdict judge(int read) {
-        IntList some = dueSlots.get(on.object(read));
-        if (some == null) {
+        IntList dueOfObject = dueSlots.get(on.object(read));
+        if (dueOfObject == null) {
             return null;
         }
         tested = true;
         if (on.clientOrder().anyOpen()
                 && (on.isRegister(on.object(read)) || on.knowledge().byStore())) {
-            dropSuperfluous(some);
+            dropSuperfluous(dueOfObject);
         }
-        int[] changes = new int[some.size()];
-        Arrays.setAll(changes, at -> dueIn(some.get(at)).change());
+        int[] changes = new int[dueOfObject.size()];
+        Arrays.setAll(changes, at -> dueIn(dueOfObject.get(at)).change());
         work += changes.length;
         Lack lack = answers.lack(read, changes);
         if (lack == null && ambiguous != null) {
@@ -261,7 +265,7 @@ return new Result(shown, false);
     private @Nullable Verdict circular(Order demanded) {
         if (earlier.isEmpty()
                 || (!on.knowledge().shown()
-                        && with(demanded, 0, earlier.size()).sorted() != null)) {
+                        && withReadEdges(demanded, 0, earlier.size()).sorted() != null)) {
             return null;
         }
         int from = 0;
@@ -271,7 +275,7 @@ return new Result(shown, false);
             while (until < earlier.size() && on.clientOrder().client(reads.get(until)) == client) {
                 until++;
             }
-            Order order = with(demanded, from, until);
+            Order order = withReadEdges(demanded, from, until);
             int[] showing = on.clientOrder().select(client, on::shows);
             if (showing.length > 0) {
                 order = order.with(ReadsOfGrowingObjects.listed(on, showing));
@@ -285,7 +289,7 @@ return new Result(shown, false);
         return from < earlier.size() ? undecided() : null;
     }
 
-    private Order with(Order demanded, int from, int until) {
+    private Order withReadEdges(Order demanded, int from, int until) {
         Order order = demanded.copy();
         for (int at = from; at < until; at++) {
             order.add(earlier.get(at).change(), on.source(reads.get(at)), reads.get(at));

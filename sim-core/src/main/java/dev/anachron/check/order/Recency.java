@@ -3,7 +3,6 @@ package dev.anachron.check.order;
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
-import dev.anachron.history.Operation;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -33,7 +32,8 @@ final class Recency {
     /** By version, its place in the order of all writes. */
     private final Map<Version, Integer> ranks = new LinkedHashMap<>();
 
-    private final Deletions deletions = new Deletions(this::precedes);
+    /** The deletions among the writes, in this order. */
+    final Deletions deletions = new Deletions(this::precedes);
 
     /**
      * A write to a store without a leader.
@@ -99,15 +99,5 @@ final class Recency {
             return older.compareTo(newer) < 0;
         }
         return first < second;
-    }
-
-    /** The version that a read returned; see {@link Deletions}. */
-    Version seen(Operation read) {
-        return deletions.seen(read);
-    }
-
-    /** The version that a read returned after this one had been committed; see {@link Deletions}. */
-    Version seenAfter(Version known, Operation read) {
-        return deletions.seenAfter(known, read);
     }
 }

@@ -1,15 +1,12 @@
 package dev.anachron.check.order;
 
-import org.jspecify.annotations.Nullable;
 import dev.anachron.base.Version;
-
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A change that the store applied again, after a later change by the same client.
@@ -25,10 +22,10 @@ public record RepeatedChange(int change, int later, int seen) {
      * version that they know, whichever value they keep. Null if there is no such read.
      */
     public static @Nullable RepeatedChange firstIn(Dependencies on) {
-if (!on.knowledge().byStore()) {
-return null;
-}
-VersionOrder versions = on.versions;
+        if (!on.knowledge().byStore()) {
+            return null;
+        }
+        VersionOrder versions = on.versions;
         int[] next = new int[on.size()];
         Arrays.fill(next, Dependencies.NONE);
         for (int client = 0; client < on.clientOrder().clients(); client++) {
@@ -41,15 +38,17 @@ VersionOrder versions = on.versions;
             }
         }
         for (int read = 0; read < next.length; read++) {
-int seen = on.operation(read).isRead() ? on.source(read) : Dependencies.NONE;
-if (seen >= 0 && next[seen] >= 0 && !acknowledged.contains(versions.version(on.operation(read)))) {
-RepeatedChange repeat = new RepeatedChange(seen, next[seen], read);
-if (repeat.happened(on, versions)) {
-return repeat;
-}
-}
-}
-return null;
+            int seen = on.operation(read).isRead() ? on.source(read) : Dependencies.NONE;
+            if (seen >= 0
+                    && next[seen] >= 0
+                    && !acknowledged.contains(versions.version(on.operation(read)))) {
+                RepeatedChange repeat = new RepeatedChange(seen, next[seen], read);
+                if (repeat.happened(on, versions)) {
+                    return repeat;
+                }
+            }
+        }
+        return null;
     }
 
     /** Notes for each change the first acknowledged one of its object that the client began after the answer. */

@@ -8,6 +8,7 @@ import dev.anachron.check.Dossier;
 import dev.anachron.check.ObjectKind;
 import dev.anachron.history.Operation;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -44,10 +45,7 @@ final class Replay {
     }
 
     private static boolean givesSums(List<Operation> operations, boolean log) {
-        List<Operation> changes = operations.stream()
-                .filter(o -> o.ok() && !o.command().readsOnly())
-                .sorted(Comparator.comparing(Operation::version))
-                .toList();
+        List<Operation> changes = changesByVersion(operations);
         Set<Version> known = new LinkedHashSet<>();
         Map<NodeId, Operation> lastOfClient = new LinkedHashMap<>();
         Version last = Version.NONE;
@@ -68,25 +66,32 @@ final class Replay {
             last = version;
         }
         boolean everyReadKnown = operations.stream()
-                .filter(o -> o.ok() && o.isRead())
-                .allMatch(o -> known.contains(o.version())
-                        || (o.version().equals(Version.NONE) && Value.isEmpty(o.value())));
+                .filter(read -> read.ok() && read.isRead())
+                .allMatch(read -> known.contains(read.version())
+                        || (read.version().equals(Version.NONE) && Value.isEmpty(read.value())));
         return everyReadKnown && givesAnswers(operations, changes);
     }
 
     private static boolean explains(List<Operation> operations, ObjectKind kind) {
-        List<Operation> changes = operations.stream()
-                .filter(operation -> operation.ok()
-                        && !operation.command().readsOnly()
-                        && !operation.version().equals(Version.NONE))
-                .sorted(Comparator.comparing(Operation::version))
-                .toList();
-        boolean blind = kind instanceof ObjectKind.Register
+        if (operations.stream()
+                .anyMatch(operation -> operation.value() instanceof Value.Siblings)) {
+            return false;
+        }
+        if (kind instanceof ObjectKind.Register
                 && operations.stream()
-                        .noneMatch(operation -> operation.command().conditional());
-        return operations.stream()
-                        .noneMatch(operation -> operation.value() instanceof Value.Siblings)
-                && (blind || givesAnswers(operations, changes));
+                        .noneMatch(operation -> operation.command().conditional())) {
+            return true; // no write depends on the value before
+        }
+        List<Operation> changes = changesByVersion(operations);
+        changes.removeIf(change -> change.version().equals(Version.NONE));
+        return givesAnswers(operations, changes);
+    }
+
+    private static List<Operation> changesByVersion(List<Operation> operations) {
+        List<Operation> changes = new ArrayList<>(operations);
+        changes.removeIf(operation -> !operation.ok() || operation.command().readsOnly());
+        changes.sort(Comparator.comparing(Operation::version));
+        return changes;
     }
 
     private static boolean givesAnswers(List<Operation> operations, List<Operation> changes) {

@@ -58,17 +58,17 @@ final class SeenSums {
         this.lastRead = new int[on.clientOrder().clients()][];
         this.sums = new long[on.chains().length][];
         for (int chain = 0; chain < sums.length; chain++) {
-            int[] own = on.chains()[chain];
-            sums[chain] = new long[own.length + 1];
-            for (int i = 0; i < own.length; i++) {
-                sums[chain][i + 1] = sums[chain][i] + Operations.delta(on.operation(own[i]));
+            int[] members = on.chains()[chain];
+            sums[chain] = new long[members.length + 1];
+            for (int i = 0; i < members.length; i++) {
+                sums[chain][i + 1] = sums[chain][i] + Operations.delta(on.operation(members[i]));
             }
         }
     }
 
     /** Whether such changes were found. If not, they may still exist. */
     static boolean found(Dependencies on, boolean lasting) {
-        return GrowingCounter.only(on)
+        return GrowingCounter.isOnlyObject(on)
                 && (long) on.size() * on.chains().length <= 20_000_000
                 && new SeenSums(on, lasting).all();
     }
@@ -236,11 +236,11 @@ final class SeenSums {
     }
 
     private int next(int chain, int place) {
-        int[] own = on.chains()[chain];
+        int[] members = on.chains()[chain];
         int at = place;
-        while (at < own.length && !on.isChange(own[at])) {
+        while (at < members.length && !on.isChange(members[at])) {
             at++;
         }
-        return at < own.length && known[own[at]] != null ? own[at] : Dependencies.NONE;
+        return at < members.length && known[members[at]] != null ? members[at] : Dependencies.NONE;
     }
 }

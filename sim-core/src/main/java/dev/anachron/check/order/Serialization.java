@@ -15,24 +15,30 @@ import java.util.function.IntPredicate;
  */
 public final class Serialization {
     private final Order order;
-    private final BitSet members;
-    private final BitSet judged;
+    private final BitSet members = new BitSet();
+    private final BitSet judged = new BitSet();
     private final Growth growth;
     private final Purpose purpose;
 
-    /** What it decides. */
+    /** What a serialization decides. */
     private enum Purpose {
         MODEL,
         GUARANTEE
     }
 
     private Serialization(
-            Order order, BitSet members, BitSet judged, Growth growth, Purpose purpose) {
-        this.purpose = purpose;
+            Order order,
+            IntPredicate isMember,
+            IntPredicate isJudged,
+            Growth growth,
+            Purpose purpose) {
         this.order = order;
-        this.members = members;
-        this.judged = judged;
         this.growth = growth;
+        this.purpose = purpose;
+        for (int i = 0; i < order.dependencies().size(); i++) {
+            members.set(i, isMember.test(i));
+            judged.set(i, members.get(i) && isJudged.test(i));
+        }
     }
 
     /** The partial order to respect. */
@@ -45,7 +51,7 @@ public final class Serialization {
         return members.get(operation);
     }
 
-    /** Whether a node of the order belongs to it, or is a junction between those that do. */
+    /** Whether a node of the order belongs to the serialization, or is a junction between those that do. */
     boolean passes(int node) {
         return has(node) || order.isJunction(node);
     }
@@ -55,37 +61,21 @@ public final class Serialization {
         return judged.get(operation);
     }
 
-    /** How its only object grows; {@link Growth#NONE} if it may have several. */
+    /** How the only object grows; {@link Growth#NONE} if there may be several. */
     Growth growth() {
         return growth;
     }
 
-    /** Whether it is for a session guarantee: no read includes its client's later changes, and nil is a counter's 0. */
+    /** Whether the serialization is for a session guarantee: no read includes its client's later changes, and nil is a counter's 0. */
     boolean ofGuarantee() {
         return purpose != Purpose.MODEL;
     }
 
-    private static Serialization of(Order order, IntPredicate members, IntPredicate judged) {
-        return of(order, members, judged, Growth.NONE, Purpose.MODEL);
+    private static Serialization forModel(Order order, IntPredicate members, IntPredicate judged) {
+        return new Serialization(order, members, judged, Growth.NONE, Purpose.MODEL);
     }
 
-    private static Serialization of(
-            Order order,
-            IntPredicate members,
-            IntPredicate judged,
-            Growth growth,
-            Purpose purpose) {
-        int size = order.dependencies().size();
-        BitSet in = new BitSet(size);
-        BitSet asked = new BitSet(size);
-        for (int i = 0; i < size; i++) {
-            in.set(i, members.test(i));
-            asked.set(i, in.get(i) && judged.test(i));
-        }
-        return new Serialization(order, in, asked, growth, purpose);
-    }
-
-    /** Each is made when it is needed, since all together take the memory of clients times operations. */
+    /** Each serialization is made when it is needed, since all together take the memory of clients times operations. */
     private static List<Serialization> perClient(
             Dependencies whole, IntFunction<Serialization> ofClient) {
         return new AbstractList<>() {
@@ -103,7 +93,7 @@ public final class Serialization {
 
     /** For sequential consistency: all operations, each session in order. */
     public static List<Serialization> ofAll(Dependencies whole) {
-        return List.of(of(Order.causal(whole), i -> true, i -> true));
+        return List.of(forModel(Order.causal(whole), i -> true, i -> true));
     }
 
     /**
@@ -114,7 +104,7 @@ public final class Serialization {
         ClientOrder clients = whole.clientOrder();
         return perClient(
                 whole,
-                client -> of(
+                client -> forModel(
                         Order.ofView(whole, client),
                         i -> whole.isChange(i) || clients.isAnswerOf(client, i),
                         i -> clients.isAnswerOf(client, i)));
@@ -125,7 +115,7 @@ public final class Serialization {
      * fits.
      */
     public static List<Serialization> ofPrefix(Dependencies whole) {
-        return List.of(of(
+        return List.of(forModel(
                 Order.ofChanges(whole),
                 i -> whole.isChange(i) || whole.operation(i).isRead(),
                 i -> whole.operation(i).isRead()));
@@ -209,7 +199,8 @@ public final class Serialization {
                     on::isChange);
         }
         beginAfterContents(order, read);
-        return of(order, i -> on.isChange(i) || read.get(i), read::get, growth, Purpose.GUARANTEE);
+        return new Serialization(
+                order, i -> on.isChange(i) || read.get(i), read::get, growth, Purpose.GUARANTEE);
     }
 
     static BitSet setOf(int[] operations) {

@@ -47,7 +47,10 @@ final class SerializationSearch {
     private final ValueContents values;
     private final Contents[] contents;
     private final int[] held;
-    private final List<Map<Value, Integer>> left = new ArrayList<>();
+
+    /** By object and value, how many changes that leave the value are not placed yet. */
+    private final List<Map<Value, Integer>> unplaced = new ArrayList<>();
+
     private final boolean[] register;
     private final IntList path = new IntList();
     private final IntList overwritten = new IntList();
@@ -95,12 +98,13 @@ final class SerializationSearch {
         private final int[] changes;
         private int tried;
 
-        /** Whether its state was already known to lead nowhere. */
-        private boolean known;
+        /** Whether the state of the choice was already known to lead nowhere. */
+        private final boolean known;
 
-        Choice(int length, int[] changes) {
+        Choice(int length, int[] changes, boolean known) {
             this.length = length;
             this.changes = changes;
+            this.known = known;
         }
     }
 
@@ -124,7 +128,7 @@ final class SerializationSearch {
         Arrays.fill(held, Contents.INITIAL);
         Arrays.fill(register, true);
         for (int object = 0; object < held.length; object++) {
-            left.add(new LinkedHashMap<>());
+            unplaced.add(new LinkedHashMap<>());
         }
         count();
         chooseContents();
@@ -148,20 +152,20 @@ final class SerializationSearch {
             if (!goal.has(i)) {
                 continue;
             }
-            update(i);
+            updateFree(i);
             required += on.operation(i).ok() ? 1 : 0;
             if (on.isChange(i)) {
                 Value effect = Effect.of(on.operation(i));
                 register[on.object(i)] &= effect != null;
-                remaining(i, 1);
+                countUnplaced(i, 1);
             }
         }
     }
 
-    private void remaining(int change, int by) {
+    private void countUnplaced(int change, int by) {
         Value effect = Effect.of(on.operation(change));
         if (effect != null) {
-            left.get(on.object(change)).merge(effect, by, Integer::sum);
+            unplaced.get(on.object(change)).merge(effect, by, Integer::sum);
         }
     }
 
@@ -184,8 +188,8 @@ final class SerializationSearch {
             }
             boolean known = dead.contains(new State(marks, done, held));
             work.spend(known ? stateSize() : 0);
-            Choice next = new Choice(path.size(), known || hopeless() ? new int[0] : changes());
-            next.known = known;
+            Choice next =
+                    new Choice(path.size(), known || hopeless() ? new int[0] : changes(), known);
             choices.add(next);
             while (next.tried == next.changes.length) {
                 retreat(next);
@@ -247,7 +251,7 @@ final class SerializationSearch {
         }
         for (int i = free.nextSetBit(0); i >= 0; i = free.nextSetBit(i + 1)) {
             Value wanted = wanted(i);
-            if (wanted != null && left.get(on.object(i)).getOrDefault(wanted, 0) == 0) {
+            if (wanted != null && unplaced.get(on.object(i)).getOrDefault(wanted, 0) == 0) {
                 return true;
             }
             if (goal.growth() != Growth.NONE
@@ -264,11 +268,12 @@ final class SerializationSearch {
      * holds it already, or if the operation waits for no certain value.
      */
     private @Nullable Value wanted(int i) {
-        Operation o = on.operation(i);
-        if (!goal.judges(i) || !o.ok() || !register[on.object(i)]) {
+        Operation operation = on.operation(i);
+        if (!goal.judges(i) || !operation.ok() || !register[on.object(i)]) {
             return null;
         }
-        Value wanted = o.isRead() ? Effect.found(o.value()) : Effect.expected(o);
+        Value wanted =
+                operation.isRead() ? Effect.found(operation.value()) : Effect.expected(operation);
         return wanted == null || wanted.equals(values.value(held[on.object(i)])) ? null : wanted;
     }
 
@@ -298,9 +303,7 @@ final class SerializationSearch {
         }
         found.sort((left, right) -> Integer.compare(urgency[left], urgency[right]));
         int[] sorted = new int[found.size()];
-        for (int i = 0; i < sorted.length; i++) {
-            sorted[i] = found.get(i);
-        }
+        Arrays.setAll(sorted, found::get);
         return sorted;
     }
 
@@ -324,10 +327,10 @@ final class SerializationSearch {
         free.clear(i);
         required -= on.operation(i).ok() ? 1 : 0;
         if (on.isChange(i)) {
-            remaining(i, -1);
+            countUnplaced(i, -1);
             lastChanged = object;
         }
-        open.place(i, this::update);
+        open.place(i, this::updateFree);
     }
 
     private void takeBack() {
@@ -340,16 +343,16 @@ final class SerializationSearch {
         free.set(i);
         required += on.operation(i).ok() ? 1 : 0;
         if (on.isChange(i)) {
-            remaining(i, 1);
+            countUnplaced(i, 1);
         }
-        open.takeBack(i, this::update);
+        open.takeBack(i, this::updateFree);
     }
 
     private static long mark(int object, int content) {
         return NumberedSets.mark((object + 1L) << Integer.SIZE | content);
     }
 
-    private void update(int i) {
+    private void updateFree(int i) {
         free.set(i, goal.has(i) && open.isFree(i) && !done.get(i));
     }
 }

@@ -1,6 +1,5 @@
 package dev.anachron.check.order;
 
-import java.util.function.Function;
 import dev.anachron.base.Value;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
@@ -38,9 +37,10 @@ public final class SessionSearch {
             Verdict.valid("For every read, some allowed changes give its answer.");
 
     /** Whether each session has a view in the order of all writers. Two guarantees share this search. */
-private static final Function<Dependencies, Verdict> BY_WRITERS = on -> new Serializations(AmbiguousReads.STEPS).all(Serialization.ofWrites(on.whole()));
+    private static final Dependencies.Derivation<Verdict> BY_WRITERS =
+            on -> new Serializations(AmbiguousReads.STEPS).all(Serialization.ofWrites(on.whole()));
 
-private final Guarantee guarantee;
+    private final Guarantee guarantee;
     private long left = OPERATIONS;
 
     private boolean open;
@@ -80,7 +80,8 @@ private final Guarantee guarantee;
 
     private Verdict judge(History history, List<Evidence> unexplained) {
         for (History object : history.byKey().values()) {
-            Verdict broken = hasSums(object, guarantee) ? null : ofObject(Dependencies.whole(object));
+            Verdict broken =
+                    hasSums(object, guarantee) ? null : ofObject(Dependencies.whole(object));
             if (broken != null) {
                 return broken;
             }
@@ -94,7 +95,6 @@ private final Guarantee guarantee;
                         unexplained,
                         true);
     }
-
 
     private @Nullable Verdict ofObject(Dependencies object) {
         if (object.size() == 0 || object.knowledge().shown()) {

@@ -22,9 +22,9 @@ final class SetContents implements Contents {
 
     @Override
     public boolean allows(int held, int operation) {
-        Operation o = goal.order().dependencies().operation(operation);
-        return !(o.isRead() && o.ok() && goal.judges(operation))
-                || held == answers.computeIfAbsent(operation, _ -> sets.of(o.value()));
+        Operation next = goal.order().dependencies().operation(operation);
+        return !(next.isRead() && next.ok() && goal.judges(operation))
+                || held == answers.computeIfAbsent(operation, _ -> sets.of(next.value()));
     }
 
     @Override

@@ -57,7 +57,7 @@ final class ShownPredecessors {
         return found;
     }
 
-    /** This is enough, and takes one pass for all reads of a session. */
+    /** Whether one view gives all reads of a session. That proves them right, and takes only one pass. */
     private boolean fitOneView(int[] reads, PredecessorRule rule) {
         Order view = rule == PredecessorRule.EARLIER_CHANGES
                 ? demanded.copy()

@@ -1,28 +1,22 @@
 package dev.anachron.check.order;
 
-import java.util.Collections;
-import dev.anachron.check.Operations;
 import dev.anachron.base.Command;
-import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
-import dev.anachron.base.VersionNotation;
 import dev.anachron.check.Dossier;
-import dev.anachron.check.ObjectKind;
+import dev.anachron.check.Operations;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import dev.anachron.history.SessionStep;
-import dev.anachron.trace.Timestamps;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,74 +24,78 @@ import org.jspecify.annotations.Nullable;
  * by the version, if the run recorded versions.
  */
 final class SourceFinder {
-final Dossier run;
-final VersionOrder versions;
-final List<ObjectChanges> byObject = new ArrayList<>();
-final StoreOrder storeOrder = new StoreOrder();
+    final Dossier run;
+    final VersionOrder versions;
+    final List<ObjectChanges> byObject = new ArrayList<>();
+    final StoreOrder storeOrder = new StoreOrder();
 
-/** The operations that constrain an order. Their places here index the following four fields. */
-final List<Operation> kept = new ArrayList<>();
+    /** The operations that constrain an order. Their places here index the following four fields. */
+    final List<Operation> kept = new ArrayList<>();
 
-final IntList object = new IntList();
-boolean[] change = {};
-int[] source = {};
-int[][] shown = {};
+    final IntList object = new IntList();
+    boolean[] change = {};
+    int[] source = {};
+    int[][] shown = {};
 
-private final History history;
-private final boolean byStore;
-private final Map<String, Integer> objectNumbers = new LinkedHashMap<>();
+    private final History history;
+    private final boolean byStore;
+    private final Map<String, Integer> objectNumbers = new LinkedHashMap<>();
 
-/** From an ambiguous operation to the change that it saw, both by their numbers in the history. */
-private final Map<Integer, Integer> chosen;
+    /** From an ambiguous operation to the change that it saw, both by their numbers in the history. */
+    private final Map<Integer, Integer> chosen;
 
-private final Map<Integer, Integer> byId = new LinkedHashMap<>();
+    private final Map<Integer, Integer> byId = new LinkedHashMap<>();
 
-/** Whether some failed condition has a version. If so, one without a version has found nothing. */
-private boolean refusalsHaveVersions;
+    /** Whether some failed condition has a version. If so, one without a version has found nothing. */
+    private boolean refusalsHaveVersions;
 
-// What becomes the Knowledge.
-private boolean opaque;
-private int severalValues = Source.NONE;
-private @Nullable String ofReads;
-private @Nullable String ofChanges;
-private @Nullable String ofRefusals;
+    // What becomes the Knowledge.
+    private boolean opaque;
+    private int severalValues = Source.NONE;
+    private @Nullable String ofReads;
+    private @Nullable String ofChanges;
+    private @Nullable String ofRefusals;
 
-    private SourceFinder(Dossier run, VersionOrder versions, boolean byStore, Map<Integer, Integer> chosen) {
-this.run = run;
-this.history = run.history();
-this.versions = versions;
-this.byStore = byStore;
-this.chosen = chosen;
-keepConstraining();
-findSources();
-}
+    private SourceFinder(
+            Dossier run, VersionOrder versions, boolean byStore, Map<Integer, Integer> chosen) {
+        this.run = run;
+        this.history = run.history();
+        this.versions = versions;
+        this.byStore = byStore;
+        this.chosen = chosen;
+        keepConstraining();
+        findSources();
+    }
 
-/** @param byStore whether the versions of the run explain its answers, so that they may be used */
-static SourceFinder of(Dossier run, boolean byStore) {
-SourceFinder found = new SourceFinder(run, VersionOrder.of(run), byStore, Collections.emptyMap());
-found.dropUnseen();
-if (byStore) {
-found.orderByVersions();
-} else {
-found.doubtUnknownChanges();
-}
-return found;
-}
+    /** @param byStore whether the versions of the run explain its answers, so that they may be used */
+    static SourceFinder of(Dossier run, boolean byStore) {
+        SourceFinder found =
+                new SourceFinder(run, VersionOrder.of(run), byStore, Collections.emptyMap());
+        found.dropUnseen();
+        if (byStore) {
+            found.orderByVersions();
+        } else {
+            found.doubtUnknownChanges();
+        }
+        return found;
+    }
 
-/** Uses the answers to clients and the chosen sources, but no versions. */
-static SourceFinder choosing(History history, Map<Integer, Integer> chosen) {
-SourceFinder found = new SourceFinder(Dossier.of(history), VersionOrder.ofLog(), false, chosen);
-found.dropUnseen();
-found.doubtUnknownChanges();
-return found;
-}
+    /** Uses the answers to clients and the chosen sources, but no versions. */
+    static SourceFinder choosing(History history, Map<Integer, Integer> chosen) {
+        SourceFinder found =
+                new SourceFinder(Dossier.of(history), VersionOrder.ofLog(), false, chosen);
+        found.dropUnseen();
+        found.doubtUnknownChanges();
+        return found;
+    }
 
-/** Uses only the answers, and keeps changes of unknown outcome even if no operation is known to have seen them. */
-static SourceFinder keepingUnseen(History history) {
-SourceFinder found = new SourceFinder(Dossier.of(history), VersionOrder.ofLog(), false, Collections.emptyMap());
-found.doubtUnknownChanges();
-return found;
-}
+    /** Uses only the answers, and keeps changes of unknown outcome even if no operation is known to have seen them. */
+    static SourceFinder keepingUnseen(History history) {
+        SourceFinder found = new SourceFinder(
+                Dossier.of(history), VersionOrder.ofLog(), false, Collections.emptyMap());
+        found.doubtUnknownChanges();
+        return found;
+    }
 
     Knowledge knowledge() {
         int several =
@@ -105,8 +103,6 @@ return found;
         return new Knowledge(
                 byStore, shown.length > 0, opaque, several, ofReads, ofChanges, ofRefusals);
     }
-
-
 
     private void keepConstraining() {
         Set<Integer> impossible =
@@ -122,21 +118,22 @@ return found;
             }
             int index = kept.size();
             kept.add(operation);
-            refusalsHaveVersions |=
-                    byStore && Operations.isRefused(operation) && !operation.version().equals(Version.NONE);
+            refusalsHaveVersions |= byStore
+                    && Operations.isRefused(operation)
+                    && !operation.version().equals(Version.NONE);
             if (!chosen.isEmpty()) {
                 byId.put(operation.id(), index);
             }
             int number = objectNumber(operation.command().key());
             object.add(number);
             byObject.get(number).add(index, operation, versions.version(operation));
-            }
+        }
     }
 
     private int objectNumber(String key) {
         return objectNumbers.computeIfAbsent(key, _ -> {
             byObject.add(new ObjectChanges(run.kind(key)));
-            
+
             return byObject.size() - 1;
         });
     }
@@ -148,8 +145,10 @@ return found;
             Operation operation = kept.get(i);
             change[i] = !operation.isRead() && !Operations.isRefused(operation);
             ObjectChanges changes = byObject.get(object.get(i));
-Elements elements = operation.isRead() && !byStore ? changes.elements() : null;
-source[i] = elements != null && mayShowChanges(operation, elements) ? shownChanges(i, elements) : source(operation, changes);
+            Elements elements = operation.isRead() && !byStore ? changes.elements() : null;
+            source[i] = elements != null && mayShowChanges(operation, elements)
+                    ? shownChanges(i, elements)
+                    : source(operation, changes);
             if (source[i] == i) {
                 source[i] = Source.THIN_AIR;
             }
@@ -211,13 +210,12 @@ source[i] = elements != null && mayShowChanges(operation, elements) ? shownChang
 
     /** Siblings are no single list or set, so they tell only if one of them was never written. */
     private static boolean mayShowChanges(Operation read, Elements elements) {
-return !(read.value() instanceof Value.Siblings siblings
-                        && siblings.values().stream()
-                                .allMatch(value -> elements.shown(value) != null));
+        return !(read.value() instanceof Value.Siblings siblings
+                && siblings.values().stream().allMatch(value -> elements.shown(value) != null));
     }
 
     private int shownChanges(int read, Elements elements) {
-int[] changes = elements.shown(kept.get(read).value());
+        int[] changes = elements.shown(kept.get(read).value());
         if (changes == null) {
             return Source.THIN_AIR;
         }
@@ -228,7 +226,6 @@ int[] changes = elements.shown(kept.get(read).value());
         shown[read] = changes;
         return Source.SHOWN;
     }
-
 
     private int source(Operation operation, ObjectChanges changes) {
         Command command = operation.command();
@@ -301,9 +298,9 @@ int[] changes = elements.shown(kept.get(read).value());
     private int byVersion(Operation read, Value value, ObjectChanges changes) {
         Version version = versions.seen(read);
         if (version.equals(Version.NONE) && value.equals(Value.NIL)) {
-return Source.INITIAL;
-}
-int found = changes.ofVersion(version);
+            return Source.INITIAL;
+        }
+        int found = changes.ofVersion(version);
         return found >= 0
                 ? found
                 : unknown(read, "It is not known which change " + read.text() + " saw.");
@@ -385,26 +382,23 @@ int found = changes.ofVersion(version);
         }
     }
 
-/** A change without a version of its own has the version under which a read saw it. */
-private void orderByVersions() {
-Version[] known = new Version[kept.size()];
-Arrays.fill(known, Version.NONE);
-for (int i = 0; i < known.length; i++) {
-int versioned = change[i] ? i : kept.get(i).isRead() ? source[i] : Source.NONE;
-if (versioned >= 0 && known[versioned].equals(Version.NONE)) {
-known[versioned] = versions.version(kept.get(i));
-}
-}
-List<List<Integer>> changes = new ArrayList<>();
-byObject.forEach(_ -> changes.add(new ArrayList<>()));
-for (int i = 0; i < known.length; i++) {
-if (change[i] && !known[i].equals(Version.NONE)) {
-changes.get(object.get(i)).add(i);
-}
-}
-changes.forEach(ofObject -> storeOrder.add(ofObject, known, versions.leaderless()));
-}
-
-
-
+    /** A change without a version of its own has the version under which a read saw it. */
+    private void orderByVersions() {
+        Version[] known = new Version[kept.size()];
+        Arrays.fill(known, Version.NONE);
+        for (int i = 0; i < known.length; i++) {
+            int versioned = change[i] ? i : kept.get(i).isRead() ? source[i] : Source.NONE;
+            if (versioned >= 0 && known[versioned].equals(Version.NONE)) {
+                known[versioned] = versions.version(kept.get(i));
+            }
+        }
+        List<List<Integer>> changes = new ArrayList<>();
+        byObject.forEach(_ -> changes.add(new ArrayList<>()));
+        for (int i = 0; i < known.length; i++) {
+            if (change[i] && !known[i].equals(Version.NONE)) {
+                changes.get(object.get(i)).add(i);
+            }
+        }
+        changes.forEach(ofObject -> storeOrder.add(ofObject, known, versions.leaderless()));
+    }
 }

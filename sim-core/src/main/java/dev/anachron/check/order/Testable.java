@@ -16,11 +16,13 @@ public final class Testable {
         for (int read : reads) {
             asked[read] = true;
         }
+        // Finding nothing twice counts, too, if there was a change to see. Had the first read seen
+        // the change, the second would have broken the model.
         return follows(
                         on,
                         i -> on.isChange(i) || on.found(i),
                         i -> asked[i] && on.operation(i).ok())
-                || missedTwice(on);
+                || follows(on, on::missed, on::missed);
     }
 
     /** Whether some client began an operation on an object after the answer to another one on it. */
@@ -38,14 +40,6 @@ public final class Testable {
             }
         }
         return false;
-    }
-
-    /**
-     * Whether some client found nothing twice, although there was a change to see. If its first
-     * read had seen the change, the second would have broken the model.
-     */
-    static boolean missedTwice(Dependencies on) {
-        return follows(on, on::missed, on::missed);
     }
 
     /** Whether some client changed an object twice: its changes could have come in the wrong order. */

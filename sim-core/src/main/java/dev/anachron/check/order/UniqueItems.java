@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * in a shopping cart. A read that shows an item comes after its insertion, with no removal in
  * between. A read that lacks it comes before the insertion, or after a later removal.
  *
- * <p>It adds the edges that are certain until no new ones follow. A cycle proves that there is no
+ * <p>This class adds the edges that are certain until no new ones follow. A cycle proves that there is no
  * serialization. Otherwise it chooses an order where two are possible. If this gives no cycle, a
  * serialization exists.
  */
@@ -60,22 +60,7 @@ final class UniqueItems {
         }
     }
 
-    /** The items of all sets, in the order in which they first occur. */
-    private static final class Items {
-        private final List<Item> all = new ArrayList<>();
-        private final Map<Integer, Map<Value, Item>> byObject = new LinkedHashMap<>();
-
-        Item of(int object, Value value) {
-            Map<Value, Item> known = byObject.computeIfAbsent(object, _ -> new LinkedHashMap<>());
-            Item item = known.get(value);
-            if (item == null) {
-                item = new Item(all.size(), object);
-                known.put(value, item);
-                all.add(item);
-            }
-            return item;
-        }
-    }
+    private record ItemOfSet(int object, Value item) {}
 
     private UniqueItems(
             Serialization goal,
@@ -101,7 +86,7 @@ final class UniqueItems {
         if (sorted == null || goal.order().size() > OPERATIONS) {
             return null;
         }
-        Items items = new Items();
+        Map<ItemOfSet, Item> items = new LinkedHashMap<>();
         BitSet[] shown = new BitSet[on.size()];
         IntList reads = new IntList();
         for (int i = 0; i < on.size(); i++) {
@@ -111,13 +96,13 @@ final class UniqueItems {
             Operation operation = on.operation(i);
             Command command = operation.command();
             if (command instanceof Command.Insert insert) {
-                Item item = items.of(on.object(i), insert.item());
+                Item item = item(items, on.object(i), insert.item());
                 if (item.insertion >= 0) {
                     return null;
                 }
                 item.insertion = i;
             } else if (command instanceof Command.Remove remove) {
-                Item item = items.of(on.object(i), remove.item());
+                Item item = item(items, on.object(i), remove.item());
                 if (item.removal >= 0) {
                     return null;
                 }
@@ -130,11 +115,18 @@ final class UniqueItems {
                 reads.add(i);
                 shown[i] = new BitSet();
                 for (Value value : Value.items(operation.value())) {
-                    shown[i].set(items.of(on.object(i), value).number);
+                    shown[i].set(item(items, on.object(i), value).number);
                 }
             }
         }
-        return new UniqueItems(goal, items.all, reads.toArray(), shown, sorted, work);
+        return new UniqueItems(
+                goal, List.copyOf(items.values()), reads.toArray(), shown, sorted, work);
+    }
+
+    /** Finds an item, or gives it the next number. */
+    private static Item item(Map<ItemOfSet, Item> items, int object, Value value) {
+        return items.computeIfAbsent(
+                new ItemOfSet(object, value), _ -> new Item(items.size(), object));
     }
 
     /** The reason why there is no serialization; null if there may be one. */
@@ -145,18 +137,18 @@ final class UniqueItems {
             return null;
         }
         WorkBudget onProof = new WorkBudget(WORK);
-        int[] few =
-                needed(reads.length, onProof, kept -> hasCycle(of(reads, kept), items, onProof));
-        int[] proving = of(reads, few);
-        int[] told =
-                needed(items.size(), onProof, kept -> hasCycle(proving, of(items, kept), onProof));
+        int[] provingPlaces = needed(
+                reads.length, onProof, kept -> hasCycle(selected(reads, kept), items, onProof));
+        int[] proving = selected(reads, provingPlaces);
+        int[] provingItems = needed(
+                items.size(), onProof, kept -> hasCycle(proving, selected(items, kept), onProof));
         if (onProof.exhausted()) {
             return Verdict.invalid(
                     "No order of the changes explains the answers.",
                     Witness.evidence(on, on.select(goal::has)));
         }
         Set<Integer> named = new TreeSet<>();
-        for (Item item : of(items, told)) {
+        for (Item item : selected(items, provingItems)) {
             named.add(item.insertion);
             named.add(item.removal);
         }
@@ -208,11 +200,11 @@ final class UniqueItems {
         return tried.cycle;
     }
 
-    private static int[] of(int[] all, int[] kept) {
+    private static int[] selected(int[] all, int[] kept) {
         return Arrays.stream(kept).map(i -> all[i]).toArray();
     }
 
-    private static List<Item> of(List<Item> all, int[] kept) {
+    private static List<Item> selected(List<Item> all, int[] kept) {
         return Arrays.stream(kept).mapToObj(all::get).toList();
     }
 

@@ -45,7 +45,8 @@ final class UnknownSwaps {
 
     /** The numbers of the operations that cannot have taken effect. */
     static Set<Integer> impossible(History history) {
-        boolean any = history.operations().stream().anyMatch(o -> o.command().conditional());
+        boolean any = history.operations().stream()
+                .anyMatch(operation -> operation.command().conditional());
         return any ? new UnknownSwaps(history).impossible() : new LinkedHashSet<>();
     }
 

@@ -55,11 +55,11 @@ final class ValueContents implements Contents {
 
     @Override
     public boolean allows(int held, int operation) {
-        Operation o = on.operation(operation);
+        Operation next = on.operation(operation);
         int size = size(value(held));
-        Command command = o.command();
-        if (o.isRead() && o.ok() && goal.judges(operation)) {
-            if (size != size(o.value())) {
+        Command command = next.command();
+        if (next.isRead() && next.ok() && goal.judges(operation)) {
+            if (size != size(next.value())) {
                 return false;
             }
         } else if (!command.conditional() && !(command.answers() && goal.judges(operation))) {
@@ -82,16 +82,16 @@ final class ValueContents implements Contents {
 
     /** The value after an operation; null if the operation cannot come next. */
     private @Nullable Value step(Value before, int i) {
-        Operation o = on.operation(i);
+        Operation next = on.operation(i);
         if (goal.judges(i)) {
             return SingleCopy.step(
-                    on.kind(on.object(i)), before, o.command(), o.ok() ? o.value() : null);
+                    on.kind(on.object(i)), before, next.command(), next.ok() ? next.value() : null);
         }
-        Command command = o.command();
+        Command command = next.command();
         if (!command.conditional()) {
             return command.appliedTo(before);
         }
-        return o.ok() || unknownSwaps ? Effect.of(o) : null;
+        return next.ok() || unknownSwaps ? Effect.of(next) : null;
     }
 
     /** Four characters take the memory of one item. */

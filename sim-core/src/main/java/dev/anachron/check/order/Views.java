@@ -46,7 +46,7 @@ public final class Views {
     /** The operations times chains of all searches together, which bounds their time. */
     private static final long SEARCHED = 1_000_000_000;
 
-    /** A read cannot be right in any view. */
+    /** In place of a number of pasts: the read cannot be right in any view. */
     private static final int IMPOSSIBLE = -1;
 
     private final Dependencies on;
@@ -61,15 +61,15 @@ public final class Views {
     private int[][] pasts = {};
 
     /** The answered operations of the client that is judged, in the order that is tried. */
-    private int[] own = {};
+    private int[] session = {};
 
-    /** By operation of that client, its index in {@link #own}. */
+    /** By operation of that client, its index in {@link #session}. */
     private final int[] index;
 
     /** By place in the session, that of the last earlier read of the same object; negative for none. */
     private int[] lastRead = {};
 
-    /** The chains of its connections, as a list and by chain. */
+    /** The chains of that client's connections, as a list and by chain. */
     private int[] connections = {};
 
     private final boolean[] isOwn;
@@ -236,21 +236,21 @@ public final class Views {
      */
     private SearchResult judge(int client) {
         lineUp(client);
-        for (int at = 0; at < own.length; at++) {
-            if (ownBefore(own[at]) > at) {
+        for (int at = 0; at < session.length; at++) {
+            if (ownBefore(session[at]) > at) {
                 return SearchResult.NONE;
             }
         }
-        pasts = new int[own.length][];
-        judged = new int[own.length][];
-        judgedSince = new int[own.length];
+        pasts = new int[session.length][];
+        judged = new int[session.length][];
+        judgedSince = new int[session.length];
         work = 0;
         startPasts();
         boolean changed = true;
         while (changed) {
             changed = false;
-            for (int at = 0; at < own.length; at++) {
-                if (on.binds(own[at])) {
+            for (int at = 0; at < session.length; at++) {
+                if (on.binds(session[at])) {
                     int raised = demand(at);
                     if (raised == IMPOSSIBLE) {
                         return SearchResult.NONE;
@@ -283,7 +283,7 @@ public final class Views {
         for (int answer : answers) {
             index[answer] = Dependencies.NONE;
         }
-        own = new int[answers.length];
+        session = new int[answers.length];
         int placed = 0;
         for (int answer : answers) {
             int source = on.source(answer);
@@ -292,16 +292,16 @@ public final class Views {
                     && index[source] < 0
                     && !clients.precedes(answer, source)) {
                 index[source] = placed;
-                own[placed++] = source;
+                session[placed++] = source;
             }
             if (index[answer] < 0) {
                 index[answer] = placed;
-                own[placed++] = answer;
+                session[placed++] = answer;
             }
         }
     }
 
-    /** The length of the shortest beginning of {@link #own} with all that comes before an operation. */
+    /** The length of the shortest beginning of {@link #session} with all that comes before an operation. */
     private int ownBefore(int operation) {
         if (knownBefore.length > 0 && knownBefore[operation] > 0) {
             return knownBefore[operation] - 1;
@@ -328,12 +328,12 @@ public final class Views {
     private void startPasts() {
         int[] past = new int[width];
         Map<Integer, Integer> byObject = new LinkedHashMap<>();
-        lastRead = new int[own.length];
-        for (int at = 0; at < own.length; at++) {
-            Integer last = on.binds(own[at]) ? byObject.put(on.object(own[at]), at) : null;
+        lastRead = new int[session.length];
+        for (int at = 0; at < session.length; at++) {
+            Integer last = on.binds(session[at]) ? byObject.put(on.object(session[at]), at) : null;
             lastRead[at] = last == null ? Dependencies.NONE : last;
-            past = learnt(past, on.source(own[at]));
-            past = on.isChange(own[at]) ? withPast(past, own[at]) : past;
+            past = learnt(past, on.source(session[at]));
+            past = on.isChange(session[at]) ? withPast(past, session[at]) : past;
             pasts[at] = past;
         }
     }
@@ -367,7 +367,7 @@ public final class Views {
      */
     @SuppressWarnings("ReferenceEquality") // the very same object is meant
     private int demand(int at) {
-        int read = own[at];
+        int read = session[at];
         int source = on.source(read);
         if (judged[at] == pasts[at] && (source < 0 || isFirstAfter(judgedSince[at], source))) {
             return 0;
@@ -404,7 +404,7 @@ public final class Views {
     private boolean wasOverwritten(int change, int at) {
         int chain = on.chain(change);
         return at >= 0
-                && change != on.source(own[at])
+                && change != on.source(session[at])
                 && (isOwn[chain] ? index[change] < at : pasts[at][chain] >= on.place(change));
     }
 
@@ -419,7 +419,7 @@ public final class Views {
         return place <= settled ? Dependencies.NONE : on.chains()[chain][place - 1];
     }
 
-    /** How many operations of an own chain come before an index of {@link #own}. */
+    /** How many operations of an own chain come before an index of {@link #session}. */
     private int ownPlace(int chain, int at) {
         int[] all = on.chains()[chain];
         return connections.length == 1
@@ -449,15 +449,15 @@ public final class Views {
     @SuppressWarnings("ReferenceEquality") // the very same object is meant
     private boolean raise(int from, int until, int change) {
         raisedNow = 0;
-        boolean mine = isOwn[on.chain(change)];
+        boolean isOwnChange = isOwn[on.chain(change)];
         if (ownUpTo(change) > from) {
             return false;
         }
         int at = from;
-        while (at < until && !has(pasts[at], change, mine)) {
+        while (at < until && !has(pasts[at], change, isOwnChange)) {
             int[] old = pasts[at];
             int[] more = old.clone();
-            merge(more, change, mine);
+            merge(more, change, isOwnChange);
             while (at < until && pasts[at] == old) {
                 pasts[at++] = more;
                 work++;
@@ -468,8 +468,8 @@ public final class Views {
         return true;
     }
 
-    private boolean has(int[] past, int change, boolean mine) {
-        if (!mine && past[on.chain(change)] < on.place(change)) {
+    private boolean has(int[] past, int change, boolean isOwnChange) {
+        if (!isOwnChange && past[on.chain(change)] < on.place(change)) {
             return false;
         }
         int[] changePast = clocks.vector(change);
@@ -481,14 +481,14 @@ public final class Views {
         return true;
     }
 
-    private void merge(int[] past, int change, boolean mine) {
+    private void merge(int[] past, int change, boolean isOwnChange) {
         int[] changePast = clocks.vector(change);
         for (int chain = 0; chain < width; chain++) {
             if (past[chain] < changePast[chain] && !isOwn[chain] && chain != on.chain(change)) {
                 past[chain] = changePast[chain];
             }
         }
-        if (!mine) {
+        if (!isOwnChange) {
             past[on.chain(change)] = Math.max(past[on.chain(change)], on.place(change));
         }
     }

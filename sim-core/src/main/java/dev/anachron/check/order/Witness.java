@@ -32,11 +32,11 @@ public final class Witness {
     private final SortedSet<Integer> named = new TreeSet<>();
     private final Deque<Integer> open = new ArrayDeque<>();
 
-    private final IntFunction<List<PathStep>> given;
+    private final IntFunction<List<PathStep>> outsideSteps;
 
-    private Witness(Order order, IntFunction<List<PathStep>> given) {
+    private Witness(Order order, IntFunction<List<PathStep>> outsideSteps) {
         this.order = order;
-        this.given = given;
+        this.outsideSteps = outsideSteps;
         this.on = order.dependencies();
         this.words = on.history().words();
     }
@@ -49,10 +49,10 @@ public final class Witness {
     /**
      * The verdict on an order with a cycle, some of whose edges follow from steps outside of it.
      *
-     * @param given by edge, the steps from its start to its read; empty if the order has them
+     * @param outsideSteps by edge, the steps from its start to its read; empty if the order has them
      */
-    static Verdict circular(Order order, IntFunction<List<PathStep>> given) {
-        return new Witness(order, given).cycle(Cycle.shortest(order));
+    static Verdict circular(Order order, IntFunction<List<PathStep>> outsideSteps) {
+        return new Witness(order, outsideSteps).cycle(Cycle.shortest(order));
     }
 
     /**
@@ -67,7 +67,7 @@ public final class Witness {
         for (int ground : grounds) {
             witness.named.add(ground);
         }
-        return witness.verdict(ways.stream().map(witness::told).collect(Collectors.joining("; "))
+        return witness.verdict(ways.stream().map(witness::tell).collect(Collectors.joining("; "))
                 + ": the answer lacks "
                 + ways.stream()
                         .map(way -> witness.brief(way.getFirst().from()))
@@ -155,7 +155,7 @@ public final class Witness {
                     named.add(on.source(read));
                 }
                 nameMiddle(edge);
-                for (PathStep step : on.shows(read) ? known(edge) : reason(edge)) {
+                for (PathStep step : on.shows(read) ? stepsToLackingRead(edge) : reason(edge)) {
                     name(step);
                     if (reasoned(step)) {
                         open.add(step.edge());
@@ -166,7 +166,7 @@ public final class Witness {
     }
 
     /** If a read lacks a change that came before it, the steps from the change to the read. */
-    private List<PathStep> known(int edge) {
+    private List<PathStep> stepsToLackingRead(int edge) {
         int read = order.why(edge);
         return order.from(edge) == read ? way(order.to(edge), read, edge) : List.of();
     }
@@ -194,7 +194,7 @@ public final class Witness {
     private List<PathStep> reason(int edge) {
         int read = order.why(edge);
         int source = on.source(read);
-        List<PathStep> steps = given.apply(edge);
+        List<PathStep> steps = outsideSteps.apply(edge);
         if (on.shows(read) || !steps.isEmpty()) {
             return steps;
         }
@@ -221,16 +221,17 @@ public final class Witness {
             story.addAll(reason(step.edge()));
         }
         if (on.shows(read)) {
-            return told(story)
+            return tell(story)
                     + (step.from() == read
                             ? ": " + brief(step.to()) + " is not in it."
                             : ": yet " + text(read) + ".");
         }
         int newer = step.from() == read ? step.to() : step.from();
-        String told = story.isEmpty() ? text(read) : told(story);
-        return told + ": "
+        String telling = story.isEmpty() ? text(read) : tell(story);
+        return telling + ": "
                 + (on.source(read) >= 0
-                        ? left(on.source(read)) + " had been overwritten by " + left(newer)
+                        ? valueLeftBy(on.source(read)) + " had been overwritten by "
+                                + valueLeftBy(newer)
                         : on.operation(newer).client().owner() + " had changed "
                                 + on.operation(newer).command().key() + " before")
                 + ".";
@@ -245,27 +246,27 @@ public final class Witness {
     }
 
     private String wholeCycle(List<PathStep> cycle) {
-        return told(cycle) + ": this is a cycle.";
+        return tell(cycle) + ": this is a cycle.";
     }
 
     private String severalReads(List<PathStep> cycle) {
         String reasons = cycle.stream()
-                .map(step -> reasoned(step) ? reasonTold(step) : told(List.of(step)))
+                .map(step -> reasoned(step) ? reasonTold(step) : tell(List.of(step)))
                 .collect(Collectors.joining("; "));
         return reasons + ": no order allows all of this.";
     }
 
     private String reasonTold(PathStep step) {
         List<PathStep> reason = reason(step.edge());
-        String told = reason.isEmpty() ? text(order.why(step.edge())) : told(reason);
+        String telling = reason.isEmpty() ? text(order.why(step.edge())) : tell(reason);
         if (order.from(step.edge()) == order.why(step.edge()) && !reason.isEmpty()) {
-            told = text(order.why(step.edge())) + ", while " + told;
+            telling = text(order.why(step.edge())) + ", while " + telling;
         }
-        return told + ", so that " + brief(step.from()) + " came before " + brief(step.to());
+        return telling + ", so that " + brief(step.from()) + " came before " + brief(step.to());
     }
 
     /** Tells the steps in one sentence, from the last to the first. */
-    private String told(List<PathStep> way) {
+    private String tell(List<PathStep> way) {
         PathStep last = way.getLast();
         StringBuilder text = new StringBuilder(text(last.to()));
         for (int i = way.size() - 1; i >= 0; i--) {
@@ -279,10 +280,10 @@ public final class Witness {
             } else if (on.source(step.to()) == step.from()) {
                 text.append(
                         on.operation(step.to()).isRead()
-                                ? ", which " + before.client().owner() + " " + past(before)
+                                ? ", which " + before.client().owner() + " " + pastVerb(before)
                                 : ", which found " + brief(step.from()));
             } else if (ownOrder(step)) {
-                text.append(" after it had ").append(done(before));
+                text.append(" after it had ").append(pastPerfect(before));
             } else {
                 text.append(
                                 on.history().circumstances().leaderless()
@@ -318,7 +319,7 @@ public final class Witness {
     }
 
     /** {@code read x → 1}, {@code written x=1}. */
-    private String done(Operation operation) {
+    private String pastPerfect(Operation operation) {
         if (operation.command() instanceof Command.Write write) {
             return "written " + write.key() + "=" + write.value().text();
         }
@@ -327,7 +328,7 @@ public final class Witness {
     }
 
     /** The verb for what a change did to its object. */
-    private static String past(Operation operation) {
+    private static String pastVerb(Operation operation) {
         return operation.command() instanceof Command.Write
                 ? "wrote"
                 : operation.command() instanceof Command.Delete ? "deleted" : "left";
@@ -343,7 +344,7 @@ public final class Witness {
     }
 
     /** {@code x=1}: the value that a change left. */
-    private String left(int change) {
+    private String valueLeftBy(int change) {
         Operation operation = on.operation(change);
         Value written = Effect.of(operation);
         return written == null ? brief(change) : operation.command().key() + "=" + written.text();

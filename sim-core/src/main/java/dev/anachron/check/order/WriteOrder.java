@@ -133,12 +133,12 @@ public final class WriteOrder {
 
     /** The version that a read returned; see {@link Deletions}. */
     public Version seen(Operation read) {
-        return recency.seen(read);
+        return recency.deletions.seen(read);
     }
 
     /** The version that a read returned after this one had been committed; see {@link Deletions}. */
     public Version seenAfter(Version known, Operation read) {
-        return recency.seenAfter(known, read);
+        return recency.deletions.seenAfter(known, read);
     }
 
     /** Orders the writes of one object from the oldest to the newest. */

@@ -2,17 +2,18 @@ package dev.anachron.check.order;
 
 import java.util.ArrayList;
 import java.util.List;
+
 /**
  * Which chains change which object. A <i>slot</i> is a pair of an object and a chain that changes
  * it. The slots of one object have consecutive numbers.
  */
 public final class Writers {
-    
+
     private final int[] firstOfObject;
     private final int[] chain;
     private final int[][] changes;
     /** By slot, the places of its changes in their chain. */
-private final int[][] places;
+    private final int[][] places;
 
     /** By slot, how many of its changes the last lookup found. */
     private final int[] hint;
@@ -24,47 +25,45 @@ private final int[][] places;
 
     private final int[] until;
 
-private record Slot(int chain, IntList changes, IntList places) {}
+    private record Slot(int chain, IntList changes, IntList places) {}
 
-/**
- * Finds the slots.
- *
- * @param object by operation, the number of its object
- * @param isChange by operation, whether it modifies its object
- */
-Writers(int[][] chains, int[] object, boolean[] isChange, int objects) {
-List<List<Slot>> byObject = new ArrayList<>();
-while (byObject.size() < objects) {
-byObject.add(new ArrayList<>());
-}
-for (int number = 0; number < chains.length; number++) {
-for (int at = 0; at < chains[number].length; at++) {
-int operation = chains[number][at];
-if (isChange[operation]) {
-List<Slot> slots = byObject.get(object[operation]);
-if (slots.isEmpty() || slots.getLast().chain != number) {
-slots.add(new Slot(number, new IntList(), new IntList()));
-}
-slots.getLast().changes.add(operation);
-slots.getLast().places.add(at + 1);
-}
-}
-}
-List<Slot> all = new ArrayList<>();
-this.firstOfObject = new int[objects + 1];
-for (int i = 0; i < objects; i++) {
-all.addAll(byObject.get(i));
-firstOfObject[i + 1] = all.size();
-}
-this.chain = all.stream().mapToInt(Slot::chain).toArray();
-this.changes = all.stream().map(slot -> slot.changes.toArray()).toArray(int[][]::new);
-this.places = all.stream().map(slot -> slot.places.toArray()).toArray(int[][]::new);
-this.hint = new int[all.size()];
-this.since = new int[all.size()];
-this.until = new int[all.size()];
-}
-
-
+    /**
+     * Finds the slots.
+     *
+     * @param object by operation, the number of its object
+     * @param isChange by operation, whether it modifies its object
+     */
+    Writers(int[][] chains, int[] object, boolean[] isChange, int objects) {
+        List<List<Slot>> byObject = new ArrayList<>();
+        while (byObject.size() < objects) {
+            byObject.add(new ArrayList<>());
+        }
+        for (int number = 0; number < chains.length; number++) {
+            for (int at = 0; at < chains[number].length; at++) {
+                int operation = chains[number][at];
+                if (isChange[operation]) {
+                    List<Slot> slots = byObject.get(object[operation]);
+                    if (slots.isEmpty() || slots.getLast().chain != number) {
+                        slots.add(new Slot(number, new IntList(), new IntList()));
+                    }
+                    slots.getLast().changes.add(operation);
+                    slots.getLast().places.add(at + 1);
+                }
+            }
+        }
+        List<Slot> all = new ArrayList<>();
+        this.firstOfObject = new int[objects + 1];
+        for (int i = 0; i < objects; i++) {
+            all.addAll(byObject.get(i));
+            firstOfObject[i + 1] = all.size();
+        }
+        this.chain = all.stream().mapToInt(Slot::chain).toArray();
+        this.changes = all.stream().map(slot -> slot.changes.toArray()).toArray(int[][]::new);
+        this.places = all.stream().map(slot -> slot.places.toArray()).toArray(int[][]::new);
+        this.hint = new int[all.size()];
+        this.since = new int[all.size()];
+        this.until = new int[all.size()];
+    }
 
     /** The first slot of an object. */
     public int begin(int object) {
@@ -106,15 +105,15 @@ this.until = new int[all.size()];
 
     private void look(int slot, int place) {
         int[] ofSlot = places[slot];
-int at = hint[slot];
-while (at < ofSlot.length && ofSlot[at] <= place) {
-at++;
-}
-while (at > 0 && ofSlot[at - 1] > place) {
-at--;
-}
-hint[slot] = at;
-since[slot] = at == 0 ? 0 : ofSlot[at - 1];
-until[slot] = at == ofSlot.length ? Integer.MAX_VALUE : ofSlot[at];
+        int at = hint[slot];
+        while (at < ofSlot.length && ofSlot[at] <= place) {
+            at++;
+        }
+        while (at > 0 && ofSlot[at - 1] > place) {
+            at--;
+        }
+        hint[slot] = at;
+        since[slot] = at == 0 ? 0 : ofSlot[at - 1];
+        until[slot] = at == ofSlot.length ? Integer.MAX_VALUE : ofSlot[at];
     }
 }

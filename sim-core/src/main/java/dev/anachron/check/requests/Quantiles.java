@@ -60,12 +60,12 @@ public final class Quantiles {
         }
         Quantiles other = new Quantiles(samples);
         long[] merged = new long[nanos.length + other.nanos.length];
-        int own = 0;
+        int next = 0;
         int added = 0;
         for (int at = 0; at < merged.length; at++) {
             boolean ownFirst = added == other.nanos.length
-                    || (own < nanos.length && ranksBefore(own, other, added));
-            merged[at] = ownFirst ? nanos[own++] : other.nanos[added++];
+                    || (next < nanos.length && ranksBefore(next, other, added));
+            merged[at] = ownFirst ? nanos[next++] : other.nanos[added++];
         }
         return new Quantiles(merged, answers + other.answers);
     }

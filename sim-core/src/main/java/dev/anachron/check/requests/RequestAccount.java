@@ -46,7 +46,6 @@ public record RequestAccount(
 
     private static final double FAR_LONGER = 1.5;
 
-
     /** With only reads and writes, kinds and measures divide the requests in the same way, and share their accounts. */
     private static final Dossier.Retained<Boolean> ONLY_READS_AND_WRITES =
             RequestAccount::hasOnlyReadsAndWrites;
@@ -156,8 +155,9 @@ public record RequestAccount(
         List<Operation> overdue = overdue(open, ended.answered(), samples.size(), run);
         abandoned.addAll(overdue);
         int pending = open.size() - overdue.size();
-        Quantiles sent = ended.plus(
-                overdue.stream().map(operation -> RequestWaits.sample(operation, run)).toList());
+        Quantiles sent = ended.plus(overdue.stream()
+                .map(operation -> RequestWaits.sample(operation, run))
+                .toList());
 
         return new RequestAccount(
                 kind,
@@ -197,21 +197,17 @@ public record RequestAccount(
                 .toList();
     }
 
-
-
-
-
     /** The number of all requests that were due. */
     public long offered() {
         return due.count() + pending;
     }
 
-    /** The number of those that a client with a rate did not send, since it was busy. */
+    /** The number of requests that a client with a rate did not send, since it was busy. */
     public long skipped() {
         return due.count() - sent.count();
     }
 
-    /** Whether a client waited for any of them to the end. */
+    /** Whether a client waited for any request to the end. */
     public boolean measured() {
         return sent.count() > refused.size();
     }
@@ -233,7 +229,7 @@ public record RequestAccount(
                 .toList();
     }
 
-    /** The words for what happened to those that did not succeed. */
+    /** The words for what happened to the requests that did not succeed. */
     public String fate() {
         return fate(Stream.of(this));
     }

@@ -1,16 +1,18 @@
 package dev.anachron.check.requests;
 
-import java.util.ArrayList;
-import dev.anachron.check.Dossier;
-import java.util.List;
-import dev.anachron.history.Operation;
-import dev.anachron.check.requests.Quantiles.Sample;
 import dev.anachron.base.SimTime;
+import dev.anachron.check.Dossier;
+import dev.anachron.check.requests.Quantiles.Sample;
+import dev.anachron.history.Operation;
+
+import java.util.ArrayList;
+import java.util.List;
+
 /** How long clients waited for single requests, with or without an answer. */
 public final class RequestWaits {
     private static final Dossier.Retained<Long> OVERDUE_NANOS = RequestWaits::overdueNanos;
 
-private RequestWaits() {}
+    private RequestWaits() {}
 
     /** How long the client waited for an operation, at most until the end of the run. */
     public static long waitNanos(Operation operation, long endNanos) {
@@ -18,14 +20,14 @@ private RequestWaits() {}
                 - operation.invokedNanos();
     }
 
-/** The latency of an operation, or the time that it waited in vain. */
+    /** The latency of an operation, or the time that it waited in vain. */
     static Sample sample(Operation operation, Dossier run) {
         return operation.ok()
                 ? Sample.of(operation.latencyNanos())
                 : new Sample(waitNanos(operation, run.endNanos()), true);
     }
 
-/** Whether an operation was under way when the run ended, and not overdue. */
+    /** Whether an operation was under way when the run ended, and not overdue. */
     static boolean isPending(Operation operation, Dossier run) {
         return operation.returnedNanos() == SimTime.NEVER
                 && waitNanos(operation, run.endNanos()) <= run.answer(OVERDUE_NANOS);

@@ -13,11 +13,11 @@ record BackwardRead(Operation known, Operation read) {
     }
 
     /** The sentence about this read, which is one of this many. */
-    String sentence(Function<Operation, String> told, int count, OperationWords words) {
+    String sentence(Function<Operation, String> wording, int count, OperationWords words) {
         long askedNanos = read.invokedNanos();
         long knownNanos = known.returnedNanos();
-        return told.apply(read) + " at " + words.moment(askedNanos, knownNanos) + ", after "
-                + told.apply(known) + " at " + words.moment(knownNanos, askedNanos)
+        return wording.apply(read) + " at " + words.moment(askedNanos, knownNanos) + ", after "
+                + wording.apply(known) + " at " + words.moment(knownNanos, askedNanos)
                 + (count == 1 ? "" : " (and " + (count - 1) + " more)") + ".";
     }
 }

@@ -1,6 +1,5 @@
 package dev.anachron.check.session;
 
-import dev.anachron.check.order.OrderChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.ObjectKind;
 import dev.anachron.check.ProofRoles;
@@ -8,6 +7,7 @@ import dev.anachron.check.TimedEvidence;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.order.Dependencies;
+import dev.anachron.check.order.OrderChecker;
 import dev.anachron.check.order.VersionOrder;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
@@ -38,10 +38,8 @@ record BackwardReads(Verdict verdict, List<Integer> reads) {
             return new BackwardReads(proof, List.of());
         }
         SortedMap<Integer, BackwardRead> all = byAnswers(part, on);
-        SortedMap<Integer, BackwardRead> byVersions = new TreeMap<>();
-        versions.found().forEach(read -> byVersions.put(read.read().id(), read));
-        all.putAll(byVersions);
-        return versions.decide(byValue)
+        versions.found().forEach(read -> all.put(read.read().id(), read));
+        return versions.proveViolation(byValue)
                 ? new BackwardReads(versions.invalid(all.size()), List.copyOf(all.keySet()))
                 : counted(proof, all, part);
     }
@@ -80,10 +78,10 @@ record BackwardReads(Verdict verdict, List<Integer> reads) {
         if (reads.isEmpty()) {
             return new BackwardReads(proof, reads);
         }
-        boolean told = pair != null && all.containsKey(pair.read().id());
+        boolean pairIsCounted = pair != null && all.containsKey(pair.read().id());
         BackwardRead first =
-                pair != null && told ? pair : all.values().iterator().next();
-        if (reads.size() == 1 && (pair == null ? named.contains(first.read()) : told)) {
+                pair != null && pairIsCounted ? pair : all.values().iterator().next();
+        if (reads.size() == 1 && (pair == null ? named.contains(first.read()) : pairIsCounted)) {
             return new BackwardReads(proof, reads);
         }
         OperationWords words = part.history().words();

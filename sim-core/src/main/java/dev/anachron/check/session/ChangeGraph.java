@@ -20,7 +20,7 @@ final class ChangeGraph {
     private static final int NONE = -1;
 
     private static final class Node {
-        /** {@link #NONE} for a moment. */
+        /** The change; {@link #NONE} if the node is a client's moment. */
         final int change;
 
         final List<Edge> out = new ArrayList<>(2);
@@ -63,7 +63,7 @@ final class ChangeGraph {
         return new Past();
     }
 
-    /** In ascending order. */
+    /** The changes that have edges, in ascending order. */
     List<Integer> changes() {
         return List.copyOf(changes.keySet());
     }

@@ -58,16 +58,16 @@ final class EqualAnswers {
      * Whether a read with an older version than an operation of its client lacks nothing of it.
      *
      * @param seen the version of the read
-     * @param own the client's changes of the object so far
+     * @param ownChanges  the client's changes of the object so far
      */
-    boolean shownBy(Operation read, Version seen, Operation known, List<Operation> own) {
+    boolean shownBy(Operation read, Version seen, Operation known, List<Operation> ownChanges) {
         if (known.isRead()) {
             return kind.shows(known.value(), read.value());
         }
         return Effect.remains(known, read)
                 || (kind instanceof ObjectKind.Counter
                         ? cancelOut(read, seen, known)
-                        : hasItems(read, seen, known, own));
+                        : hasItems(read, seen, known, ownChanges));
     }
 
     private boolean cancelOut(Operation read, Version seen, Operation known) {
@@ -79,31 +79,32 @@ final class EqualAnswers {
     }
 
     /** Whether each item that the client changed after the read's version is as the client left it. */
-    private boolean hasItems(Operation read, Version seen, Operation known, List<Operation> own) {
-        Value.Items there = Value.Items.of(read.value());
+    private boolean hasItems(
+            Operation read, Version seen, Operation known, List<Operation> ownChanges) {
+        Value.Items shown = Value.Items.of(read.value());
         Set<Value> judged = new LinkedHashSet<>();
         boolean beforeKnown = false;
-        for (int at = own.size() - 1; at >= 0; at--) {
-            Operation change = own.get(at);
+        for (int at = ownChanges.size() - 1; at >= 0; at--) {
+            Operation change = ownChanges.get(at);
             if (beforeKnown && !order.precedes(seen, order.seen(change))) {
                 break;
             }
             beforeKnown |= change.id() == known.id();
             switch (change.command()) {
                 case Command.Insert insert -> {
-                    if (judged.add(insert.item()) && !there.has(insert.item())) {
+                    if (judged.add(insert.item()) && !shown.has(insert.item())) {
                         return false;
                     }
                 }
                 case Command.Remove remove -> {
-                    if (judged.add(remove.item()) && there.has(remove.item())) {
+                    if (judged.add(remove.item()) && shown.has(remove.item())) {
                         return false;
                     }
                 }
                 default -> {
                     return !judged.isEmpty()
                             && change.command() instanceof Command.Delete
-                            && judged.containsAll(there.items());
+                            && judged.containsAll(shown.items());
                 }
             }
         }

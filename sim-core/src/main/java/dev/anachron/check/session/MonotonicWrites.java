@@ -1,6 +1,5 @@
 package dev.anachron.check.session;
 
-import dev.anachron.check.order.PredecessorRule;
 import dev.anachron.base.VersionNotation;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
@@ -11,6 +10,7 @@ import dev.anachron.check.order.HiddenBreaches;
 import dev.anachron.check.order.LaterChanges;
 import dev.anachron.check.order.Order;
 import dev.anachron.check.order.OrderChecker;
+import dev.anachron.check.order.PredecessorRule;
 import dev.anachron.check.order.Propagation;
 import dev.anachron.check.order.Reads;
 import dev.anachron.check.order.RepeatedChange;
@@ -89,10 +89,10 @@ public final class MonotonicWrites extends OrderChecker {
             return Witness.circular(order);
         }
         RepeatedChange repeat = RepeatedChange.firstIn(on);
-if (repeat != null) {
-return madeAgain(on, repeat);
+        if (repeat != null) {
+            return madeAgain(on, repeat);
         }
-        
+
         Propagation.Result propagation =
                 Propagation.of(order, PredecessorRule.EARLIER_CHANGES, budget);
         Verdict lacking = propagation.verdict();

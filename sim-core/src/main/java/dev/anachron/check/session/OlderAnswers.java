@@ -98,7 +98,8 @@ final class OlderAnswers {
         Value left = Effect.of(change);
         Value item = Operations.item(command);
         if (item != null) {
-            of(command instanceof Command.Remove ? removing : giving, item).add(change);
+            writesOf(command instanceof Command.Remove ? removing : giving, item)
+                    .add(change);
             if (kind.appends()
                     && item instanceof Value.Text text
                     && !text.content().isEmpty()) {
@@ -108,12 +109,12 @@ final class OlderAnswers {
         } else if (!(command instanceof Command.Add add && add.delta() >= 0)) {
             clearing.add(change);
             if (left != null) {
-                of(giving, left).add(change);
+                writesOf(giving, left).add(change);
             }
         }
     }
 
-    private static Writes of(Map<Value, Writes> changes, Value value) {
+    private static Writes writesOf(Map<Value, Writes> changes, Value value) {
         return changes.computeIfAbsent(value, _ -> new Writes());
     }
 
@@ -147,7 +148,7 @@ final class OlderAnswers {
         boolean back = source != null;
         for (Value sibling : Value.siblings(read.value())) {
             Value value = Effect.found(sibling);
-            Operation last = of(giving, value).lastFor(read);
+            Operation last = writesOf(giving, value).lastFor(read);
             back &= last == null
                     ? value.equals(Value.NIL)
                     : source != null && older.test(last, source);
@@ -158,7 +159,7 @@ final class OlderAnswers {
     private void learnValue(Sight sight, Operation read) {
         for (Value sibling : Value.siblings(read.value())) {
             Value value = Effect.found(sibling);
-            Writes writes = of(giving, value);
+            Writes writes = writesOf(giving, value);
             Operation first =
                     value.equals(Value.NIL) || writes.lastFor(read) == null ? null : writes.first();
             if (first != null && (sight.source == null || sight.source.id() < first.id())) {
@@ -170,7 +171,7 @@ final class OlderAnswers {
 
     private @Nullable Operation greaterSum(Sight sight, Operation read) {
         if (read.value().equals(Value.NIL)) {
-            return of(giving, Value.NIL).lastFor(read) == null ? sight.source : null;
+            return writesOf(giving, Value.NIL).lastFor(read) == null ? sight.source : null;
         }
         return onlyGrew(read)
                         && sight.newest != null
@@ -197,34 +198,34 @@ final class OlderAnswers {
 
     /** An earlier read with an item that this one lacks, or without one that this one has again. */
     private @Nullable Operation newerItems(Sight sight, Operation read) {
-        Map<Value, Integer> there = counts(read.value());
+        Map<Value, Integer> shownCounts = counts(read.value());
         for (Map.Entry<Value, Shown> item : sight.items.entrySet()) {
-            if (lacks(there, item) && !mayBeRemoved(item.getKey(), read)) {
+            if (lacks(shownCounts, item) && !mayBeRemoved(item.getKey(), read)) {
                 return item.getValue().read();
             }
         }
         Operation returned = null;
-        for (Value item : there.keySet()) {
+        for (Value item : shownCounts.keySet()) {
             returned = returns(sight, item, read) ? sight.gone.get(item) : returned;
         }
         return returned;
     }
 
     private void learnItems(Sight sight, Operation read) {
-        Map<Value, Integer> there = counts(read.value());
+        Map<Value, Integer> shownCounts = counts(read.value());
         for (Iterator<Map.Entry<Value, Shown>> items = sight.items.entrySet().iterator();
                 items.hasNext(); ) {
             Map.Entry<Value, Shown> item = items.next();
-            if (lacks(there, item)
+            if (lacks(shownCounts, item)
                     && item.getValue().read().precedesInSession(read)
                     && mayBeRemoved(item.getKey(), read)) {
-                if (!there.containsKey(item.getKey())) {
+                if (!shownCounts.containsKey(item.getKey())) {
                     sight.gone.put(item.getKey(), read);
                 }
                 items.remove();
             }
         }
-        there.forEach((item, count) -> {
+        shownCounts.forEach((item, count) -> {
             Shown before = sight.items.get(item);
             if (!returns(sight, item, read) && (before == null || before.count() < count)) {
                 sight.items.put(item, new Shown(read, count));
@@ -232,13 +233,13 @@ final class OlderAnswers {
         });
     }
 
-    private static boolean lacks(Map<Value, Integer> there, Map.Entry<Value, Shown> item) {
-        return there.getOrDefault(item.getKey(), 0) < item.getValue().count();
+    private static boolean lacks(Map<Value, Integer> shownCounts, Map.Entry<Value, Shown> item) {
+        return shownCounts.getOrDefault(item.getKey(), 0) < item.getValue().count();
     }
 
     private boolean mayBeRemoved(Value item, Operation read) {
-        Operation insertion = of(giving, item).first();
-        Operation removal = later(of(removing, item).lastFor(read), clearing.lastFor(read));
+        Operation insertion = writesOf(giving, item).first();
+        Operation removal = later(writesOf(removing, item).lastFor(read), clearing.lastFor(read));
         return removal != null && (insertion == null || !older.test(removal, insertion));
     }
 
@@ -248,8 +249,8 @@ final class OlderAnswers {
 
     /** Whether all insertions that a read can show are older than every removal of the item. */
     private boolean staysOut(Value item, Operation read) {
-        Operation insertion = of(giving, item).lastFor(read);
-        Operation removal = of(removing, item).first();
+        Operation insertion = writesOf(giving, item).lastFor(read);
+        Operation removal = writesOf(removing, item).first();
         return insertion != null
                 && removal != null
                 && clearing.lastFor(read) == null

@@ -35,9 +35,9 @@ final class OverlappingAnswers {
     /**
      * The first breach; null if there is none.
      *
-     * @param own whether a client knows its own changes; otherwise it knows what it has read
+     * @param ofOwnChanges whether a client knows its own changes; otherwise it knows what it has read
      */
-    static @Nullable Verdict broken(Dependencies on, boolean own) {
+    static @Nullable Verdict broken(Dependencies on, boolean ofOwnChanges) {
         if (!on.clientOrder().anyOpen()) {
             return null;
         }
@@ -50,7 +50,7 @@ final class OverlappingAnswers {
                 }
             }
             for (List<SessionStep> steps : byObject.values()) {
-                Verdict broken = new OverlappingAnswers(on).broken(steps, own);
+                Verdict broken = new OverlappingAnswers(on).broken(steps, ofOwnChanges);
                 if (broken != null) {
                     return broken;
                 }
@@ -59,9 +59,9 @@ final class OverlappingAnswers {
         return null;
     }
 
-    private @Nullable Verdict broken(List<SessionStep> steps, boolean own) {
+    private @Nullable Verdict broken(List<SessionStep> steps, boolean ofOwnChanges) {
         ChangeGraph.Past read = graph.past();
-        ChangeGraph.Past known = own ? graph.past() : read;
+        ChangeGraph.Past known = ofOwnChanges ? graph.past() : read;
         for (SessionStep step : steps) {
             int now = step.place();
             if (step.operation().isRead() && on.source(now) >= 0) {
@@ -72,7 +72,7 @@ final class OverlappingAnswers {
                 }
             } else if (on.isChange(now) && !step.answer()) {
                 read.comesBefore(now, now);
-            } else if (on.isChange(now) && own) {
+            } else if (on.isChange(now) && ofOwnChanges) {
                 known.add(now, now);
             }
         }

@@ -32,25 +32,11 @@ final class RegisterVersions {
             if (on.isRegister(on.object(i)) && on.isChange(i)) {
                 kept.add(operation);
             } else if (operation.isRead() && on.source(i) >= 0) {
-                kept.add(withVersionOf(on.operation(on.source(i)), operation));
+                // A refused compare-and-set can give a value a new number, but does not make it
+                // newer.
+                kept.add(operation.with(on.operation(on.source(i)).version()));
             }
         }
         return Dossier.of(part.history().with(kept));
-    }
-
-    /** A refused compare-and-set can give a value a new number, but does not make it newer. */
-    private static Operation withVersionOf(Operation change, Operation read) {
-        return new Operation(
-                read.id(),
-                read.client(),
-                read.process(),
-                read.command(),
-                read.invokedNanos(),
-                read.returnedNanos(),
-                read.outcome(),
-                read.value(),
-                change.version(),
-                read.position(),
-                read.servedBy());
     }
 }

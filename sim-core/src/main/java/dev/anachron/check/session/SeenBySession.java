@@ -1,6 +1,5 @@
 package dev.anachron.check.session;
 
-import dev.anachron.check.order.Source;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.check.Verdict;
@@ -12,7 +11,9 @@ import dev.anachron.check.order.IntList;
 import dev.anachron.check.order.LaterChanges;
 import dev.anachron.check.order.Reads;
 import dev.anachron.check.order.SessionSearch;
+import dev.anachron.check.order.Source;
 import dev.anachron.check.order.Witness;
+import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.OperationWords;
 import dev.anachron.history.SessionStep;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,45 +62,46 @@ final class SeenBySession {
     }
 
     static Verdict monotonicReads(Dependencies on) {
-        String untested = "no client read the same object twice.";
-        Verdict first = judge(on, false, untested);
-        return first.status() != Status.UNKNOWN
-                ? first
-                : Sessions.untestedUnless(
-                        Sessions.readTwice(on.history()),
-                        searched(on, first, Guarantee.MONOTONIC_READS),
-                        untested);
+        return settled(
+                on,
+                Guarantee.MONOTONIC_READS,
+                Sessions::readTwice,
+                "no client read the same object twice.");
     }
 
     static Verdict readYourWrites(Dependencies on) {
-        String untested = "no client read what it had written.";
-        Verdict first = judge(on, true, untested);
-        return first.status() != Status.UNKNOWN
-                ? first
-                : Sessions.untestedUnless(
-                        Sessions.readAfterChange(on.history()),
-                        searched(on, first, Guarantee.READ_YOUR_WRITES),
-                        untested);
+        return settled(
+                on,
+                Guarantee.READ_YOUR_WRITES,
+                Sessions::readAfterChange,
+                "no client read what it had written.");
     }
 
-    private static Verdict searched(Dependencies on, Verdict first, Guarantee guarantee) {
-        return SessionSearch.settle(on, first, on.knowledge().ofReads(), guarantee);
+    /** The verdict of one pass or, if that leaves it open, of a search. */
+    private static Verdict settled(
+            Dependencies on, Guarantee guarantee, Predicate<History> isTested, String untested) {
+        Verdict first = judge(on, guarantee == Guarantee.READ_YOUR_WRITES, untested);
+        if (first.status() != Status.UNKNOWN) {
+            return first;
+        }
+        Verdict searched = SessionSearch.settle(on, first, on.knowledge().ofReads(), guarantee);
+        return Sessions.untestedUnless(isTested.test(on.history()), searched, untested);
     }
 
-    private static Verdict judge(Dependencies on, boolean own, String untested) {
+    private static Verdict judge(Dependencies on, boolean ofOwnChanges, String untested) {
         boolean byStore = on.knowledge().byStore();
         Verdict broken = Reads.thinAir(on);
         broken = broken == null ? LaterChanges.seen(on) : broken;
         SeenBySession seen = new SeenBySession(on);
         if (broken == null && !byStore) {
-            broken = own ? LostSight.ofOwnChanges(on) : LostSight.ofReads(on);
-            broken = broken == null ? LostAppends.broken(on, own) : broken;
+            broken = LostSight.broken(on, ofOwnChanges);
+            broken = broken == null ? LostAppends.broken(on, ofOwnChanges) : broken;
         }
         for (int client = 0; broken == null && client < on.clientOrder().clients(); client++) {
-            broken = seen.broken(on.steps(client), own);
+            broken = seen.broken(on.steps(client), ofOwnChanges);
         }
         if (broken == null && !byStore) {
-            broken = OverlappingAnswers.broken(on, own);
+            broken = OverlappingAnswers.broken(on, ofOwnChanges);
         }
         return broken != null ? broken : seen.kept(untested);
     }
@@ -110,11 +113,12 @@ final class SeenBySession {
                 tested ? "None of " + Reads.count(Reads.telling(on)) + " violated it." : untested);
     }
 
-    private @Nullable Verdict broken(List<SessionStep> session, boolean own) {
+    private @Nullable Verdict broken(List<SessionStep> session, boolean ofOwnChanges) {
         Map<Integer, Sight> sights = new LinkedHashMap<>();
         for (SessionStep step : session) {
             Sight sight = sights.computeIfAbsent(
-                    on.object(step.place()), _ -> own ? new OwnChanges() : new EarlierReads());
+                    on.object(step.place()),
+                    _ -> ofOwnChanges ? new OwnChanges() : new EarlierReads());
             if (step.answer()) {
                 sight.learn(step.place());
             } else if (step.operation().ok()) {
@@ -127,7 +131,7 @@ final class SeenBySession {
         return null;
     }
 
-    private boolean tells(int operation) {
+    private boolean tellsWhatItSaw(int operation) {
         return on.binds(operation) || on.shows(operation);
     }
 
@@ -205,7 +209,7 @@ final class SeenBySession {
 
         @Override
         public @Nullable Verdict judge(int read) {
-            if (!tells(read) || !on.operation(read).isRead()) {
+            if (!tellsWhatItSaw(read) || !on.operation(read).isRead()) {
                 return null;
             }
             tested |= previous >= 0
@@ -248,7 +252,7 @@ final class SeenBySession {
 
         @Override
         public void learn(int read) {
-            if (!tells(read) || !on.operation(read).isRead()) {
+            if (!tellsWhatItSaw(read) || !on.operation(read).isRead()) {
                 return;
             }
             previous = read;
@@ -292,27 +296,27 @@ final class SeenBySession {
         private final NewestSources newest = new NewestSources(on);
 
         /** The change that began last. */
-        private int own = Dependencies.NONE;
+        private int ownChange = Dependencies.NONE;
 
         @Override
         public @Nullable Verdict judge(int read) {
-            if (own < 0 || on.isChange(read) || !tells(read)) {
+            if (ownChange < 0 || on.isChange(read) || !tellsWhatItSaw(read)) {
                 return null;
             }
             tested = true;
             if (on.shows(read)) {
                 return lacksOwn(read);
             }
-            if (leftToVersions(read) || repeats(read, own)) {
+            if (leftToVersions(read) || repeats(read, ownChange)) {
                 return null;
             }
             int source = on.source(read);
-            if (source == Source.INITIAL || NewestSources.isOlder(on, source, own)) {
-                return broken(own, read);
+            if (source == Source.INITIAL || NewestSources.isOlder(on, source, ownChange)) {
+                return broken(ownChange, read);
             }
             int newer = newest.after(source);
             int before = newer < 0 ? replaced.getOrDefault(source, newer) : newer;
-            return before < 0 ? null : broken(before, own, read);
+            return before < 0 ? null : broken(before, ownChange, read);
         }
 
         private @Nullable Verdict lacksOwn(int read) {
@@ -329,7 +333,7 @@ final class SeenBySession {
         public void learn(int operation) {
             if (on.isChange(operation)) {
                 changes.add(operation);
-                own = Math.max(own, operation);
+                ownChange = Math.max(ownChange, operation);
                 while (!reads.isEmpty() && precedes(reads.element(), operation)) {
                     int read = reads.remove();
                     replaced.put(on.source(read), read);
@@ -341,14 +345,14 @@ final class SeenBySession {
         }
     }
 
-    private Verdict broken(int before, int own, int read) {
-        Verdict back = broken(own, read);
+    private Verdict broken(int before, int ownChange, int read) {
+        Verdict back = broken(ownChange, read);
         Operation replaced = on.operation(before);
         return Verdict.invalid(
                 back.reason() + " Before that, at "
                         + on.history().words().moment(replaced.returnedNanos()) + ", "
                         + on.history().words().text(replaced) + ".",
-                Witness.evidence(on, new int[] {before, own, read}));
+                Witness.evidence(on, new int[] {before, ownChange, read}));
     }
 
     private Verdict broken(int known, int read) {

@@ -1,6 +1,5 @@
 package dev.anachron.check.session;
 
-import dev.anachron.check.order.PredecessorRule;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.check.order.AmbiguousReads;
@@ -9,6 +8,7 @@ import dev.anachron.check.order.Guarantee;
 import dev.anachron.check.order.IntList;
 import dev.anachron.check.order.Order;
 import dev.anachron.check.order.OrderChecker;
+import dev.anachron.check.order.PredecessorRule;
 import dev.anachron.check.order.Propagation;
 import dev.anachron.check.order.Reads;
 import dev.anachron.check.order.SessionSearch;
@@ -24,12 +24,13 @@ import org.jspecify.annotations.Nullable;
 public final class WritesFollowReads extends OrderChecker {
     private static final String UNTESTED = "no client changed anything after a read.";
 
-    private static final class Made {
+    /** The order in which each change follows what its client had read, and whether any change does. */
+    private static final class DemandedOrder {
         private final Dependencies on;
         private final Order order;
         private final boolean tested;
 
-        Made(Dependencies on) {
+        DemandedOrder(Dependencies on) {
             this.on = on;
             this.order = Order.empty(on).withStore().withShown();
             for (int[] chain : on.chains()) {
@@ -160,22 +161,21 @@ public final class WritesFollowReads extends OrderChecker {
         if (reversed != null) {
             return reversed;
         }
-        Made made = new Made(on);
-        if (made.order.sorted() == null) {
-            return Witness.circular(made.order);
+        DemandedOrder demanded = new DemandedOrder(on);
+        if (demanded.order.sorted() == null) {
+            return Witness.circular(demanded.order);
         }
-        
+
         Propagation.Result propagation =
-                Propagation.of(made.order, PredecessorRule.READ_CHANGES, budget);
+                Propagation.of(demanded.order, PredecessorRule.READ_CHANGES, budget);
         Verdict lacking = propagation.verdict();
         if (lacking != null) {
             return lacking;
         }
-        return made.tested || propagation.tested()
-                ? Reads.kept(
-                        on.knowledge().ofSources(),
-                        true,
-                        "Every change comes after what its client had read.")
-                : Reads.kept(on.knowledge().ofSources(), false, UNTESTED);
+        boolean tested = demanded.tested || propagation.tested();
+        return Reads.kept(
+                on.knowledge().ofSources(),
+                tested,
+                tested ? "Every change comes after what its client had read." : UNTESTED);
     }
 }

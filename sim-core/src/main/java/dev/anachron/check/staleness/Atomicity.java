@@ -108,7 +108,7 @@ public final class Atomicity {
         }
         for (Cluster cluster : inOrder) {
             long lastCall = cluster.lastCallNanos(earlierNanos);
-            int before = lastCall <= cluster.firstReturnNanos() ? toldBefore(lastCall) : 0;
+            int before = lastCall <= cluster.firstReturnNanos() ? countKnownBefore(lastCall) : 0;
             if (before > 0
                     && cluster.firstReturnNanos()
                             < farthest[before - 1].lastCallNanos(earlierNanos)) {
@@ -124,7 +124,7 @@ public final class Atomicity {
     }
 
     /** The number of values that some client knew before a moment. */
-    private int toldBefore(long nanos) {
+    private int countKnownBefore(long nanos) {
         return BinarySearch.firstIndex(
                 clusters.inOrder(), cluster -> cluster.firstReturnNanos() >= nanos);
     }

@@ -85,7 +85,7 @@ final class Clusters {
                 return null;
             }
         }
-        clusters.line();
+        clusters.sortByFirstReturn();
         return clusters;
     }
 
@@ -111,14 +111,14 @@ final class Clusters {
         return true;
     }
 
-    private void line() {
-        List<Cluster> told = new ArrayList<>(byValue.values());
-        told.removeIf(cluster -> cluster.firstReturnNanos == SimTime.NEVER);
-        told.sort(Comparator.comparingLong(Cluster::firstReturnNanos));
-        for (int place = 0; place < told.size(); place++) {
-            told.get(place).place = place;
+    private void sortByFirstReturn() {
+        List<Cluster> known = new ArrayList<>(byValue.values());
+        known.removeIf(cluster -> cluster.firstReturnNanos == SimTime.NEVER);
+        known.sort(Comparator.comparingLong(Cluster::firstReturnNanos));
+        for (int place = 0; place < known.size(); place++) {
+            known.get(place).place = place;
         }
-        inOrder = told;
+        inOrder = known;
     }
 
     /** The values that some client knew, the initial one first. */

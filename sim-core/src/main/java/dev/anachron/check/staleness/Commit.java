@@ -2,6 +2,7 @@ package dev.anachron.check.staleness;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.Version;
+
 /**
  * A committed write.
  *

@@ -1,7 +1,5 @@
 package dev.anachron.check.staleness;
 
-import java.util.function.Function;
-import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
@@ -12,6 +10,7 @@ import dev.anachron.history.Operation;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +31,8 @@ public abstract sealed class CommitTimes permits LoggedCommits, LeaderlessCommit
     final Map<Version, Long> reusedNanos = new LinkedHashMap<>();
 
     /** The comparison for an object is made for its first read, since many objects have none. */
-    private final Map<ObjectCommits, Function<Operation, Missed>> comparisons = new LinkedHashMap<>();
+    private final Map<ObjectCommits, Function<Operation, Missed>> comparisons =
+            new LinkedHashMap<>();
 
     CommitTimes() {}
 

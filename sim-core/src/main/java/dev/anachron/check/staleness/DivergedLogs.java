@@ -58,7 +58,7 @@ final class DivergedLogs extends ObjectCommits {
             }
         }
 
-        /** Adds those after a position that were committed within a time. Only the two ends of that stretch need a look. */
+        /** Adds the writes after a position that were committed within a time. Only the two ends of that stretch need a look. */
         void addBetween(long position, long fromNanos, long beforeNanos, List<Missed> parts) {
             if (commits.isEmpty()
                     || latestNanos.get(commits.size() - 1) < fromNanos
@@ -69,10 +69,10 @@ final class DivergedLogs extends ObjectCommits {
                     firstIndex(commits, commit -> commit.entry().position() > position),
                     firstIndex(latestNanos, nanos -> nanos >= fromNanos));
             int to = Math.max(from, firstIndex(earliestNanos, nanos -> nanos >= beforeNanos));
-            int allFrom = Math.min(
-                    to, Math.max(from, firstIndex(earliestNanos, nanos -> nanos >= fromNanos)));
-            int allTo = Math.min(
-                    to, Math.max(allFrom, firstIndex(latestNanos, nanos -> nanos >= beforeNanos)));
+            int allFrom =
+                    Math.clamp(firstIndex(earliestNanos, nanos -> nanos >= fromNanos), from, to);
+            int allTo =
+                    Math.clamp(firstIndex(latestNanos, nanos -> nanos >= beforeNanos), allFrom, to);
             parts.add(within(commits.subList(from, allFrom), fromNanos, beforeNanos));
             if (allFrom < allTo) {
                 parts.add(new Missed(
@@ -108,15 +108,15 @@ final class DivergedLogs extends ObjectCommits {
             byEpoch.computeIfAbsent(commit.entry().epoch(), _ -> new ArrayList<>())
                     .add(commit);
         }
-        byEpoch.forEach((number, own) -> epochs.add(new Epoch(
+        byEpoch.forEach((number, ofEpoch) -> epochs.add(new Epoch(
                 number,
-                new Entries(own),
-                new Entries(own.stream()
+                new Entries(ofEpoch),
+                new Entries(ofEpoch.stream()
                         .filter(commit -> acknowledged.contains(commit.entry()))
                         .toList()))));
     }
 
-    /** Lists them by version. */
+    /** Lists the missed changes by version. */
     @Override
     Missed after(Version version, Operation read) {
         long beforeNanos = read.invokedNanos();

@@ -5,7 +5,7 @@ import dev.anachron.base.SimTime;
 import dev.anachron.base.Value;
 import dev.anachron.check.Operations;
 import dev.anachron.history.Operation;
-import java.util.Objects;
+
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,19 +29,10 @@ record Execution(Commit commit, @Nullable Operation call, long executedNanos, in
         return call.id() < read.id() || (executedNanos == beganNanos() && !read.precedes(call));
     }
 
-    /** Without the call, whose answer may be a whole set. */
+    /** The hash leaves out the call, whose answer may be a whole set. */
     @Override
     public int hashCode() {
         return 31 * rank + Long.hashCode(executedNanos);
-    }
-
-    @Override
-    public boolean equals(@Nullable Object other) {
-        return other instanceof Execution that
-                && rank == that.rank
-                && executedNanos == that.executedNanos
-                && commit.equals(that.commit)
-                && Objects.equals(call, that.call);
     }
 
     Execution ranked(int newRank) {
@@ -52,7 +43,7 @@ record Execution(Commit commit, @Nullable Operation call, long executedNanos, in
         return commit.command();
     }
 
-    /** Null for a change of the whole object. */
+    /** The item that the change concerns; null for a change of the whole object. */
     @Nullable
     Value item() {
         return Operations.item(command());

@@ -4,7 +4,6 @@ import static dev.anachron.base.BinarySearch.firstIndex;
 
 import dev.anachron.base.BinarySearch;
 import dev.anachron.base.SimTime;
-import dev.anachron.base.Value;
 import dev.anachron.history.Operation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

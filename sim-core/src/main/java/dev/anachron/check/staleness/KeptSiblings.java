@@ -27,7 +27,7 @@ final class KeptSiblings extends NoLeader {
     /** For each place of the commits, the first call from there on. */
     private final long[] firstCallNanos;
 
-    /** In the order in which they were made, also those that were not committed. */
+    /** The deletions in the order in which they were made, also those that were not committed. */
     private final List<WriteOrder.Write> deletions;
 
     private final Map<Version, WriteOrder.Write> nextOfClient = new LinkedHashMap<>();
@@ -140,14 +140,10 @@ final class KeptSiblings extends NoLeader {
             return true;
         }
         long madeNanos = write.began().atNanos();
-        return deletions
-                .subList(
-                        firstIndex(deletions, deletion -> deletion.began().atNanos() >= madeNanos),
-                        firstIndex(
-                                deletions,
-                                deletion -> deletion.began().atNanos()
-                                        > Math.max(madeNanos, read.returnedNanos())))
-                .stream()
+        long untilNanos = Math.max(madeNanos, read.returnedNanos());
+        int from = firstIndex(deletions, deletion -> deletion.began().atNanos() >= madeNanos);
+        int to = firstIndex(deletions, deletion -> deletion.began().atNanos() > untilNanos);
+        return deletions.subList(from, to).stream()
                 .anyMatch(hidden -> replaces(hidden, write)
                         && shown.stream().noneMatch(sibling -> replaces(hidden, sibling)));
     }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class LeaderlessCommits extends CommitTimes {
     private final Map<String, ObjectCommits> byKey = new LinkedHashMap<>();
 
-    /** By version and command; filled only if a version was used twice. */
+    /** The commits by version and command; filled only if a version was used twice. */
     private final Map<List<Object>, List<Commit>> commitsByCommand = new LinkedHashMap<>();
 
     /** The first moment at which a version named two writes. From then on, some writes are unknown. */
@@ -38,12 +38,12 @@ final class LeaderlessCommits extends CommitTimes {
         }
         for (History object : part.byObject()) {
             String key = object.operations().getFirst().command().key();
-            List<WriteOrder.Write> own = writes.getOrDefault(key, List.of());
-            if (own.stream().anyMatch(write -> write.what().past() != null)) {
-                byKey.put(key, new KeptSiblings(part.kind(key), own, order, object));
-            } else if (!own.isEmpty()) {
-                own.sort((left, right) -> order.compare(left.version(), right.version()));
-                byKey.put(key, new NoLeader(part.kind(key), own, order, object));
+            List<WriteOrder.Write> ofObject = writes.getOrDefault(key, List.of());
+            if (ofObject.stream().anyMatch(write -> write.what().past() != null)) {
+                byKey.put(key, new KeptSiblings(part.kind(key), ofObject, order, object));
+            } else if (!ofObject.isEmpty()) {
+                ofObject.sort((left, right) -> order.compare(left.version(), right.version()));
+                byKey.put(key, new NoLeader(part.kind(key), ofObject, order, object));
             }
         }
         if (!part.timeline().stops().isEmpty()) {

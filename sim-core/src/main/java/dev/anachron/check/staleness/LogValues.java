@@ -2,7 +2,6 @@ package dev.anachron.check.staleness;
 
 import static dev.anachron.base.BinarySearch.firstIndex;
 
-import java.util.function.Function;
 import dev.anachron.base.Value;
 import dev.anachron.check.ObjectKind;
 import dev.anachron.check.order.Effect;
@@ -10,10 +9,11 @@ import dev.anachron.history.Operation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The values of an object along one log. A read misses the committed changes after the last place that has its value. */
-final class LogValues  {
+final class LogValues {
     private final ObjectKind kind;
 
     /** The entries that changed the value. */

@@ -69,7 +69,7 @@ final class LoggedCommits extends CommitTimes {
         // Where nodes decide by themselves, a backup may know of a commit before its primary.
         boolean decides = part.trace().events().hasNoted(Fact.Chosen.class);
         for (Noted noted : applications(part, cuts)) {
-            Version entry = ((Fact.Apply) noted.fact()).entry();
+            Version entry = entryOf(noted);
             Noted before = first.get(entry);
             boolean another = before != null
                     && isAnother(before, noted, answered.getOrDefault(entry, List.of()));
@@ -122,14 +122,24 @@ final class LoggedCommits extends CommitTimes {
     }
 
     private void addRival(Noted noted) {
+        Commit rival = commitOf(noted);
+        if (rival != null) {
+            rivals.computeIfAbsent(rival.command().key(), _ -> new LinkedHashMap<>())
+                    .putIfAbsent(List.of(rival.entry(), rival.command()), rival);
+        }
+    }
+
+    /** The change that a node applied; null if the entry changed nothing. */
+    private static @Nullable Commit commitOf(Noted noted) {
         Fact.Apply apply = (Fact.Apply) noted.fact();
         Command command = apply.command();
-        if (apply.effective() && command != null && !command.readsOnly()) {
-            rivals.computeIfAbsent(command.key(), _ -> new LinkedHashMap<>())
-                    .putIfAbsent(
-                            List.of(apply.entry(), command),
-                            new Commit(apply.entry(), noted.atNanos(), command));
-        }
+        return apply.effective() && command != null && !command.readsOnly()
+                ? new Commit(apply.entry(), noted.atNanos(), command)
+                : null;
+    }
+
+    private static Version entryOf(Noted apply) {
+        return ((Fact.Apply) apply.fact()).entry();
     }
 
     /** Whether two requests were applied as the same entry. An equal command is another request if it was made in between. */
@@ -147,7 +157,7 @@ final class LoggedCommits extends CommitTimes {
     private static ByVersion<Noted> before(ByVersion<Noted> all, Version entry) {
         ByVersion<Noted> kept = new ByVersion<>();
         for (Noted noted : all.inOrder()) {
-            Version version = ((Fact.Apply) noted.fact()).entry();
+            Version version = entryOf(noted);
             if (version.precedes(entry)) {
                 kept.put(version, noted);
             }
@@ -164,7 +174,7 @@ final class LoggedCommits extends CommitTimes {
         }
         NavigableMap<Long, Long> firstPositions = new TreeMap<>();
         for (Noted noted : applied.inOrder()) {
-            Version entry = ((Fact.Apply) noted.fact()).entry();
+            Version entry = entryOf(noted);
             firstPositions.putIfAbsent(entry.epoch(), entry.position());
         }
         for (Operation write : BindingWrites.of(part)) {
@@ -213,24 +223,22 @@ final class LoggedCommits extends CommitTimes {
         // Only a condition needs the value, and keeping that of a long set would copy it for each
         // item.
         Set<String> conditional = new LinkedHashSet<>();
-        List<Noted> effective = new ArrayList<>();
+        List<Commit> effective = new ArrayList<>();
         for (Noted noted : applied.inOrder()) {
-            Fact.Apply apply = (Fact.Apply) noted.fact();
-            Command command = apply.command();
-            if (apply.effective() && command != null && !command.readsOnly()) {
-                effective.add(noted);
-                if (command.conditional()) {
-                    conditional.add(command.key());
+            Commit commit = commitOf(noted);
+            if (commit != null) {
+                effective.add(commit);
+                if (commit.command().conditional()) {
+                    conditional.add(commit.command().key());
                 }
             }
         }
         Store store = new Store();
-        for (Noted noted : effective) {
-            Version entry = ((Fact.Apply) noted.fact()).entry();
-            Command command = Objects.requireNonNull(((Fact.Apply) noted.fact()).command());
-            if (!conditional.contains(command.key())
-                    || store.apply(command, entry).cell().version().equals(entry)) {
-                changes.put(entry, new Commit(entry, noted.atNanos(), command));
+        for (Commit commit : effective) {
+            Version entry = commit.entry();
+            if (!conditional.contains(commit.command().key())
+                    || store.apply(commit.command(), entry).cell().version().equals(entry)) {
+                changes.put(entry, commit);
             }
         }
         for (Operation write : BindingWrites.of(part)) {
@@ -252,15 +260,13 @@ final class LoggedCommits extends CommitTimes {
     @Override
     Missed lostWithDisk(Operation write) {
         ObjectCommits object = eras.size() == 1 ? null : object(write);
-        return object == null
-                ? Missed.NOTHING
-                : Missed.of(object.commits.subList(
-                        firstIndex(
-                                object.commits,
-                                commit -> commit.entry().compareTo(write.version()) >= 0),
-                        firstIndex(
-                                object.commits,
-                                commit -> commit.entry().compareTo(write.version()) > 0)));
+        if (object == null) {
+            return Missed.NOTHING;
+        }
+        List<Commit> all = object.commits;
+        int from = firstIndex(all, commit -> commit.entry().compareTo(write.version()) >= 0);
+        int to = firstIndex(all, commit -> commit.entry().compareTo(write.version()) > 0);
+        return Missed.of(all.subList(from, to));
     }
 
     @Override
@@ -280,16 +286,14 @@ final class LoggedCommits extends CommitTimes {
 
     /** A standby may replay an entry before its primary commits it. That counts only from when the primary no longer leads. */
     private static Noted committing(Noted apply, Dossier part) {
-        RoleSpan own = part.timeline().role(apply.node(), apply.atNanos());
-        if (own == null
-                || own.leads()
-                || own.epoch() != ((Fact.Apply) apply.fact()).entry().epoch()) {
+        RoleSpan role = part.timeline().role(apply.node(), apply.atNanos());
+        if (role == null || role.leads() || role.epoch() != entryOf(apply).epoch()) {
             return apply;
         }
         long untilNanos = part.timeline().leaderships().stream()
-                .filter(led -> led.epoch() >= own.epoch() && led.toNanos() > apply.atNanos())
+                .filter(led -> led.epoch() >= role.epoch() && led.toNanos() > apply.atNanos())
                 .limit(2)
-                .mapToLong(led -> led.epoch() == own.epoch() && led.contains(apply.atNanos())
+                .mapToLong(led -> led.epoch() == role.epoch() && led.contains(apply.atNanos())
                         ? led.toNanos()
                         : led.fromNanos())
                 .min()

@@ -24,7 +24,7 @@ record Missed(Supplier<List<Commit>> commits, long sinceNanos, int count) {
         return new Missed(() -> commits, sinceNanos, commits.size());
     }
 
-    /** For changes in the order of their commits, in constant time. */
+    /** Takes changes that are already in the order of their commits, in constant time. */
     static Missed inOrder(List<Commit> commits) {
         return inOrder(commits, commits.size());
     }

@@ -74,19 +74,19 @@ final class MissedAdditions {
 
         Direction(int sign, List<Execution> all) {
             this.sign = sign;
-            List<Execution> own = all.stream()
+            List<Execution> withSign = all.stream()
                     .filter(execution -> sign * delta(execution) > 0)
                     .toList();
             committed = new Sums(
-                    own.stream().filter(Execution::isCommitted), Execution::committedNanos);
-            begun = new Sums(own.stream(), Execution::beganNanos);
-            largest = own.stream()
+                    withSign.stream().filter(Execution::isCommitted), Execution::committedNanos);
+            begun = new Sums(withSign.stream(), Execution::beganNanos);
+            largest = withSign.stream()
                     .mapToLong(execution -> sign * delta(execution))
                     .max()
                     .orElse(1);
         }
 
-        /** The sum of those that a read may show. */
+        /** The sum of the additions that a read may show. */
         long begunSum(Operation read) {
             return begun.sums[begun.countBefore(read.returnedNanos())]
                     + begun.lastInstant(read).mapToLong(MissedAdditions::delta).sum();

@@ -18,12 +18,12 @@ import org.jspecify.annotations.Nullable;
  * What reads of a set, a list or a text lack. An item is there or not because of the last such change that began before
  * the read ended. The read misses the item's committed changes after that one.
  */
-final class MissedItems  {
+final class MissedItems {
     private final Map<Value, Item> items = new LinkedHashMap<>();
     private final Executions deletions;
     private final List<Execution> byCommit;
     private final ObjectKind kind;
-private final Merge merge;
+    private final Merge merge;
     private final ItemChanges shown = new ItemChanges(this::count);
 
     /** The items that the next read may have wrong. All others were right, and have not changed since. */
@@ -33,11 +33,11 @@ private final Merge merge;
     private long lastReadNanos;
 
     /** Tells whether the store has merged a change with a removal that overlapped it, and kept the change. */
-interface Merge {
-boolean outlasts(Commit change, Commit removal, Operation read);
-}
+    interface Merge {
+        boolean outlasts(Commit change, Commit removal, Operation read);
+    }
 
-private static final class Item {
+    private static final class Item {
         final Executions added;
         final Executions removed;
 
@@ -55,8 +55,8 @@ private static final class Item {
     }
 
     MissedItems(List<Execution> changes, ObjectKind kind, Merge merge) {
-this.kind = kind;
-this.merge = merge;
+        this.kind = kind;
+        this.merge = merge;
         Map<Value, List<Execution>> byItem = new LinkedHashMap<>();
         for (Execution change : changes) {
             Value item = change.item();
@@ -67,7 +67,7 @@ this.merge = merge;
                 }
             }
         }
-        byItem.forEach((value, own) -> items.put(value, new Item(own)));
+        byItem.forEach((value, ofItem) -> items.put(value, new Item(ofItem)));
         deletions = new Executions(
                 changes.stream().filter(execution -> execution.item() == null).toList());
         byCommit = changes.stream()
@@ -101,10 +101,10 @@ this.merge = merge;
         shown.moveTo(read);
         Set<Execution> missed = new LinkedHashSet<>();
         open.removeIf(item -> {
-            List<Execution> own = missed(item, read);
-            missed.addAll(own);
+            List<Execution> ofItem = missed(item, read);
+            missed.addAll(ofItem);
             // A change that began meanwhile may not excuse the next read, which can end sooner.
-            item.isOpen = !own.isEmpty()
+            item.isOpen = !ofItem.isEmpty()
                     || item.added.hasCallDuring(read)
                     || item.removed.hasCallDuring(read)
                     || deletions.hasCallDuring(read);

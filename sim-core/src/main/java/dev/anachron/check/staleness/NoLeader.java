@@ -114,13 +114,11 @@ sealed class NoLeader extends ObjectCommits permits KeptSiblings {
                 from, firstIndex(commits, commit -> commit.atNanos() >= read.invokedNanos()));
         // The index pays only for a read that may lack many writes. It knows no version that the
         // trace lacks.
-        int allFrom = to - from > FEW && (seen != null || version.equals(Version.NONE))
-                ? Math.min(
-                        to,
-                        Math.max(
-                                from,
-                                firstOfNewer(version, seen == null ? -1 : seen.committedNanos())))
-                : to;
+        int allFrom = to;
+        if (to - from > FEW && (seen != null || version.equals(Version.NONE))) {
+            long committedNanos = seen == null ? -1 : seen.committedNanos();
+            allFrom = Math.clamp(firstOfNewer(version, committedNanos), from, to);
+        }
         List<Commit> overlapping = new ArrayList<>();
         for (Commit commit : commits.subList(from, allFrom)) {
             if (order.precedes(version, commit.entry())

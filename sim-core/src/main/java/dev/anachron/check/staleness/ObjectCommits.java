@@ -1,6 +1,5 @@
 package dev.anachron.check.staleness;
 
-import java.util.function.Function;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.check.ObjectKind;
@@ -11,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +38,7 @@ abstract sealed class ObjectCommits permits OneLog, DivergedLogs, NoLeader {
     abstract Missed after(Version version, Operation read);
 
     /** The way to find what a read of this object lacks. */
-final Function<Operation, Missed> comparison() {
+    final Function<Operation, Missed> comparison() {
         return kind.hasItems() && kind.resets() != ObjectKind.Resets.WRITES
                 ? new MissedItems(executions.get(), kind, this::outlasts)::by
                 : byValue();

@@ -2,12 +2,12 @@ package dev.anachron.check.staleness;
 
 import static dev.anachron.base.BinarySearch.firstIndex;
 
-import java.util.function.Function;
 import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.check.ObjectKind;
 import dev.anachron.history.Operation;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The changes of one object in a log whose entries were committed in their order. */
@@ -32,7 +32,8 @@ final class OneLog extends ObjectCommits {
     @Override
     Function<Operation, Missed> byValue() {
         return kind.accumulates()
-                ? new LogValues(kind, executions.get(), super.byValue())::by : super.byValue();
+                ? new LogValues(kind, executions.get(), super.byValue())::by
+                : super.byValue();
     }
 
     @Override

@@ -16,8 +16,13 @@ public record ReadStaleness(Operation read, long staleNanos, int missedWrites) {
         return missedWrites > 0;
     }
 
-/** The staleness if the read also lacks these commits. They may be among those already counted. */
-ReadStaleness including(Missed missed) {
-return missed.count() == 0 ? this : new ReadStaleness(read, Math.max(staleNanos, read.invokedNanos() - missed.sinceNanos()), Math.max(missedWrites, missed.count()));
-}
+    /** The staleness if the read also lacks these commits. They may be among those already counted. */
+    ReadStaleness including(Missed missed) {
+        return missed.count() == 0
+                ? this
+                : new ReadStaleness(
+                        read,
+                        Math.max(staleNanos, read.invokedNanos() - missed.sinceNanos()),
+                        Math.max(missedWrites, missed.count()));
+    }
 }

@@ -81,7 +81,7 @@ public final class Staleness {
             return TransactionVersions.reads(run);
         }
         if (!usesVersions(run)) {
-            return ObservedStaleness.of(run).stream().map(Staleness::of).toList();
+            return ObservedStaleness.of(run).stream().map(Staleness::provenBy).toList();
         }
         List<ReadStaleness> reads = new ArrayList<>();
         run.parts().forEach(part -> add(part, reads));
@@ -101,21 +101,20 @@ public final class Staleness {
             if (operation.ok() && operation.isRead() && measurable(operation)) {
                 ObservedRead least =
                         seen ? observed.get(next++) : new ObservedRead(operation, null, 0);
-                ReadStaleness judged = of(least).including(times.judge(operation));
+                ReadStaleness judged = provenBy(least).including(times.judge(operation));
                 reads.add(
                         least.first() == null
                                 ? judged
                                 : judged.including(times.lostWithDisk(least.first())));
             } else if (seen) {
-                reads.add(of(observed.get(next++)));
+                reads.add(provenBy(observed.get(next++)));
             }
         }
     }
 
-    private static ReadStaleness of(ObservedRead least) {
+    private static ReadStaleness provenBy(ObservedRead least) {
         return new ReadStaleness(least.read(), least.staleNanos(), least.missed());
     }
-
 
     /** A read of nothing saw the version before all writes. */
     private static boolean measurable(Operation read) {

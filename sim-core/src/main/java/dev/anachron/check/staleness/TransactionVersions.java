@@ -42,7 +42,7 @@ final class TransactionVersions {
                         transaction.part(read.command(), read.outcome(), read.value()),
                         least.staleNanos(),
                         least.missed());
-                all.add(known.including( versions.missedBy(read)));
+                all.add(known.including(versions.missedBy(read)));
             }
         }
         return all;
@@ -58,12 +58,12 @@ final class TransactionVersions {
         }
         writes.sort(Comparator.comparingInt(Execution::rank));
         byObject = Executions.by(write -> write.command().key(), writes);
-byValue = Executions.by(write -> assignment((Command.Write) write.command()), writes);
-}
+        byValue = Executions.by(write -> assignment((Command.Write) write.command()), writes);
+    }
 
-private static Assignment assignment(Command.Write write) {
-return new Assignment(write.key(), write.value());
-}
+    private static Assignment assignment(Command.Write write) {
+        return new Assignment(write.key(), write.value());
+    }
 
     /** Lists need no versions, since their items show what they lack. */
     private void add(Operation transaction, Action action, List<Execution> writes) {

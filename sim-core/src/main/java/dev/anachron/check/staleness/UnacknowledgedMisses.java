@@ -17,7 +17,7 @@ public final class UnacknowledgedMisses {
 
     private UnacknowledgedMisses() {}
 
-    /** Counts them among the measured reads. A read that the history alone shows to be stale is not one of them. */
+    /** Counts such reads among the measured ones. A read that the history alone shows to be stale is not one of them. */
     public static long count(Dossier run) {
         Set<Integer> stale = new LinkedHashSet<>();
         Staleness.measured(run, "").stream()

@@ -102,8 +102,7 @@ class WorkBudgetTest {
     }
 
     private Serialization all() {
-        return Serialization.ofAll(Dependencies.whole(new History(operations)))
-                .get(0);
+        return Serialization.ofAll(Dependencies.whole(new History(operations))).get(0);
     }
 
     private void add(int client, Command command, Value value) {
