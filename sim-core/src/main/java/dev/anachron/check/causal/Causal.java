@@ -46,6 +46,6 @@ public final class Causal extends OrderChecker {
 
     private static Verdict kept(Dependencies on, Clocks clocks) {
         return Reads.allFit(
-                on, reads -> Testable.before(on, reads, clocks), "were causally consistent.");
+                on, reads -> Testable.byPast(on, reads, clocks), "were causally consistent.");
     }
 }

@@ -62,7 +62,7 @@ public final class CausalConvergence extends OrderChecker {
             return demanded;
         }
         return Reads.allFit(
-                on, all -> Testable.before(on, all, clocks), "each fit one order of all changes.");
+                on, all -> Testable.byPast(on, all, clocks), "each fit one order of all changes.");
     }
 
     /**

@@ -11,7 +11,7 @@ public final class Testable {
     private Testable() {}
 
     /** Whether some client read an object that it had changed, or of which it had read a change before. */
-    public static boolean toSession(Dependencies on, int[] reads) {
+    public static boolean bySession(Dependencies on, int[] reads) {
         boolean[] asked = new boolean[on.size()];
         for (int read : reads) {
             asked[read] = true;
@@ -43,7 +43,7 @@ public final class Testable {
     }
 
     /** Whether some client changed an object twice: its changes could have come in the wrong order. */
-    public static boolean ofPairs(Dependencies on) {
+    public static boolean byTwoChanges(Dependencies on) {
         return follows(on, on::isChange, on::isChange);
     }
 
@@ -51,7 +51,7 @@ public final class Testable {
      * Whether some read of a list or a set could have shown an impossible selection of changes: a
      * client's second change without its first, or a selection that contradicts another read.
      */
-    public static boolean ofContents(Dependencies on) {
+    public static boolean byContents(Dependencies on) {
         int[] changes = new int[on.objects()];
         int[] telling = new int[on.objects()];
         boolean[] pairs = new boolean[on.objects()];
@@ -77,7 +77,7 @@ public final class Testable {
     }
 
     /** Whether some session had learnt of a change of an object before it read the object. */
-    public static boolean before(Dependencies on, int[] reads, Clocks clocks) {
+    public static boolean byPast(Dependencies on, int[] reads, Clocks clocks) {
         Writers writers = on.writers();
         for (int read : reads) {
             int place = on.place(read);
@@ -95,6 +95,6 @@ public final class Testable {
                 }
             }
         }
-        return toSession(on, reads);
+        return bySession(on, reads);
     }
 }

@@ -62,11 +62,11 @@ public final class ConsistentPrefix extends OrderChecker {
         }
         boolean several = on.knowledge().byStore() || on.knowledge().opaque();
         String doubt = several ? on.knowledge().ofReads() : null;
-        if (on.knowledge().shown() && Testable.ofContents(on)) {
+        if (on.knowledge().shown() && Testable.byContents(on)) {
             return Reads.kept(
                     doubt, true, "All that was read is a beginning of one order of changes.");
         }
-        return on.knowledge().byStore() && Testable.ofPairs(on)
+        return on.knowledge().byStore() && Testable.byTwoChanges(on)
                 ? Reads.kept(doubt, true, "All changes fit one order that keeps each client's.")
                 : Reads.kept(
                         doubt,

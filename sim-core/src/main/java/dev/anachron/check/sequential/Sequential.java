@@ -107,7 +107,7 @@ public final class Sequential extends OrderChecker {
         Order order = Order.causal(on);
         int[] sorted = order.sorted();
         String reason = "It follows from linearizable, which holds.";
-        return sorted != null && !Testable.before(on, Reads.telling(on), Clocks.of(order, sorted))
+        return sorted != null && !Testable.byPast(on, Reads.telling(on), Clocks.of(order, sorted))
                 ? Verdict.untested(reason)
                 : Verdict.valid(reason);
     }
@@ -115,7 +115,7 @@ public final class Sequential extends OrderChecker {
     private static Verdict kept(Dependencies on, Clocks clocks) {
         return Reads.allFit(
                 on,
-                reads -> Testable.before(on, reads, clocks),
+                reads -> Testable.byPast(on, reads, clocks),
                 "fit one order of all operations.");
     }
 }

@@ -110,7 +110,7 @@ public final class MonotonicWrites extends OrderChecker {
 
     /** The verdict if no breach was found, by what is known about the order of changes. */
     private static Verdict inOrder(Dependencies on) {
-        boolean pairs = Testable.ofPairs(on);
+        boolean pairs = Testable.byTwoChanges(on);
         if (on.knowledge().byStore() && pairs) {
             return Verdict.valid("The store put the changes of every client in its order.");
         }

@@ -45,6 +45,6 @@ public final class Pram extends OrderChecker {
 
     private static Verdict kept(Dependencies on) {
         return Reads.allFit(
-                on, reads -> Testable.toSession(on, reads), "each fit the order of every client.");
+                on, reads -> Testable.bySession(on, reads), "each fit the order of every client.");
     }
 }

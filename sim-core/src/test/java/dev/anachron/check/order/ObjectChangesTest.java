@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class ObjectChangesTest {
     @Test
-    void twoChangesThatLookAlikeAreToldApart() {
+    void twoChangesThatLookAlikeAreToldApartByTheirTimes() {
         History history =
                 HistoryText.parse("c1 write x=1 [0,1]\nc1 write x=1 [2,3]\nc2 read x → 1 [4,5]");
 
