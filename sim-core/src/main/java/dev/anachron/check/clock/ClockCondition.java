@@ -1,13 +1,13 @@
 package dev.anachron.check.clock;
 
-import dev.anachron.check.AbstractChecker;
+import dev.anachron.check.TraceChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The Clock Condition (Lamport, 1978): if a happened before b, then the time of a is less. */
-public final class ClockCondition extends AbstractChecker {
+public final class ClockCondition extends TraceChecker {
     static final Verdict NOBODY_COUNTS =
             Verdict.untested("Nothing to judge: no node gives its events a logical time.");
 
@@ -15,10 +15,6 @@ public final class ClockCondition extends AbstractChecker {
         super("clock-condition", "If one event happened before another, its logical time is less.");
     }
 
-    @Override
-    public boolean needsTrace() {
-        return true;
-    }
 
     @Override
     public Verdict check(Dossier run) {
@@ -41,7 +37,7 @@ public final class ClockCondition extends AbstractChecker {
             for (Happening cause : happening.causes()) {
                 if (!cause.time().isBefore(happening.time())) {
                     return Verdict.invalid(
-                            cause.told() + ", happened before " + happening.told()
+                            cause.text() + ", happened before " + happening.text()
                                     + "; its time is not less.",
                             List.of(cause.evidence(), happening.evidence()));
                 }

@@ -32,7 +32,7 @@ record Happening(
     }
 
     /** {@code n2 sends at 0.210s, time 3}. */
-    String told() {
+    String text() {
         return node() + " " + event.kind().word() + " at " + SimTime.moment(atNanos()) + ", time "
                 + time();
     }

@@ -79,7 +79,7 @@ final class Happenings {
         }
         SortedMap<NodeId, Integer> past = new TreeMap<>();
         causes.forEach(
-                cause -> cause.past().forEach((n, count) -> past.merge(n, count, Math::max)));
+                cause -> cause.past().forEach((other, count) -> past.merge(other, count, Math::max)));
         past.merge(node, 1, Integer::sum);
         Happening happening = new Happening(noted, event, causes, past);
         all.add(happening);

@@ -1,6 +1,6 @@
 package dev.anachron.check.clock;
 
-import dev.anachron.check.AbstractChecker;
+import dev.anachron.check.TraceChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import java.util.List;
@@ -11,17 +11,13 @@ import org.jspecify.annotations.Nullable;
  * systems", 1993): a happened before b if, and only if, the time of a is less. Vector clocks
  * satisfy it. Lamport's clock satisfies, and promises, only the first half.
  */
-public final class StrongClockCondition extends AbstractChecker {
+public final class StrongClockCondition extends TraceChecker {
     public StrongClockCondition() {
         super(
                 "strong-clock-condition",
                 "One event's logical time is less than another's just when it happened before it.");
     }
 
-    @Override
-    public boolean needsTrace() {
-        return true;
-    }
 
     @Override
     public Verdict check(Dossier run) {
@@ -64,7 +60,7 @@ public final class StrongClockCondition extends AbstractChecker {
 
     private static Verdict onlyLess(Happening less, Happening greater) {
         return Verdict.invalid(
-                less.told() + ", did not happen before " + greater.told()
+                less.text() + ", did not happen before " + greater.text()
                         + ", nor did that happen before it: neither could know of the other. Its time is less all"
                         + " the same.",
                 List.of(less.evidence(), greater.evidence()));

@@ -3,7 +3,7 @@ package dev.anachron.check.coordination;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.ZnodeRequest;
-import dev.anachron.check.AbstractChecker;
+import dev.anachron.check.TraceChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
@@ -27,7 +27,7 @@ import java.util.TreeMap;
  * nothing of the client, for the whole timeout. The checker looks at the messages that the leader got, not at what it
  * remembers of them.
  */
-public final class SessionLifetime extends AbstractChecker {
+public final class SessionLifetime extends TraceChecker {
     private static final String NOTHING = "Nothing to judge: no session ended by silence.";
 
     public SessionLifetime() {
@@ -37,21 +37,11 @@ public final class SessionLifetime extends AbstractChecker {
                         + " whole timeout.");
     }
 
-    @Override
-    public boolean needsTrace() {
-        return true;
-    }
 
     /** When the leader that ended a session had last heard of it, or had begun to lead. */
     public static long silentSinceNanos(Noted end, Trace trace) {
         Hearing hearing = new Hearing();
-        trace.events().stream().takeWhile(event -> !event.equals(end)).forEach(event -> {
-            if (event instanceof Delivered delivered) {
-                hearing.take(delivered);
-            } else if (event instanceof Noted noted && Roles.leads(noted.fact())) {
-                hearing.leadsSince.put(noted.node(), noted.atNanos());
-            }
-        });
+        trace.events().stream().takeWhile(event -> !event.equals(end)).forEach(hearing::take);
         return hearing.since(end.node(), ((Fact.SessionEnds) end.fact()).session());
     }
 
@@ -61,9 +51,13 @@ public final class SessionLifetime extends AbstractChecker {
         /** By server, and by client or session. */
         private final SortedMap<String, Long> heard = new TreeMap<>();
 
-        void take(Delivered delivered) {
-            hear(delivered, sender(delivered));
-            delivered.message().liveSessions().forEach(session -> hear(delivered, session));
+        void take(TraceEvent event) {
+            if (event instanceof Delivered delivered) {
+                hear(delivered, sender(delivered));
+                delivered.message().liveSessions().forEach(session -> hear(delivered, session));
+            } else if (event instanceof Noted noted && Roles.leads(noted.fact())) {
+                leadsSince.put(noted.node(), noted.atNanos());
+            }
         }
 
         /** The session that a client's message names, or else the client. */
@@ -100,13 +94,8 @@ public final class SessionLifetime extends AbstractChecker {
         Hearing hearing = new Hearing();
         long ended = 0;
         for (TraceEvent event : run.trace().events()) {
-            switch (event) {
-                case Delivered delivered -> hearing.take(delivered);
-                case Noted noted
-                when Roles.leads(noted.fact()) ->
-                    hearing.leadsSince.put(noted.node(), noted.atNanos());
-                case Noted noted
-                when noted.fact() instanceof Fact.SessionEnds ends -> {
+            hearing.take(event);
+            if (event instanceof Noted noted && noted.fact() instanceof Fact.SessionEnds ends) {
                     ended++;
                     NodeId client = Znodes.client(ends.session());
                     long silentNanos =
@@ -122,8 +111,6 @@ public final class SessionLifetime extends AbstractChecker {
                                 List.of(Evidence.of(noted)));
                     }
                 }
-                default -> {}
-            }
         }
         return Verdict.validFor(
                 ended, "session", "ended after a whole timeout without a sign of life.");

@@ -6,7 +6,7 @@ import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.base.ZnodeRequest;
 import dev.anachron.base.ZnodeRequest.Verb;
-import dev.anachron.check.AbstractChecker;
+import dev.anachron.check.TraceChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * ZooKeeper's single system image: whichever server answers a client, it sees the tree as the log made it, and no older
  * state than before. The checker executes the log by itself and compares.
  */
-public final class SingleSystemImage extends AbstractChecker {
+public final class SingleSystemImage extends TraceChecker {
     private static final String NOTHING = "Nothing to judge: no client read the tree.";
 
     public SingleSystemImage() {
@@ -35,10 +35,6 @@ public final class SingleSystemImage extends AbstractChecker {
                         + " before, whichever server answers.");
     }
 
-    @Override
-    public boolean needsTrace() {
-        return true;
-    }
 
     /** The tree after each entry of the log. */
     private static final class Replay {

@@ -72,8 +72,7 @@ final class Ancestry {
         boolean includes = sought != null
                 && reaches(
                         now,
-                        computed ->
-                                computed.place() > sought.place() ? computed.sources() : List.of(),
+                        made -> made.place() > sought.place() ? made.sources() : List.of(),
                         version::equals);
         return includes
                 || reaches(

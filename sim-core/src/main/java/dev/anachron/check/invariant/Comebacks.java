@@ -71,14 +71,14 @@ final class Comebacks {
     }
 
     /** Adds a fact. A node reports all versions at the same instant, before it handles any input. */
-    private static void take(Noted noted, ReportedState told) {
-        if (told.atNanos < 0) {
-            told.atNanos = noted.atNanos();
+    private static void take(Noted noted, ReportedState state) {
+        if (state.atNanos < 0) {
+            state.atNanos = noted.atNanos();
         }
-        if (noted.atNanos() > told.atNanos || noted.cause() != TraceEvent.NO_INPUT) {
-            told.over = true;
+        if (noted.atNanos() > state.atNanos || noted.cause() != TraceEvent.NO_INPUT) {
+            state.over = true;
         } else if (noted.fact() instanceof Fact.Stored stored) {
-            told.facts.add(stored);
+            state.facts.add(stored);
         }
     }
 
@@ -91,8 +91,8 @@ final class Comebacks {
     Found after(NodeId node, int crash) {
         List<ReportedState> all = byNode.getOrDefault(node, List.of());
         for (int i = crash; i < all.size(); i++) {
-            if (all.get(i).atNanos >= 0
-                    || i == all.size() - 1) { // otherwise it crashed again before it reported them
+            // A node may have crashed again before it reported its versions.
+            if (all.get(i).atNanos >= 0 || i == all.size() - 1) {
                 return new Found(all.get(i).facts, all.get(i).noted);
             }
         }

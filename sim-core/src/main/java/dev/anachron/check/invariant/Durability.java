@@ -4,7 +4,7 @@ import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
 import dev.anachron.base.VersionNotation;
-import dev.anachron.check.AbstractChecker;
+import dev.anachron.check.TraceChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  * <p>A participant that has voted for a transaction and will still learn of its commit counts as having its writes. An
  * entry that only a backup has, and the primary lacks, does not count.
  */
-public final class Durability extends AbstractChecker {
+public final class Durability extends TraceChecker {
     /** A verdict names at most this many lost writes. */
     private static final int EXAMPLES = 3;
 
@@ -43,10 +43,6 @@ public final class Durability extends AbstractChecker {
         super("durability", "No write that was acknowledged is lost.");
     }
 
-    @Override
-    public boolean needsTrace() {
-        return true;
-    }
 
     /** A transaction may concern several shards. */
     @Override

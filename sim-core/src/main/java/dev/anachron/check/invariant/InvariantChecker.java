@@ -1,6 +1,6 @@
 package dev.anachron.check.invariant;
 
-import dev.anachron.check.AbstractChecker;
+import dev.anachron.check.TraceChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Dossier.Question;
 import dev.anachron.check.Verdict;
@@ -19,7 +19,7 @@ import java.util.Objects;
  * each is checked by itself: the state of each grows with the log, and only one should be in memory
  * at a time.
  */
-public final class InvariantChecker extends AbstractChecker {
+public final class InvariantChecker extends TraceChecker {
 
     private static final Question<Map<String, Verdict>> VERDICTS =
             part -> verdicts(Guard.INVARIANTS, part);
@@ -31,10 +31,6 @@ public final class InvariantChecker extends AbstractChecker {
         this.invariant = invariant;
     }
 
-    @Override
-    public boolean needsTrace() {
-        return true;
-    }
 
     @Override
     public Verdict check(Dossier part) {

@@ -109,8 +109,8 @@ final class LogCopy {
             state = (fromDisk ? own : snapshots).get(last);
             own.put(last, state);
             restored = last.position();
-            Fact.Append there = noted.log().get(last.position());
-            if (there == null || !there.entry().equals(last)) {
+            Fact.Append entry = noted.log().get(last.position());
+            if (entry == null || !entry.entry().equals(last)) {
                 noted.log().removeUpTo(last.position()); // another branch
             }
         } else {
@@ -134,8 +134,8 @@ final class LogCopy {
     /** The epoch of its last entry, or the one that it leads. */
     long epoch() {
         Fact.Append last = log().get(log().last());
-        long entry = last == null ? 0 : last.entry().epoch();
-        return Math.max(leads(), Math.max(entry, applied.epoch()));
+        long epoch = last == null ? 0 : last.entry().epoch();
+        return Math.max(leads(), Math.max(epoch, applied.epoch()));
     }
 
     long length() {
@@ -154,8 +154,8 @@ final class LogCopy {
 
     /** Whether its log has the change, or its state if the log no longer has this entry. */
     boolean has(Fact.Append change) {
-        Described there = contentAt(change);
-        return there == null ? hasExecuted(change) : there.equals(change.content());
+        Described entry = contentAt(change);
+        return entry == null ? hasExecuted(change) : entry.equals(change.content());
     }
 
     /** Whether it has another entry in place of this one. */
@@ -180,13 +180,13 @@ final class LogCopy {
 
     /** The entry that it has at a position, in its log or else in its state. */
     private @Nullable Version at(long position) {
-        Fact.Append there = log().get(position);
-        return there != null ? there.entry() : executed().at().get(position);
+        Fact.Append entry = log().get(position);
+        return entry != null ? entry.entry() : executed().at().get(position);
     }
 
     private @Nullable Described contentAt(Fact.Append change) {
-        Fact.Append there = log().get(change.entry().position());
-        return there == null ? null : there.content();
+        Fact.Append entry = log().get(change.entry().position());
+        return entry == null ? null : entry.content();
     }
 
     /**
@@ -194,8 +194,8 @@ final class LogCopy {
      * content there.
      */
     long accepted(Fact.Append change) {
-        Fact.Append there = log().get(change.entry().position());
-        return there == null ? -1 : there.entry().epoch();
+        Fact.Append entry = log().get(change.entry().position());
+        return entry == null ? -1 : entry.entry().epoch();
     }
 
     boolean hasExecuted(Fact.Append change) {

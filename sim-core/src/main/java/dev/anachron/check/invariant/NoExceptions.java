@@ -1,6 +1,6 @@
 package dev.anachron.check.invariant;
 
-import dev.anachron.check.AbstractChecker;
+import dev.anachron.check.TraceChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Violation;
@@ -9,7 +9,7 @@ import dev.anachron.trace.NodeException;
 import java.util.List;
 
 /** No node throws an exception or fails an assertion. */
-public final class NoExceptions extends AbstractChecker {
+public final class NoExceptions extends TraceChecker {
 
     public static final String NAME = "no-exceptions";
 
@@ -17,10 +17,6 @@ public final class NoExceptions extends AbstractChecker {
         super(NAME, "No node throws an exception or fails an assertion.");
     }
 
-    @Override
-    public boolean needsTrace() {
-        return true;
-    }
 
     @Override
     public Verdict judge(Dossier run) {

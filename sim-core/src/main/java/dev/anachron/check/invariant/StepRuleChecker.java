@@ -1,7 +1,7 @@
 package dev.anachron.check.invariant;
 
 import dev.anachron.base.Counts;
-import dev.anachron.check.AbstractChecker;
+import dev.anachron.check.TraceChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
@@ -13,7 +13,7 @@ import dev.anachron.trace.CheckedSteps;
 import java.util.stream.Stream;
 
 /** Gives the verdict on a rule of single steps, which was checked during the run. */
-public final class StepRuleChecker extends AbstractChecker {
+public final class StepRuleChecker extends TraceChecker {
     private final StepRule rule;
 
     public StepRuleChecker(StepRule rule) {
@@ -21,10 +21,6 @@ public final class StepRuleChecker extends AbstractChecker {
         this.rule = rule;
     }
 
-    @Override
-    public boolean needsTrace() {
-        return true;
-    }
 
     @Override
     public Verdict judge(Dossier run) {

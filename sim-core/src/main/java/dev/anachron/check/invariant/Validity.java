@@ -2,7 +2,7 @@ package dev.anachron.check.invariant;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
-import dev.anachron.check.AbstractChecker;
+import dev.anachron.check.TraceChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
@@ -19,15 +19,11 @@ import java.util.Set;
  * Validity: every decided value was proposed. A decided command must be one that a client had sent
  * by then.
  */
-public final class Validity extends AbstractChecker {
+public final class Validity extends TraceChecker {
     public Validity() {
         super("validity", "Only what a client has asked for is decided.");
     }
 
-    @Override
-    public boolean needsTrace() {
-        return true;
-    }
 
     @Override
     public Verdict check(Dossier part) {

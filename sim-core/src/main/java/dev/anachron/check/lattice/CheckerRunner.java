@@ -1,5 +1,8 @@
 package dev.anachron.check.lattice;
 
+import static dev.anachron.check.lattice.Lattice.LINEARIZABLE;
+import static dev.anachron.check.lattice.Lattice.SEQUENTIAL;
+
 import dev.anachron.base.Version;
 import dev.anachron.check.Checker;
 import dev.anachron.check.Dossier;
@@ -24,8 +27,6 @@ import java.util.Map;
  * consistency comes last: its search can be long, and is not needed if another verdict decides.
  */
 public final class CheckerRunner {
-    private static final String LINEARIZABLE = "linearizable";
-    private static final String SEQUENTIAL = "sequential";
 
     /**
      * The models that only the answer to a read can break. The others also restrict the order of

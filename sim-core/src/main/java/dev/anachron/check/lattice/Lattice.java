@@ -15,8 +15,8 @@ import java.util.SortedSet;
  * as they are defined here.
  */
 public final class Lattice {
-    private static final String LINEARIZABLE = "linearizable";
-    private static final String SEQUENTIAL = "sequential";
+    static final String LINEARIZABLE = "linearizable";
+    static final String SEQUENTIAL = "sequential";
 
     static final List<String> SESSION_GUARANTEES = List.of(
             "read-your-writes", "monotonic-reads", "monotonic-writes", "writes-follow-reads");

@@ -31,7 +31,7 @@ sealed interface Aspect permits WholeValue, ItemWithin {
     Value initial();
 
     /** {@code read x → 3}. */
-    String told(Operation operation);
+    String text(Operation operation);
 
     /** The change that leaves this value, as a participle: {@code written 2}. */
     String leaving(Value value);

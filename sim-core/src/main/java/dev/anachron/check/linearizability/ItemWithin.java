@@ -86,7 +86,7 @@ record ItemWithin(Value item) implements Aspect {
     }
 
     @Override
-    public String told(Operation operation) {
+    public String text(Operation operation) {
         return operation.isRead()
                 ? operation.command().text()
                         + (IN.equals(found(operation)) ? " with " : " without ")

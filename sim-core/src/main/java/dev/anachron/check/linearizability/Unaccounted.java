@@ -177,7 +177,7 @@ final class Unaccounted {
         String changed = demand.there()
                 ? aspect.leaving(demand.value())
                 : aspect.leavingAnythingBut(demand.value());
-        String sentence = seer.client().owner() + " " + aspect.told(seer) + " at "
+        String sentence = seer.client().owner() + " " + aspect.text(seer) + " at "
                 + words.moment(seer.invokedNanos())
                 + ", but "
                 + (earlier == null ? "" : happened(earlier) + ", and ")
@@ -190,7 +190,7 @@ final class Unaccounted {
 
     private String happened(Operation earlier) {
 
-        return earlier.client().owner() + "'s " + aspect.told(earlier) + " had already returned at "
+        return earlier.client().owner() + "'s " + aspect.text(earlier) + " had already returned at "
                 + words.moment(earlier.returnedNanos());
     }
 

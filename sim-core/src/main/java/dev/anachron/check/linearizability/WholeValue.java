@@ -80,7 +80,7 @@ record WholeValue(OperationWords words) implements Aspect {
     }
 
     @Override
-    public String told(Operation operation) {
+    public String text(Operation operation) {
         return words.withResult(operation);
     }
 

@@ -2,7 +2,7 @@ package dev.anachron.check.lock;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
-import dev.anachron.check.AbstractChecker;
+import dev.anachron.check.TraceChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * it, and after it was given to another client, no write of the earlier holder takes effect. It
  * does not matter what clients believe, and a late write that the storage refuses breaks nothing.
  */
-public final class MutualExclusion extends AbstractChecker {
+public final class MutualExclusion extends TraceChecker {
     private static final String NOTHING =
             "Nothing to judge: no client asked for a lock while another one had it.";
 
@@ -38,10 +38,6 @@ public final class MutualExclusion extends AbstractChecker {
                         + " given to another.");
     }
 
-    @Override
-    public boolean needsTrace() {
-        return true;
-    }
 
     @Override
     public Verdict check(Dossier run) {

@@ -3,7 +3,7 @@ package dev.anachron.check.lock;
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
-import dev.anachron.check.AbstractChecker;
+import dev.anachron.check.TraceChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.history.History;
@@ -21,7 +21,7 @@ import java.util.TreeMap;
  * with an older token. A late write that comes before the first write of the next holder keeps this
  * promise, but breaks {@link MutualExclusion}.
  */
-public final class TokenOrder extends AbstractChecker {
+public final class TokenOrder extends TraceChecker {
     private static final String NOTHING =
             "Nothing to judge: no write with an older token than one taken was sent.";
 
@@ -31,10 +31,6 @@ public final class TokenOrder extends AbstractChecker {
                 "A storage that has taken a write takes none with an older fencing token.");
     }
 
-    @Override
-    public boolean needsTrace() {
-        return true;
-    }
 
     @Override
     public Verdict check(Dossier run) {

@@ -46,10 +46,7 @@ final class AnomalyText {
     }
 
     Verdict of(Anomaly anomaly) {
-        Map<Integer, Set<Integer>> proof = new LinkedHashMap<>();
-        anomaly.transactions()
-                .forEach(transaction -> proof.put(transaction, everything(transaction)));
-        List<Evidence> evidence = evidence(proof);
+        List<Evidence> evidence = evidence(whole(anomaly.transactions()));
         return Verdict.invalid(
                 anomaly.what().text() + ": "
                         + anomaly.text().apply(inOrder(anomaly.transactions())),
@@ -69,13 +66,10 @@ final class AnomalyText {
 
     /** Some transactions that no order of their writes fits, if there is no simpler reason. */
     Verdict of(int[] transactions) {
-        Map<Integer, Set<Integer>> proof = new LinkedHashMap<>();
+        Map<Integer, Set<Integer>> proof = whole(IntStream.of(transactions).boxed().toList());
         Set<Integer> appended = new TreeSet<>();
         for (int transaction : transactions) {
-            proof.put(transaction, everything(transaction));
-        }
-        for (int transaction : transactions) {
-            for (int key : everything(transaction)) {
+            for (int key : allKeys(transaction)) {
                 int longest = longest(key);
                 if (longest != Writers.NONE && shows(longest, transaction) && appended.add(key)) {
                     keys(proof, writers.owner(longest)).add(key);
@@ -86,11 +80,16 @@ final class AnomalyText {
                 "No order of the writes fits what these transactions read.", evidence(proof));
     }
 
-    private Set<Integer> everything(int transaction) {
+    /** A proof in which all keys of these transactions matter. */
+    private Map<Integer, Set<Integer>> whole(List<Integer> transactions) {
+        Map<Integer, Set<Integer>> proof = new LinkedHashMap<>();
+        transactions.forEach(transaction -> proof.put(transaction, allKeys(transaction)));
+        return proof;
+    }
+
+    private Set<Integer> allKeys(int transaction) {
         Set<Integer> keys = new TreeSet<>();
-        for (int i = on.first(transaction); i < on.end(transaction); i++) {
-            keys.add(on.key(i));
-        }
+        on.operationsOf(transaction).map(on::key).forEach(keys::add);
         return keys;
     }
 
@@ -106,7 +105,7 @@ final class AnomalyText {
     Verdict of(Cycle found, List<Integer> more) {
         Cycle cycle = shortened(found);
         Map<Integer, String> names = new LinkedHashMap<>();
-        String reason = told(cycle, names);
+        String reason = inWords(cycle, names);
         return Verdict.invalid(
                 cycle.name() + ": " + reason + "." + laterWriter(cycle),
                 evidence(names, List.of(cycle), more));
@@ -126,11 +125,11 @@ final class AnomalyText {
     }
 
     private Cycle shortened(Cycle cycle) {
-        return cycle.told(step -> appends(step.from(), step.key()).count() <= 1).fromFirst();
+        return cycle.withoutMiddleWriters(step -> appends(step.from(), step.key()).count() <= 1).fromFirst();
     }
 
     private IntStream appends(int transaction, int key) {
-        return IntStream.range(on.first(transaction), on.end(transaction))
+        return on.operationsOf(transaction)
                 .filter(i -> on.key(i) == key && on.kind(i) == Kind.APPEND);
     }
 
@@ -148,8 +147,8 @@ final class AnomalyText {
                                 ? on.text(readOfOther)
                                 : on.found(readOfOther))
                         + " from " + name.apply(2) + ", and each of them wrote both "
-                        + on.keyName(on.key(readOfOne)) + " and "
-                        + on.keyName(on.key(readOfOther))
+                        + on.keyText(readOfOne) + " and "
+                        + on.keyText(readOfOther)
                         + ". Whichever came second, " + name.apply(3)
                         + " saw one of its writes and missed the other.",
                 evidence(proof));
@@ -164,15 +163,15 @@ final class AnomalyText {
             cycles.add(shortened(step.otherwise()));
             reason.append(order(puzzle, step.earlier(), step.later()))
                     .append("; otherwise ")
-                    .append(told(cycles.getLast(), names))
+                    .append(inWords(cycles.getLast(), names))
                     .append(". ");
         }
         Cycle before = shortened(proof.before());
         Cycle after = shortened(proof.after());
         cycles.addAll(List.of(before, after));
         reason.append(proof.steps().isEmpty() ? "if " : "If ")
-                .append(order(puzzle, proof.left(), proof.right()) + ", " + told(before, names))
-                .append(". If it came after, " + told(after, names) + ".");
+                .append(order(puzzle, proof.left(), proof.right()) + ", " + inWords(before, names))
+                .append(". If it came after, " + inWords(after, names) + ".");
         String name = before.name().equals(after.name())
                 ? before.name()
                 : before.name() + " or " + after.name();
@@ -183,7 +182,7 @@ final class AnomalyText {
         return on.text(puzzle.write(earlier)) + " came before " + on.text(puzzle.write(later));
     }
 
-    private String told(Cycle cycle, Map<Integer, String> names) {
+    private String inWords(Cycle cycle, Map<Integer, String> names) {
         List<Step> shown = shown(cycle);
         for (Step step : shown) {
             name(step.from(), names);
@@ -229,9 +228,12 @@ final class AnomalyText {
     }
 
     private boolean shows(int read, int writer) {
-        return IntStream.range(on.value(read), on.value(read) + on.length(read))
-                .map(place -> writers.of(on.key(read), on.element(place)))
-                .anyMatch(write -> write != Writers.NONE && writers.owner(write) == writer);
+        return IntStream.range(0, on.length(read)).anyMatch(i -> wrote(writer, on.key(read), on.item(read, i)));
+    }
+
+    private boolean wrote(int writer, int key, int value) {
+        int write = writers.of(key, value);
+        return write != Writers.NONE && writers.owner(write) == writer;
     }
 
     private List<Evidence> evidence(
@@ -248,7 +250,7 @@ final class AnomalyText {
                 witness(step).ifPresent(reader -> keys(proof, reader).addAll(key));
             }
         }
-        more.forEach(transaction -> proof.computeIfAbsent(transaction, this::everything));
+        more.forEach(transaction -> proof.computeIfAbsent(transaction, this::allKeys));
         return evidence(proof);
     }
 
@@ -262,14 +264,14 @@ final class AnomalyText {
         for (int transaction : List.copyOf(proof.keySet())) {
             if (on.outcome(transaction) == Outcome.INFO && writers.committed(transaction)) {
                 addReader(transaction, key -> true, proof);
-                IntStream.range(on.first(transaction), on.end(transaction))
+                on.operationsOf(transaction)
                         .filter(i -> on.ok(transaction) && !on.writes(i))
                         .forEach(i -> addReader(transaction, key -> key == on.key(i), proof));
             }
         }
         List<Evidence> evidence = new ArrayList<>();
         proof.forEach((transaction, keys) ->
-                evidence.add(evidence(numbers.applyAsInt(transaction), transaction, keys)));
+                evidence.add(evidence(transaction, keys)));
         return evidence;
     }
 
@@ -279,7 +281,7 @@ final class AnomalyText {
                         proof.keySet().stream().mapToInt(Integer::intValue),
                         IntStream.range(0, on.size()))
                 .filter(on::answered)
-                .flatMap(reader -> IntStream.range(on.first(reader), on.end(reader)))
+                .flatMap(reader -> on.operationsOf(reader))
                 .filter(read -> keys.test(on.key(read)) && saw(read, writer))
                 .findFirst()
                 .ifPresent(read -> {
@@ -292,7 +294,7 @@ final class AnomalyText {
     private boolean saw(int read, int writer) {
         return switch (on.kind(read)) {
             case READ, READ_BY_CONDITION ->
-                on.value(read) != Transactions.UNKNOWN && owner(read) == writer;
+                on.value(read) != Transactions.UNKNOWN && wrote(writer, on.key(read), on.value(read));
             case READ_LIST -> shows(read, writer);
             case WRITE, APPEND -> false;
         };
@@ -318,14 +320,9 @@ final class AnomalyText {
 
     /** One transaction saw only a part of the writes of the other. */
     private String half(Step seen, Step missed, Map<Integer, String> names) {
-        if (seen.key() == missed.key()) {
-            return names.get(seen.to()) + " saw " + names.get(seen.from()) + "'s "
-                    + write(seen.from(), seen.key(), false) + " in one read of "
-                    + on.keyName(seen.key()) + " and missed it in another";
-        }
-        return names.get(seen.to()) + " saw " + names.get(seen.from()) + "'s "
-                + write(seen.from(), seen.key(), false) + " but missed its "
-                + write(missed.to(), missed.key(), true);
+        return clause(seen, names) + (seen.key() == missed.key()
+                ? " in one read of " + on.keyName(seen.key()) + " and missed it in another"
+                : " but missed its " + write(missed.to(), missed.key(), true));
     }
 
     private String clause(Step step, Map<Integer, String> names) {
@@ -371,22 +368,18 @@ final class AnomalyText {
     private int place(int append) {
         int read = longest(on.key(append));
         return IntStream.range(0, on.length(read))
-                .filter(i -> on.element(on.value(read) + i) == on.value(append))
+                .filter(i -> on.item(read, i) == on.value(append))
                 .findFirst()
                 .orElse(on.length(read));
     }
 
     /** Whether a transaction that missed a write has another read, which shows it. */
     private boolean seenToo(Step missed) {
-        return IntStream.range(on.first(missed.from()), on.end(missed.from()))
+        return on.operationsOf(missed.from())
                 .filter(i -> on.key(i) == missed.key())
                 .anyMatch(i -> !on.byCondition(i) && saw(i, missed.to()));
     }
 
-    private int owner(int read) {
-        int write = writers.of(on.key(read), on.value(read));
-        return write == Writers.NONE ? Writers.NONE : writers.owner(write);
-    }
 
     /** {@code write x=1}: the first or the last one of a key. */
     private String write(int transaction, int key, boolean first) {
@@ -404,12 +397,12 @@ final class AnomalyText {
 
     private String write(int operation) {
         return on.kind(operation) == Kind.APPEND
-                ? "append of " + on.values().text(on.value(operation)) + " to "
-                        + on.keyName(on.key(operation))
+                ? "append of " + on.valueText(operation) + " to "
+                        + on.keyText(operation)
                 : on.text(operation);
     }
 
-    private Evidence evidence(int number, int transaction, Set<Integer> keys) {
+    private Evidence evidence(int transaction, Set<Integer> keys) {
         int length = on.end(transaction) - on.first(transaction);
         List<String> told = new ArrayList<>();
         for (int i = on.first(transaction); i < on.end(transaction); i++) {
@@ -429,7 +422,7 @@ final class AnomalyText {
         return new Evidence(
                 transaction,
                 on.call(transaction) * SimTime.MILLI,
-                "T" + number + ", " + on.client(transaction) + ": " + String.join(", ", told) + more
+                "T" + number(transaction) + ", " + on.client(transaction) + ": " + String.join(", ", told) + more
                         + outcome);
     }
 }

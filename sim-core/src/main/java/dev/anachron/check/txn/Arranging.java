@@ -70,7 +70,7 @@ final class Arranging {
         boolean doubt = false;
         for (int turn = 0; turn < 2; turn++) {
             List<BitSet> tried = copy(later);
-            before(tried, open[turn], open[1 - turn]);
+            before(puzzle, tried, open[turn], open[1 - turn]);
             SearchResult outcome = solve(tried);
             if (outcome == SearchResult.FITS) {
                 return outcome;
@@ -101,14 +101,14 @@ final class Arranging {
                     for (int j = i + 1; j < key.size(); j++) {
                         int version = key.get(i);
                         int other = key.get(j);
-                        if (later.get(version).get(other) || later.get(other).get(version)) {
+                        if (!isOpen(later, version, other)) {
                             continue;
                         }
                         budget -= 20;
                         boolean notFirst = rules.forbids(version, other, later);
                         boolean notLast = rules.forbids(other, version, later);
                         if (notFirst || notLast) {
-                            before(later, notFirst ? other : version, notFirst ? version : other);
+                            before(puzzle, later, notFirst ? other : version, notFirst ? version : other);
                             changed = true;
                         }
                         if (notFirst && notLast) {
@@ -121,8 +121,10 @@ final class Arranging {
         return true;
     }
 
-    private void before(List<BitSet> later, int version, int other) {
-        before(puzzle, later, version, other);
+
+    /** Whether neither version is known to come before the other. */
+    static boolean isOpen(List<BitSet> later, int version, int other) {
+        return !later.get(version).get(other) && !later.get(other).get(version);
     }
 
     /** Puts a version before another one, with all that follows. */
@@ -149,8 +151,8 @@ final class Arranging {
                 for (int j = i + 1; j < left.size(); j++) {
                     int version = left.get(i);
                     int other = left.get(j);
-                    if (!later.get(version).get(other) && !later.get(other).get(version)) {
-                        before(later, version, other);
+                    if (isOpen(later, version, other)) {
+                        before(puzzle, later, version, other);
                     }
                 }
             }
@@ -161,9 +163,7 @@ final class Arranging {
         for (List<Integer> key : puzzle.keys()) {
             for (int version : key) {
                 for (int other : key) {
-                    if (version != other
-                            && !later.get(version).get(other)
-                            && !later.get(other).get(version)) {
+                    if (version != other && isOpen(later, version, other)) {
                         return puzzle.place(version) < puzzle.place(other)
                                 ? new int[] {version, other}
                                 : new int[] {other, version};

@@ -27,7 +27,7 @@ public final class Attempt {
         this.operation = operation;
         this.earlier = earlier;
         if (outcome() == Outcome.OK) {
-            Contents.actions(operation).forEach(this::told);
+            Contents.actions(operation).forEach(this::addIfWrite);
             return;
         }
         int guards = 0;
@@ -42,7 +42,7 @@ public final class Attempt {
         }
     }
 
-    private void told(Action action) {
+    private void addIfWrite(Action action) {
         if (action.kind().writes()) {
             boolean appends = action.kind() == Action.Kind.APPEND;
             Write write = new Write(action.key(), appends, action.value(), writes.size(), 0);

@@ -65,7 +65,7 @@ public final class Balances {
     public Verdict total() {
         for (int read : compared) {
             int empty = operations(read)
-                    .filter(i -> text(i).equals(NOTHING))
+                    .filter(i -> on.valueText(i).equals(NOTHING))
                     .findFirst()
                     .orElse(NONE);
             if (empty != NONE) {
@@ -130,7 +130,7 @@ public final class Balances {
                             .orElse(NONE);
             if (overdrawn != NONE) {
                 return Verdict.invalid(
-                        "Account " + account(overdrawn) + " held " + text(overdrawn) + ".",
+                        "Account " + account(overdrawn) + " held " + on.valueText(overdrawn) + ".",
                         List.of(evidence(i)));
             }
         }
@@ -178,7 +178,7 @@ public final class Balances {
     }
 
     private IntStream operations(int transaction) {
-        return IntStream.range(on.first(transaction), on.end(transaction))
+        return on.operationsOf(transaction)
                 .filter(i -> on.kind(i) == Kind.READ);
     }
 
@@ -186,13 +186,10 @@ public final class Balances {
         return on.keys().text(on.key(read));
     }
 
-    private String text(int read) {
-        return on.values().text(on.value(read));
-    }
 
     /** The initial balance, if the user stated one, is known only by its text. */
     private long balance(int read) {
-        return text(read).equals(NOTHING) ? 0 : Long.parseLong(text(read));
+        return on.valueText(read).equals(NOTHING) ? 0 : Long.parseLong(on.valueText(read));
     }
 
     /** Names the accounts that a read did not show. */
@@ -213,7 +210,7 @@ public final class Balances {
 
     private Evidence evidence(int transaction) {
         String balances = operations(transaction)
-                .mapToObj(read -> account(read) + ": " + text(read))
+                .mapToObj(read -> account(read) + ": " + on.valueText(read))
                 .collect(Collectors.joining(", "));
         return new Evidence(
                 transaction,

@@ -136,7 +136,7 @@ final class Components {
     }
 
     /** Where an edge leads; {@link CycleAutomaton#NO} if the walk does not allow it, or if it leaves the component. */
-    private int target(int place, int edge, @Nullable Components within) {
+    int target(int place, int edge, @Nullable Components within) {
         int from = place / states;
         int state = walk.next(place % states, graph.label(from, edge));
         if (state == CycleAutomaton.NO) {

@@ -21,9 +21,11 @@ final class Connections {
     /** Adds the edges between committed transactions of different connections that follow each other directly. */
     void neighbours(Writers writers, Graph.Sink sink) {
         for (int client = 0; client < order.clients(); client++) {
-            Latest latest = order.isOpen(client) ? new Latest() : null;
-            for (int at = 0; latest != null && at < order.steps(client).length; at++) {
-                int step = order.steps(client)[at];
+            if (!order.isOpen(client)) {
+                continue;
+            }
+            Latest latest = new Latest();
+            for (int step : order.steps(client)) {
                 if (step < 0) {
                     latest.add(~step);
                 } else if (writers.committed(step)) {
@@ -40,7 +42,7 @@ final class Connections {
             for (int step : order.steps(client)) {
                 int transaction = step < 0 ? ~step : step;
                 for (int i = on.first(transaction); i < on.end(transaction); i++) {
-                    Latest latest = byKey.computeIfAbsent(on.key(i), any -> new Latest());
+                    Latest latest = byKey.computeIfAbsent(on.key(i), _ -> new Latest());
                     int operation = i;
                     if (step >= 0) {
                         latest.before(step, writer -> sink.read(writer, step, operation));

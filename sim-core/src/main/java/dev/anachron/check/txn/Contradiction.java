@@ -12,35 +12,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Explains why a level allows no order of some writes: with as few transactions as possible.
+ *
+ * @param puzzles takes some transactions out of the history
  */
-final class Contradiction {
+record Contradiction(Transactions on, Writers writers, Reads reads, AnomalyText story, Isolation level, Function<int[], VersionOrderProblem> puzzles) {
     /** The greatest number of steps for each attempt with fewer transactions, and for all of them. */
     private static final long STEPS = 2_000_000;
 
     private static final long ALL_STEPS = 40_000_000;
 
-    private final Transactions on;
-    private final Writers writers;
-    private final Reads reads;
-    private final AnomalyText story;
-    private final Isolation level;
-    /** Takes some transactions out of the history. */
-    private final Function<int[], VersionOrderProblem> puzzles;
-
-    Contradiction(
-            Transactions on,
-            Writers writers,
-            Reads reads,
-            AnomalyText story,
-            Isolation level,
-            Function<int[], VersionOrderProblem> puzzles) {
-        this.on = on;
-        this.writers = writers;
-        this.reads = reads;
-        this.story = story;
-        this.level = level;
-        this.puzzles = puzzles;
-    }
 
     /** The verdict on some transactions that no order fits. */
     Verdict explained(int[] all) {
@@ -73,9 +53,7 @@ final class Contradiction {
     }
 
     private IntStream sources(int reader) {
-        return IntStream.range(on.first(reader), on.end(reader))
-                .map(this::source)
-                .filter(source -> source != Writers.NONE);
+        return on.operationsOf(reader).map(reads::source).filter(source -> source != Reads.NONE);
     }
 
     /**
@@ -100,20 +78,15 @@ final class Contradiction {
 
     /** A read from a transaction of what the other one also wrote. */
     private int readInstead(int reader, int from, int other) {
-        return IntStream.range(on.first(reader), on.end(reader))
-                .filter(i -> source(i) == from && writes(other, on.key(i)))
+        return on.operationsOf(reader)
+                .filter(i -> reads.source(i) == from && writes(other, on.key(i)))
                 .findFirst()
                 .orElse(Writers.NONE);
     }
 
-    /** The transaction that wrote what an operation read. */
-    private int source(int read) {
-        int saw = reads.saw(read);
-        return saw < 0 ? Writers.NONE : writers.owner(saw);
-    }
 
     private boolean writes(int transaction, int key) {
-        return IntStream.range(on.first(transaction), on.end(transaction))
+        return on.operationsOf(transaction)
                 .anyMatch(i -> on.key(i) == key && on.writes(i));
     }
 
@@ -129,7 +102,7 @@ final class Contradiction {
                 on,
                 writers.committed(),
                 sink -> edges.forEach(edge -> sink.edge(edge[0], edge[1], edge[2])));
-        return new Ordering(on, writers, reads, graph).forbidden(level, Ordering.BUDGET);
+        return new Ordering(on, reads, graph).forbidden(level, Ordering.BUDGET);
     }
 
     /** Leaves out transactions as long as no order fits the others. */

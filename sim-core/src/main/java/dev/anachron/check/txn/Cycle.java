@@ -54,21 +54,21 @@ record Cycle(List<Step> steps) {
      *
      * @param single whether the transaction at which a step begins made one version of its key
      */
-    Cycle told(Predicate<Step> single) {
-        List<Step> told = new ArrayList<>();
+    Cycle withoutMiddleWriters(Predicate<Step> single) {
+        List<Step> kept = new ArrayList<>();
         for (Step step : steps) {
-            Step last = told.isEmpty() ? null : told.getLast();
+            Step last = kept.isEmpty() ? null : kept.getLast();
             if (last != null
                     && last.why() == Edge.WW
                     && last.label() == step.label()
                     && last.from() != step.to()
                     && single.test(step)) {
-                told.set(told.size() - 1, new Step(last.from(), step.to(), step.label()));
+                kept.set(kept.size() - 1, new Step(last.from(), step.to(), step.label()));
             } else {
-                told.add(step);
+                kept.add(step);
             }
         }
-        return new Cycle(told);
+        return new Cycle(kept);
     }
 
     /**

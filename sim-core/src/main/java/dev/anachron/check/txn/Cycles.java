@@ -8,7 +8,6 @@ final class Cycles {
     /** After a first cycle, the search for a shorter one may take this many steps. */
     private static final long STEPS = 20_000_000;
 
-    private static final int NONE = -1;
 
     private final Graph graph;
     private final Components within;
@@ -36,7 +35,8 @@ final class Cycles {
         int shortest = Integer.MAX_VALUE;
         for (int start = 0; start < graph.size() * walk.states() && shortest > 2; start++) {
             if (within.size(within.at(start)) > 1 && (best == null || steps < STEPS)) {
-                Cycle found = from(start, shortest);
+                int origin = start;
+                Cycle found = paths.from(origin, shortest, place -> spread(place, origin));
                 if (found != null) {
                     best = found;
                     shortest = found.size();
@@ -49,19 +49,13 @@ final class Cycles {
         return best;
     }
 
-    private @Nullable Cycle from(int start, int shorterThan) {
-        return paths.from(start, shorterThan, place -> spread(place, start));
-    }
 
     private @Nullable Cycle spread(int place, int start) {
         int from = place / walk.states();
         for (int edge = 0; edge < graph.edges(from); edge++) {
             steps++;
-            int state = walk.next(place % walk.states(), graph.label(from, edge));
-            int next = state == CycleAutomaton.NO
-                    ? NONE
-                    : graph.to(from, edge) * walk.states() + state;
-            if (next == NONE || within.at(next) != within.at(place)) {
+            int next = within.target(place, edge, null);
+            if (next == CycleAutomaton.NO || within.at(next) != within.at(place)) {
                 continue;
             }
             if (next == start) {

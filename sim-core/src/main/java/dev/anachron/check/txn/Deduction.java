@@ -45,7 +45,7 @@ final class Deduction {
         return closed(sure(List.of()));
     }
 
-    /** The shortest proof that it finds; null if there is none that a reader could follow. */
+    /** The shortest proof that this search finds; null if there is none that a reader could follow. */
     @Nullable
     Proof proof() {
         if (puzzle.size() > TRANSACTIONS) {
@@ -63,10 +63,7 @@ final class Deduction {
             before = known.size();
             for (int left = 0; left < puzzle.versions(); left++) {
                 for (int right : puzzle.sameKey(left)) {
-                    List<BitSet> later = sure(known);
-                    if (left >= right
-                            || later.get(left).get(right)
-                            || later.get(right).get(left)) {
+                    if (left >= right || !Arranging.isOpen(sure(known), left, right)) {
                         continue;
                     }
                     Cycle first = closed(known, left, right);
@@ -87,8 +84,7 @@ final class Deduction {
 
     /** The proof with only those steps that it needs. */
     private @Nullable Proof shortened(List<Order> known, int left, int right) {
-        BitSet needed = new BitSet();
-        needed.or(needed(known, known.size(), left, right));
+        BitSet needed = needed(known, known.size(), left, right);
         needed.or(needed(known, known.size(), right, left));
         for (int i = known.size() - 1; i >= 0; i--) {
             if (needed.get(i)) {

@@ -13,7 +13,7 @@ final class FirstSeen {
      * 1997).
      */
     static int[] chain(Transactions on, Writers writers, Reads reads, Versions known) {
-        Span span = Span.of(on, writers, reads);
+        Span span = Span.of(on, reads);
         int[] firstReturn = new int[on.operations()];
         int[] lastCall = new int[on.operations()];
         Arrays.fill(firstReturn, Transactions.NEVER);

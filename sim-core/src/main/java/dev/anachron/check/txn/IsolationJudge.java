@@ -29,7 +29,7 @@ public final class IsolationJudge {
     /** The default number of steps of a search. */
     public static final long BUDGET = Ordering.BUDGET;
 
-    private final Transactions told;
+    private final Transactions withLists;
     private final MixedObjects mixed;
     private final Transactions on;
     private final long budget;
@@ -50,9 +50,9 @@ public final class IsolationJudge {
     /** The history with its order of writes, or with the one that the store claims; null if there is neither. */
     private @Nullable Ordering ordering;
 
-    private IsolationJudge(Transactions told, long budget, IntUnaryOperator numbers) {
-        this.told = told;
-        this.mixed = new MixedObjects(told);
+    private IsolationJudge(Transactions withLists, long budget, IntUnaryOperator numbers) {
+        this.withLists = withLists;
+        this.mixed = new MixedObjects(withLists);
         this.on = mixed.asRegisters();
         this.budget = budget;
         this.writers = new Writers(on);
@@ -138,8 +138,8 @@ public final class IsolationJudge {
     private String repeated(int write) {
         if (on.value(write) == Transactions.NOTHING) {
             int line = on.line(writers.owner(write));
-            String key = on.keyName(on.key(write));
-            return key + "=" + on.values().text(on.value(write)) + " was written"
+            String key = on.keyText(write);
+            return key + "=" + on.valueText(write) + " was written"
                     + (line == 0 ? "" : ", in line " + line) + ", although " + key
                     + " held that at first: a read of that does not say which of them it saw.";
         }
@@ -193,8 +193,7 @@ public final class IsolationJudge {
     }
 
     private Ordering ordering(Versions order) {
-        Reads reads = Objects.requireNonNull(this.reads);
-        return new Ordering(on, writers, reads, new Precedence(on, writers, order, reads).graph());
+        return new Precedence(on, writers, order, Objects.requireNonNull(reads)).ordering();
     }
 
     /** Judges without the keys of values that were written twice. A violation on the other keys remains one. */
@@ -204,7 +203,7 @@ public final class IsolationJudge {
                 .anyMatch(i -> !on.writes(i)
                         && writers.doubtful().get(on.key(i))
                         && on.ok(writers.owner(i)));
-        new IsolationJudge(told.without(writers.doubtful()), budget, story::number)
+        new IsolationJudge(withLists.without(writers.doubtful()), budget, story::number)
                 .judge(map)
                 .forEach((level, verdict) -> verdicts.put(
                         level, read && verdict.status() != Status.INVALID ? doubt : verdict));
@@ -306,7 +305,6 @@ public final class IsolationJudge {
                         level,
                         some -> new VersionOrderProblem(
                                 on,
-                                writers,
                                 versions,
                                 versions::end,
                                 reads,

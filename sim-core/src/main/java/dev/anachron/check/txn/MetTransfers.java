@@ -93,16 +93,16 @@ final class MetTransfers {
         Contents.actions(history.operation(wrong.operation()))
                 .forEach(read -> seen.put(read.key(), read.version()));
         for (Operation operation : history.operations()) {
-            Action there = null;
+            Action shown = null;
             Action missing = null;
             for (Action write : Contents.actions(operation)) {
                 if (write.kind().writes() && seen.containsKey(write.key())) {
                     boolean visible = seen.get(write.key()) >= write.version();
-                    there = visible ? write : there;
+                    shown = visible ? write : shown;
                     missing = visible ? missing : write;
                 }
             }
-            if (there != null && missing != null) {
+            if (shown != null && missing != null) {
                 String writer = name(operation.id());
                 return Optional.of(Verdict.invalid(
                         reason + " " + name(wrong.operation()) + " read all accounts"
@@ -110,7 +110,7 @@ final class MetTransfers {
                                         ? ""
                                         : " while " + writer + " committed")
                                 + ": it saw " + writer + "'s write of "
-                                + text(there) + " and missed that of " + text(missing) + ".",
+                                + text(shown) + " and missed that of " + text(missing) + ".",
                         List.of(evidence(operation), wrong)));
             }
         }

@@ -17,7 +17,6 @@ final class MissedWrites {
     private static final int NONE = -1;
 
     private final Transactions on;
-    private final Writers writers;
     private final Reads reads;
     private final Graph graph;
     private final Components tangles;
@@ -37,14 +36,12 @@ final class MissedWrites {
      */
     MissedWrites(
             Transactions on,
-            Writers writers,
             Reads reads,
             Graph graph,
             Components tangles,
             Isolation level,
             long budget) {
         this.on = on;
-        this.writers = writers;
         this.reads = reads;
         this.graph = graph;
         this.tangles = tangles;
@@ -202,7 +199,7 @@ final class MissedWrites {
                 if (saw && on.key(i) == key && isBefore(i, writer)) {
                     return true;
                 }
-                saw |= reads.saw(i) != Reads.INITIAL && writers.owner(reads.saw(i)) == other;
+                saw |= reads.source(i) == other;
             }
         }
         return false;
@@ -210,8 +207,7 @@ final class MissedWrites {
 
     /** Whether a read returned a version before one of that transaction. */
     private boolean isBefore(int read, int writer) {
-        int saw = reads.saw(read);
-        return saw == Reads.INITIAL || comesBefore(writers.owner(saw), writer, on.key(read));
+        return reads.saw(read) == Reads.INITIAL || comesBefore(reads.source(read), writer, on.key(read));
     }
 
     /** Whether one transaction wrote an earlier version of a key than the other. */

@@ -47,7 +47,7 @@ final class MixedObjects {
         return on.asRegisters(reads, read -> {
             int item = Transactions.NOTHING;
             for (int i = 0; i < on.length(read); i++) {
-                item = on.element(on.value(read) + i);
+                item = on.item(read, i);
                 if (writers.of(on.key(read), item) == NONE) {
                     break;
                 }
@@ -72,7 +72,7 @@ final class MixedObjects {
     private boolean explained(int read, int[] previous, Writers writers) {
         int last = NONE;
         for (int i = 0; i < on.length(read); i++) {
-            int append = writers.of(on.key(read), on.element(on.value(read) + i));
+            int append = writers.of(on.key(read), on.item(read, i));
             if (append == NONE) {
                 return false;
             }

@@ -104,12 +104,7 @@ public final class Names {
 
     /** The number of anything else, by its text. */
     public int of(String text) {
-        Integer known = byText.get(text);
-        if (known != null) {
-            return known;
-        }
-        byText.put(text, said.size());
-        return add(texts(text), 1);
+        return byText.computeIfAbsent(text, _ -> add(texts(text), 1));
     }
 
     private int texts(String text) {

@@ -18,7 +18,6 @@ final class Neighbours {
     static final int MOST = 600;
 
     private final Transactions on;
-    private final Writers writers;
     private final Reads reads;
     private final Versions versions;
     private final Ordering ordering;
@@ -28,7 +27,6 @@ final class Neighbours {
     Neighbours(
             Transactions on, Writers writers, Reads reads, Versions versions, Ordering ordering) {
         this.on = on;
-        this.writers = writers;
         this.reads = reads;
         this.versions = versions;
         this.ordering = ordering;
@@ -37,7 +35,7 @@ final class Neighbours {
     }
 
     /** Whether all transactions can be examined together, which decides for certain. */
-    boolean few(int most) {
+    boolean areAtMost(int most) {
         return committed.length <= most;
     }
 
@@ -70,7 +68,7 @@ final class Neighbours {
         BitSet few = new BitSet();
         for (Cycle.Step step : cycle.steps()) {
             few.set(step.from());
-            neighbours(step.from(), none -> false).forEach(few::set);
+            neighbours(step.from(), _ -> false).forEach(few::set);
             if (step.why().missed() && level.time() != Time.NONE) {
                 lastBefore(step.from(), step.key(), level).ifPresent(few::set);
             }
@@ -93,10 +91,7 @@ final class Neighbours {
     private IntStream neighbours(int transaction, Predicate<Edge> kinds) {
         Graph graph = ordering.graph();
         return IntStream.concat(
-                IntStream.range(on.first(transaction), on.end(transaction))
-                        .map(reads::saw)
-                        .filter(saw -> saw >= 0)
-                        .map(writers::owner),
+                on.operationsOf(transaction).map(reads::source).filter(source -> source != Reads.NONE),
                 IntStream.range(0, graph.dataEdges(transaction))
                         .filter(edge -> kinds.test(Edge.of(graph.label(transaction, edge))))
                         .map(edge -> graph.to(transaction, edge)));
@@ -144,7 +139,7 @@ final class Neighbours {
         };
         cycle.steps().forEach(step -> join.accept(step.from()));
         for (int at = 0; at < queue.size() && queue.size() < MOST; at++) {
-            neighbours(queue.get(at), any -> true).forEach(join);
+            neighbours(queue.get(at), _ -> true).forEach(join);
         }
         return near.stream().toArray();
     }

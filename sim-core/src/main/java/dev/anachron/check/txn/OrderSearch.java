@@ -138,8 +138,7 @@ final class OrderSearch {
     }
 
     private Ordering ordering(Versions versions) {
-        return new Ordering(
-                on, writers, reads, new Precedence(on, writers, versions, reads).graph());
+        return new Precedence(on, writers, versions, reads).ordering();
     }
 
     /** The verdict on a level; null if it holds. */
@@ -214,7 +213,7 @@ final class OrderSearch {
                 return ordering().exhausted() ? tooLong() : null;
             }
             Neighbours near = new Neighbours(on, writers, reads, arranged(), ordering());
-            together |= near.few(round < ROUNDS / 2 ? FEW : Neighbours.MOST);
+            together |= near.areAtMost(round < ROUNDS / 2 ? FEW : Neighbours.MOST);
             int[] few = near.few(level, cycle);
             if (few.length <= FEW
                     && new Arranging(puzzle(few, new BitSet(), new BitSet()), level, left).run()
@@ -249,7 +248,7 @@ final class OrderSearch {
                 left = repair.left();
                 moved |= take(repair, chain, fixed);
             }
-            if (!moved && (together || !near.few(Neighbours.MOST))) {
+            if (!moved && (together || !near.areAtMost(Neighbours.MOST))) {
                 break;
             }
             together |= !moved;
@@ -293,7 +292,6 @@ final class OrderSearch {
         }
         return new VersionOrderProblem(
                 on,
-                writers,
                 arranged == null ? known : arranged,
                 known::loose,
                 reads,

@@ -11,15 +11,13 @@ final class Ordering {
     static final long BUDGET = 200_000_000;
 
     private final Transactions on;
-    private final Writers writers;
     private final Reads reads;
     private final Graph graph;
     private final Components tangles;
     private boolean exhausted;
 
-    Ordering(Transactions on, Writers writers, Reads reads, Graph graph) {
+    Ordering(Transactions on, Reads reads, Graph graph) {
         this.on = on;
-        this.writers = writers;
         this.reads = reads;
         this.graph = graph;
         this.tangles = Components.of(graph, CycleAutomaton.ALL, null);
@@ -72,7 +70,7 @@ final class Ordering {
             return null;
         }
         MissedWrites search =
-                new MissedWrites(on, writers, reads, graph, tangles(level.time()), level, budget);
+                new MissedWrites(on, reads, graph, tangles(level.time()), level, budget);
         Cycle cycle = search.shortest();
         exhausted = cycle == null && search.exhausted();
         return cycle == null || level.forbids() != Forbids.ONE_MISSED

@@ -119,10 +119,10 @@ public final class OverwrittenUpdates {
     }
 
     private void add(Update update, Update by) {
-        Operation told = run.history().operation(update.transaction.id());
-        if (told.ok()) {
+        Operation asSeen = run.history().operation(update.transaction.id());
+        if (asSeen.ok()) {
             lost.putIfAbsent(
-                    told.id(), new LostUpdate(told, run.history().operation(by.transaction.id())));
+                    asSeen.id(), new LostUpdate(asSeen, run.history().operation(by.transaction.id())));
         }
     }
 }

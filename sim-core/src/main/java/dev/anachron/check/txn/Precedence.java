@@ -3,22 +3,16 @@ package dev.anachron.check.txn;
 import java.util.Arrays;
 
 /** The edges that follow from the reads of a history when the order of all versions is known. */
-final class Precedence implements Graph.Edges {
-    private final Transactions on;
-    private final Writers writers;
-    private final Versions versions;
-    private final Reads reads;
-
-    Precedence(Transactions on, Writers writers, Versions versions, Reads reads) {
-        this.on = on;
-        this.writers = writers;
-        this.versions = versions;
-        this.reads = reads;
-    }
+record Precedence(Transactions on, Writers writers, Versions versions, Reads reads) implements Graph.Edges {
 
     /** The graph of these edges. */
     Graph graph() {
         return new Graph(on, writers.committed(), this);
+    }
+
+    /** The history with these edges. */
+    Ordering ordering() {
+        return new Ordering(on, reads, graph());
     }
 
     @Override
@@ -27,11 +21,9 @@ final class Precedence implements Graph.Edges {
             written(key, sink);
         }
         for (int transaction = 0; transaction < on.size(); transaction++) {
-            if (on.ok(transaction)) {
-                for (int i = on.first(transaction); i < on.end(transaction); i++) {
-                    if (reads.saw(i) != Reads.NONE) {
-                        read(i, transaction, sink);
-                    }
+            for (int i = on.first(transaction); i < on.end(transaction); i++) {
+                if (reads.saw(i) != Reads.NONE) {
+                    read(i, transaction, sink);
                 }
             }
         }
@@ -57,23 +49,17 @@ final class Precedence implements Graph.Edges {
             next = versions.place(saw) + 1;
         }
         if (next < versions.end(key)) {
-            boolean condition = on.byCondition(read);
-            edge(
-                    reader,
-                    versions.owner(next),
-                    (condition ? Edge.CONDITION : Edge.RW).label(key),
-                    sink);
+            Edge missed = on.byCondition(read) ? Edge.CONDITION : Edge.RW;
+            edge(reader, versions.owner(next), missed.label(key), sink);
         }
     }
 
     /** Only the edges from writers to those that read from them. */
     void seen(Graph.Sink sink) {
         for (int transaction = 0; transaction < on.size(); transaction++) {
-            for (int i = on.first(transaction);
-                    on.ok(transaction) && i < on.end(transaction);
-                    i++) {
+            for (int i = on.first(transaction); i < on.end(transaction); i++) {
                 if (reads.saw(i) >= 0) {
-                    edge(writers.owner(reads.saw(i)), transaction, Edge.WR.label(on.key(i)), sink);
+                    edge(reads.source(i), transaction, Edge.WR.label(on.key(i)), sink);
                 }
             }
         }

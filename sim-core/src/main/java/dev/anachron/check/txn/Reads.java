@@ -55,9 +55,14 @@ final class Reads {
         }
     }
 
-    /** The operation that wrote the version of a read; or {@link #INITIAL} or {@link #NONE}. */
+    /** The operation that wrote the version of a read; or {@link #INITIAL}; or {@link #NONE}, as for all operations of a transaction that is not known to have committed. */
     int saw(int read) {
         return saw[read];
+    }
+
+    /** The transaction whose write a read returned; {@link #NONE} if it is no other one's. */
+    int source(int read) {
+        return saw[read] < 0 ? NONE : writers.owner(saw[read]);
     }
 
     /** Whether some transaction read an object that it had written, so that it could have missed this. */
@@ -99,7 +104,7 @@ final class Reads {
                     Phenomenon.LOST_UPDATE,
                     name -> name.apply(1) + " and " + name.apply(2) + " both read " + on.found(read)
                             + " and then wrote "
-                            + on.keyName(on.key(write))
+                            + on.keyText(write)
                             + ": the one that came second had not seen the other one's write.",
                     other,
                     transaction);
@@ -139,7 +144,7 @@ final class Reads {
         for (int own = before[i]; own != NONE; own = before[own]) {
             if (on.kind(own) == Kind.APPEND) {
                 afterOwnWrite = true;
-                if (end == 0 || on.element(on.value(i) + end - 1) != on.value(own)) {
+                if (end == 0 || on.item(i, end - 1) != on.value(own)) {
                     internal(i, own, transaction);
                     end = length;
                     break;
@@ -153,7 +158,7 @@ final class Reads {
         if (end == 0) {
             saw[i] = INITIAL;
         } else {
-            from(i, writers.of(on.key(i), on.element(on.value(i) + end - 1)), transaction);
+            from(i, writers.of(on.key(i), on.item(i, end - 1)), transaction);
         }
         if (read != NONE && saw[read] != saw[i]) {
             internal(i, read, transaction);
@@ -186,7 +191,7 @@ final class Reads {
     /** Examines the elements that the longest list does not have in these places. */
     private void findUnwritten(int read, int from) {
         for (int i = from; i < on.length(read) && !anomalies.has(Phenomenon.UNWRITTEN); i++) {
-            int element = on.element(on.value(read) + i);
+            int element = on.item(read, i);
             if (writers.of(on.key(read), element) == LongTable.NONE) {
                 Versions.unwritten(on, read, element, writers.owner(read), anomalies);
             }
@@ -195,7 +200,7 @@ final class Reads {
 
     /** Whether an element that only this list has was appended by a transaction that aborted. */
     private boolean showsAborted(int read, int at) {
-        int element = on.element(on.value(read) + at);
+        int element = on.item(read, at);
         int writer = writers.of(on.key(read), element);
         if (writer == LongTable.NONE || !on.failed(writers.owner(writer))) {
             return false;
@@ -206,11 +211,11 @@ final class Reads {
 
     private String disagreement(int longest, int read, int at, IntFunction<String> name) {
         return Math.max(on.length(longest), on.length(read)) > Transactions.SHOWN
-                ? "After " + at + " equal elements of " + on.keyName(on.key(read))
+                ? "After " + at + " equal elements of " + on.keyText(read)
                         + ", " + name.apply(1) + " read "
-                        + on.values().text(on.element(on.value(longest) + at)) + " and "
+                        + on.values().text(on.item(longest, at)) + " and "
                         + name.apply(2) + " read "
-                        + on.values().text(on.element(on.value(read) + at)) + "."
+                        + on.values().text(on.item(read, at)) + "."
                 : name.apply(1) + " read " + on.found(longest) + " and " + name.apply(2) + " read "
                         + on.found(read) + ", and neither is the beginning of the other.";
     }
@@ -219,7 +224,7 @@ final class Reads {
         if (on.notFound(earlier)) {
             anomalies.add(
                     Phenomenon.PHANTOM,
-                    name -> name.apply(1) + " did not find " + on.keyName(on.key(read))
+                    name -> name.apply(1) + " did not find " + on.keyText(read)
                             + " by a condition, and later read " + on.found(read)
                             + ", without a write of its own in between.",
                     transaction);
@@ -236,7 +241,7 @@ final class Reads {
     }
 
     private void from(int read, int writer, int transaction) {
-        String key = on.keyName(on.key(read));
+        String key = on.keyText(read);
         if (writer == LongTable.NONE) {
             anomalies.add(
                     Phenomenon.UNWRITTEN,
@@ -292,7 +297,7 @@ final class Reads {
     /** Whether a list also shows what its last element's transaction appended after that. */
     private boolean showsLater(int read, int writer) {
         for (int i = 0; on.kind(read) == Kind.READ_LIST && i < on.length(read); i++) {
-            int shown = writers.of(on.key(read), on.element(on.value(read) + i));
+            int shown = writers.of(on.key(read), on.item(read, i));
             if (shown > writer && writers.owner(shown) == writers.owner(writer)) {
                 return true;
             }
@@ -304,4 +309,6 @@ final class Reads {
     interface Sink {
         void read(int seen, int reader, int read);
     }
+
+
 }

@@ -49,8 +49,8 @@ final class SeenDirectly {
                     }
                 }
                 for (int i = on.first(reader); i < on.end(reader); i++) {
-                    int seen = reads.saw(i) < 0 ? reader : writers.owner(reads.saw(i));
-                    if (seen != reader && seenBy[seen] != reader) {
+                    int seen = reads.source(i);
+                    if (seen != Reads.NONE && seen != reader && seenBy[seen] != reader) {
                         seenBy[seen] = reader;
                         compare(seen, reader, i, sink);
                     }

@@ -102,7 +102,7 @@ final class SeenThroughOthers {
 
             @Override
             public void add(int before, int after) {
-                ofClient.computeIfAbsent(after, any -> new IntList()).add(before);
+                ofClient.computeIfAbsent(after, _ -> new IntList()).add(before);
             }
         };
         on.clientOrder().linkOpen(graph, writers::committed);
@@ -123,7 +123,7 @@ final class SeenThroughOthers {
         int[] open = new int[clocks.length];
         int[] first = new int[clocks.length + 1];
         for (int transaction : all) {
-            each(transaction, earlier -> {
+            forEachEarlier(transaction, earlier -> {
                 needed[earlier]++;
                 open[transaction]++;
             });
@@ -134,7 +134,7 @@ final class SeenThroughOthers {
         int[] later = new int[first[clocks.length]];
         int[] next = first.clone();
         for (int transaction : all) {
-            each(transaction, earlier -> later[next[earlier]++] = transaction);
+            forEachEarlier(transaction, earlier -> later[next[earlier]++] = transaction);
         }
         IntList ready = new IntList();
         for (int transaction : all) {
@@ -154,7 +154,7 @@ final class SeenThroughOthers {
     }
 
     /** Names the transaction before one in its session, and each that it read from, as often as it did. */
-    private void each(int transaction, IntConsumer sink) {
+    private void forEachEarlier(int transaction, IntConsumer sink) {
         IntList earlier = ofClient.isEmpty() ? null : ofClient.get(transaction);
         for (int at = 0; earlier != null && at < earlier.size(); at++) {
             sink.accept(earlier.get(at));
@@ -165,9 +165,9 @@ final class SeenThroughOthers {
         if (sessions.before(transaction) != NONE) {
             sink.accept(sessions.before(transaction));
         }
-        for (int i = on.first(transaction); on.ok(transaction) && i < on.end(transaction); i++) {
+        for (int i = on.first(transaction); i < on.end(transaction); i++) {
             if (reads.saw(i) >= 0) {
-                sink.accept(writers.owner(reads.saw(i)));
+                sink.accept(reads.source(i));
             }
         }
     }
@@ -175,14 +175,14 @@ final class SeenThroughOthers {
     private void visit(int transaction, Reads.Sink sink) {
         int[] clock = free.isEmpty() ? new int[sessions.rows()] : free.pop();
         Arrays.fill(clock, 0);
-        each(transaction, earlier -> {
+        forEachEarlier(transaction, earlier -> {
             int[] other = clocks[earlier];
             for (int i = 0; i < clock.length; i++) {
                 clock[i] = Math.max(clock[i], other[i]);
             }
             if (earlier < on.size()) {
-                int own = sessions.row(earlier);
-                clock[own] = Math.max(clock[own], sessions.place(earlier) + 1);
+                int itsRow = sessions.row(earlier);
+                clock[itsRow] = Math.max(clock[itsRow], sessions.place(earlier) + 1);
             }
         });
         if (transaction < on.size() && on.ok(transaction)) {
@@ -194,7 +194,7 @@ final class SeenThroughOthers {
         }
         clocks[transaction] = clock;
         release(transaction);
-        each(transaction, earlier -> {
+        forEachEarlier(transaction, earlier -> {
             needed[earlier]--;
             release(earlier);
         });
@@ -211,9 +211,8 @@ final class SeenThroughOthers {
     /** Of the writers of a key that were seen, the last one of each session is enough. */
     private void compare(int read, int reader, int[] clock, Reads.Sink sink) {
         int end = begin[on.key(read) + 1];
-        int saw = reads.saw(read);
-        int source = saw < 0 ? NONE : writers.owner(saw);
-        int[] known = source == NONE ? null : clocks[source];
+        int source = reads.source(read);
+        int[] known = source == Reads.NONE ? null : clocks[source];
         for (int at = begin[on.key(read)]; at < end; at = rowEnd[at]) {
             // The writer of the value that was read follows all writers that it had seen.
             int before = known == null ? 0 : known[row[at]];

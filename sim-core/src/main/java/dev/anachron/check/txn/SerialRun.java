@@ -40,7 +40,7 @@ final class SerialRun {
     private SerialRun(Transactions on, Writers writers, Versions versions, Reads reads) {
         this.on = on;
         this.versions = versions;
-        this.span = Span.of(on, writers, reads);
+        this.span = Span.of(on, reads);
         this.store = new SerialStore(on, writers, versions, reads, span);
     }
 
@@ -159,6 +159,6 @@ final class SerialRun {
         while (store.hasRun(early)) {
             store.undo(order.removeLast());
         }
-        required.computeIfAbsent(early, any -> new TreeSet<>()).add(late);
+        required.computeIfAbsent(early, _ -> new TreeSet<>()).add(late);
     }
 }

@@ -15,14 +15,14 @@ final class Span {
         this.latest = new int[size];
     }
 
-    static Span of(Transactions on, Writers writers, Reads reads) {
+    static Span of(Transactions on, Reads reads) {
         Span span = new Span(on.size());
         Arrays.setAll(span.earliest, on::call);
         Arrays.setAll(span.latest, on::returned);
         for (int reader = on.size() - 1; reader >= 0; reader--) {
             for (int i = on.first(reader); on.ok(reader) && i < on.end(reader); i++) {
                 if (reads.saw(i) >= 0) {
-                    int writer = writers.owner(reads.saw(i));
+                    int writer = reads.source(i);
                     span.latest[writer] = Math.min(span.latest[writer], span.latest[reader]);
                 }
             }
@@ -30,7 +30,7 @@ final class Span {
         for (int reader = 0; reader < on.size(); reader++) {
             for (int i = on.first(reader); on.ok(reader) && i < on.end(reader); i++) {
                 if (reads.saw(i) >= 0) {
-                    int writer = writers.owner(reads.saw(i));
+                    int writer = reads.source(i);
                     span.earliest[reader] = Math.max(span.earliest[reader], span.earliest[writer]);
                 }
             }
@@ -38,12 +38,12 @@ final class Span {
         return span;
     }
 
-    /** The place among all calls and returns after which it took effect. */
+    /** The place among all calls and returns after which a transaction took effect. */
     int earliest(int transaction) {
         return earliest[transaction];
     }
 
-    /** The place by which it had taken effect; {@link Transactions#NEVER} if nothing shows one. */
+    /** The place by which a transaction had taken effect; {@link Transactions#NEVER} if nothing shows one. */
     int latest(int transaction) {
         return latest[transaction];
     }

@@ -1,5 +1,6 @@
 package dev.anachron.check.txn;
 
+import java.util.stream.IntStream;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.order.ClientOrder;
 import dev.anachron.check.order.IntList;
@@ -307,6 +308,11 @@ public final class Transactions {
         return table.end[transaction];
     }
 
+    /** The operations of a transaction. */
+    IntStream operationsOf(int transaction) {
+        return IntStream.range(first(transaction), end(transaction));
+    }
+
     public Kind kind(int operation) {
         return Kind.of(table.kind[operation]);
     }
@@ -344,6 +350,11 @@ public final class Transactions {
         return table.elements[place];
     }
 
+    /** The item at an index of the list that a read returned. */
+    int item(int read, int index) {
+        return element(value(read) + index);
+    }
+
     /** Whether the values of registers only grow, so that they show the order of writes. */
     boolean growing() {
         return source.growing;
@@ -372,6 +383,16 @@ public final class Transactions {
     String keyName(int key) {
         String name = source.keys.text(key);
         return !source.ofRun && name.matches("-?\\d+") ? "key " + name : name;
+    }
+
+    /** The key of an operation, in a sentence. */
+    String keyText(int operation) {
+        return keyName(key(operation));
+    }
+
+    /** The single value of an operation, in a sentence. */
+    String valueText(int operation) {
+        return values().text(value(operation));
     }
 
     public Names values() {
@@ -417,7 +438,7 @@ public final class Transactions {
         StringBuilder text = new StringBuilder(from == 0 ? "[" : "[… ");
         for (int i = from; i < table.length[operation]; i++) {
             text.append(i == from ? "" : " ")
-                    .append(source.values.text(table.elements[table.value[operation] + i]));
+                    .append(values().text(item(operation, i)));
         }
         return text.append(']').toString();
     }

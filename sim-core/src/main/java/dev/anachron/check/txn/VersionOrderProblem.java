@@ -1,5 +1,6 @@
 package dev.anachron.check.txn;
 
+import java.util.function.IntUnaryOperator;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -12,17 +13,15 @@ import java.util.Map;
  * them. Versions and transactions are numbered from 0.
  */
 final class VersionOrderProblem {
-    /** Tells for each key the place from which its versions may be in the wrong order. */
-    interface Loose {
-        int from(int key);
-    }
 
     /** A read of a version, or of a key before its first one. */
     record Read(int reader, int operation, boolean byCondition) {}
 
+    /** A version: its writer, its key, its place among all versions, and the operation. */
+    private record Made(int writer, int key, int place, int write) {}
+
     private final int[] transactions;
-    /** By version: its writer, its key, its place among all versions, and the operation. */
-    private final List<int[]> versions = new ArrayList<>();
+    private final List<Made> versions = new ArrayList<>();
 
     private final Map<Integer, List<Integer>> byKey = new LinkedHashMap<>();
     private final List<List<Read>> reads = new ArrayList<>();
@@ -36,15 +35,15 @@ final class VersionOrderProblem {
      * Takes some transactions of a history.
      *
      * @param versions all versions, in an order that may be wrong from {@code loose} on
+     * @param loose by key, the place from which its versions may be in the wrong order
      * @param graph the graph of the whole history, for its times
      * @param some these transactions, in the order of their calls
      * @param fixed the transactions whose writes keep their places
      */
     VersionOrderProblem(
             Transactions on,
-            Writers writers,
             Versions versions,
-            Loose loose,
+            IntUnaryOperator loose,
             Reads reads,
             Graph graph,
             int[] some,
@@ -58,23 +57,20 @@ final class VersionOrderProblem {
                     byPlace.put(place, this.versions.size());
                     byKey.computeIfAbsent(on.key(i), key -> new ArrayList<>())
                             .add(this.versions.size());
-                    this.versions.add(new int[] {local(transaction), on.key(i), place, i});
+                    this.versions.add(new Made(local(transaction), on.key(i), place, i));
                     this.reads.add(new ArrayList<>());
                 }
             }
         }
         for (int transaction : some) {
-            for (int i = on.first(transaction);
-                    on.ok(transaction) && i < on.end(transaction);
-                    i++) {
+            for (int i = on.first(transaction); i < on.end(transaction); i++) {
                 int saw = reads.saw(i);
                 Read read = new Read(local(transaction), i, on.byCondition(i));
                 if (saw == Reads.INITIAL) {
                     initial.computeIfAbsent(on.key(i), key -> new ArrayList<>()).add(read);
-                } else if (saw != Reads.NONE && local(writers.owner(saw)) >= 0) {
-                    this.fixed.add(new int[] {
-                        local(writers.owner(saw)), read.reader(), Edge.WR.label(on.key(i))
-                    });
+                } else if (saw != Reads.NONE && local(reads.source(i)) >= 0) {
+                    int writer = local(reads.source(i));
+                    this.fixed.add(new int[] {writer, read.reader(), Edge.WR.label(on.key(i))});
                     Integer version = byPlace.get(versions.place(saw));
                     if (version != null) {
                         this.reads.get(version).add(read);
@@ -86,19 +82,19 @@ final class VersionOrderProblem {
         time(on, graph);
     }
 
-    private void order(Loose loose, BitSet kept) {
+    private void order(IntUnaryOperator loose, BitSet kept) {
         for (int i = 0; i < versions.size(); i++) {
             sure.add(new BitSet());
         }
         byKey.forEach((key, some) -> {
             for (int version : some) {
                 for (int other : some) {
-                    int place = versions.get(version)[2];
-                    boolean known = place < loose.from(key)
+                    int place = place(version);
+                    boolean known = place < loose.applyAsInt(key)
                             || writer(version) == writer(other)
                             || kept.get(transactions[writer(version)])
                             || kept.get(transactions[writer(other)]);
-                    if (known && place < versions.get(other)[2]) {
+                    if (known && place < place(other)) {
                         sure.get(version).set(other);
                     }
                 }
@@ -141,21 +137,21 @@ final class VersionOrderProblem {
     }
 
     int writer(int version) {
-        return versions.get(version)[0];
+        return versions.get(version).writer;
     }
 
     int key(int version) {
-        return versions.get(version)[1];
+        return versions.get(version).key;
     }
 
     /** The operation that wrote a version. */
     int write(int version) {
-        return versions.get(version)[3];
+        return versions.get(version).write;
     }
 
     /** The place of a version among all versions of the history. */
     int place(int version) {
-        return versions.get(version)[2];
+        return versions.get(version).place;
     }
 
     Iterable<List<Integer>> keys() {

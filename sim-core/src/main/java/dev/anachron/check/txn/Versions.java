@@ -83,7 +83,7 @@ final class Versions {
             }
         }
         for (int i = 0; i < known.length; i++) {
-            if (on.writes(i) && !known[i] && isLoose(on, writers, i, known)) {
+            if (isLoose(on, writers, i, known)) {
                 chain[next[on.key(i)]++] = i;
             }
         }
@@ -122,12 +122,12 @@ final class Versions {
                     && on.values().number(on.value(lost)) < on.values().number(on.value(last))) {
                 anomalies.add(
                         Phenomenon.LOST_UPDATE,
-                        name -> name.apply(1) + " appended " + on.values().text(on.value(lost))
+                        name -> name.apply(1) + " appended " + on.valueText(lost)
                                 + " to "
                                 + on.keyName(key)
                                 + " and committed. By the store's versions " + name.apply(2)
                                 + " appended "
-                                + on.values().text(on.value(last))
+                                + on.valueText(last)
                                 + " later, but " + name.apply(3) + " read the list with "
                                 + name.apply(2) + "'s item and without " + name.apply(1) + "'s.",
                         writers.owner(lost),
@@ -184,7 +184,7 @@ final class Versions {
         int aborted = NONE;
         int last = NONE;
         for (int i = 0; i < on.length(read); i++) {
-            int value = on.element(on.value(read) + i);
+            int value = on.item(read, i);
             int writer = writers.of(key, value);
             if (writer == NONE) {
                 unwritten(on, read, value, reader, anomalies);
@@ -207,7 +207,7 @@ final class Versions {
                 if (last > writer && writers.owner(last) == writers.owner(writer)) {
                     anomalies.add(
                             Phenomenon.INCOMPATIBLE_ORDER,
-                            name -> name.apply(2) + " read " + on.values().text(on.value(before))
+                            name -> name.apply(2) + " read " + on.valueText(before)
                                     + " before "
                                     + on.values().text(value) + " in "
                                     + on.keyName(key)
@@ -223,7 +223,7 @@ final class Versions {
                             Phenomenon.DIRTY_UPDATE,
                             name -> name.apply(2) + " appended " + on.values().text(value) + " to "
                                     + on.keyName(key)
-                                    + " after " + on.values().text(on.value(dirty))
+                                    + " after " + on.valueText(dirty)
                                     + ", which " + name.apply(1) + " had appended, but "
                                     + name.apply(1) + " aborted.",
                             writers.owner(aborted),
@@ -241,8 +241,8 @@ final class Versions {
         if (on.beganAfter(writers.owner(append), writers.owner(read))) {
             anomalies.addDoubtful(
                     Phenomenon.ABORTED_READ,
-                    name -> name.apply(2) + " read " + on.values().text(on.value(append)) + " in "
-                            + on.keyName(on.key(read)) + " and ended before " + name.apply(1)
+                    name -> name.apply(2) + " read " + on.valueText(append) + " in "
+                            + on.keyText(read) + " and ended before " + name.apply(1)
                             + " began, which appended that and aborted."
                             + on.initialHint(on.key(read), true),
                     writers.owner(append),
@@ -251,8 +251,8 @@ final class Versions {
         }
         anomalies.add(
                 Phenomenon.ABORTED_READ,
-                name -> name.apply(2) + " read " + on.values().text(on.value(append)) + " in "
-                        + on.keyName(on.key(read)) + ", which " + name.apply(1)
+                name -> name.apply(2) + " read " + on.valueText(append) + " in "
+                        + on.keyText(read) + ", which " + name.apply(1)
                         + " had appended, but " + name.apply(1) + " aborted.",
                 writers.owner(append),
                 writers.owner(read));
@@ -263,7 +263,7 @@ final class Versions {
         anomalies.add(
                 Phenomenon.UNWRITTEN,
                 name -> name.apply(1) + " read " + on.values().text(element) + " in "
-                        + on.keyName(on.key(read)) + ", which no transaction appended.",
+                        + on.keyText(read) + ", which no transaction appended.",
                 reader);
     }
 
@@ -272,7 +272,7 @@ final class Versions {
         int key = on.key(read);
         int from = next[key];
         for (int i = 0; i < on.length(read); i++) {
-            int writer = writers.of(key, on.element(on.value(read) + i));
+            int writer = writers.of(key, on.item(read, i));
             if (writer != NONE && known[writer]) {
                 known[writer] = false; // an element that is there twice counts once
                 chain[next[key]++] = writer;

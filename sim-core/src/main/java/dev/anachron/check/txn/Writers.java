@@ -113,7 +113,7 @@ final class Writers {
                 int length = on.length(read);
                 if (length > 0) {
                     // the elements before the last one existed when it was appended
-                    seen(on.key(read), on.element(on.value(read) + length - 1));
+                    seen(on.key(read), on.item(read, length - 1));
                 }
             }
             default -> {}

@@ -17,7 +17,6 @@ import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
 import dev.anachron.spi.RoleKind;
 import dev.anachron.spi.Store;
-import dev.anachron.spi.Timer;
 import dev.anachron.spi.internal.RuleLog;
 
 import java.util.List;
@@ -153,8 +152,6 @@ final class Storage implements Node {
         out.send(service, new Registered(register.token()));
     }
 
-    @Override
-    public void onTimer(Timer timer, Outbox out) {}
 
     @Override
     public NodeState state() {

@@ -1,6 +1,5 @@
 package dev.anachron.protocol.paxos;
 
-import dev.anachron.base.NodeId;
 import dev.anachron.protocol.paxos.Decree.NoOp;
 import dev.anachron.protocol.paxos.PaxosMessage.Ask;
 import dev.anachron.protocol.paxos.PaxosMessage.Chosen;
@@ -116,11 +115,7 @@ final class EachForItsOwn implements Policy {
         proposeNext(out);
     }
 
-    @Override
-    public void onPromised(Outbox out) {}
 
-    @Override
-    public void onHeard(NodeId from, long ballot, long chosen, Outbox out) {}
 
     /** A learner asks another one for instances that it missed. */
     @Override

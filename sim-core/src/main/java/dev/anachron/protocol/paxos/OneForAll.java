@@ -19,25 +19,7 @@ import java.util.SortedMap;
  * One distinguished proposer, the leader, proposes for all (section 3, also called Multi-Paxos). The promises of its
  * phase 1 hold for every later instance, so that a command takes phase 2 only.
  */
-final class OneForAll implements Policy {
-    private final NodeContext context;
-    private final Rules rules;
-    private final Acceptor acceptor;
-    private final Learner learner;
-    private final Proposer proposer;
-
-    OneForAll(
-            NodeContext context,
-            Rules rules,
-            Acceptor acceptor,
-            Learner learner,
-            Proposer proposer) {
-        this.context = context;
-        this.rules = rules;
-        this.acceptor = acceptor;
-        this.learner = learner;
-        this.proposer = proposer;
-    }
+record OneForAll(NodeContext context, Rules rules, Acceptor acceptor, Learner learner, Proposer proposer) implements Policy {
 
     @Override
     public boolean leads() {
@@ -87,8 +69,6 @@ final class OneForAll implements Policy {
     @Override
     public void onChosen(Proposal proposal, Outbox out) {}
 
-    @Override
-    public void onLearned(Outbox out) {}
 
     // The leader
 
@@ -151,6 +131,4 @@ final class OneForAll implements Policy {
         }
     }
 
-    @Override
-    public void onTryAgain(Outbox out) {}
 }

@@ -35,22 +35,22 @@ sealed interface Policy permits EachForItsOwn, OneForAll {
     void onChosen(Proposal proposal, Outbox out);
 
     /** The learner has learned what is chosen in some instance. */
-    void onLearned(Outbox out);
+    default void onLearned(Outbox out) {}
 
     /** This proposer has given way to a higher ballot. */
     void onOutbid(Outbox out);
 
     /** This node's acceptor has promised a ballot to another proposer. */
-    void onPromised(Outbox out);
+    default void onPromised(Outbox out) {}
 
     /**
      * A heartbeat has come from a proposer whose ballot is as high as any that is known here.
      *
      * @param chosen the sender knows what is chosen in every instance up to this one
      */
-    void onHeard(NodeId proposer, long ballot, long chosen, Outbox out);
+    default void onHeard(NodeId proposer, long ballot, long chosen, Outbox out) {}
 
     void onTick(Outbox out);
 
-    void onTryAgain(Outbox out);
+    default void onTryAgain(Outbox out) {}
 }

@@ -1,5 +1,6 @@
 package dev.anachron.protocol.pbft;
 
+import java.util.Collections;
 import dev.anachron.base.NodeId;
 import dev.anachron.protocol.pbft.PbftDurable.Stable;
 import dev.anachron.protocol.pbft.PbftMessage.Checkpoint;
@@ -73,9 +74,7 @@ final class Checkpoints {
         Map<NodeId, Long> said =
                 digests.computeIfAbsent(checkpoint.number(), _ -> new LinkedHashMap<>());
         said.putIfAbsent(from, checkpoint.digest());
-        long same = said.values().stream()
-                .filter(digest -> digest == checkpoint.digest())
-                .count();
+        long same = Collections.frequency(said.values(), checkpoint.digest());
         if (same >= replica.rules.quorum() && replica.executed() >= checkpoint.number()) {
             stable = checkpoint.number();
             out.save(new Stable(stable));

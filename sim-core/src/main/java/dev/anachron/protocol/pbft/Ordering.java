@@ -1,5 +1,6 @@
 package dev.anachron.protocol.pbft;
 
+import java.util.Collections;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
 import dev.anachron.protocol.pbft.PbftDurable.Prepared;
@@ -46,11 +47,6 @@ final class Ordering {
         final Map<NodeId, Long> prepares = new LinkedHashMap<>();
         final Map<NodeId, Long> commits = new LinkedHashMap<>();
 
-        static long count(Map<NodeId, Long> said, long digest) {
-            return said.values().stream()
-                    .filter(saidDigest -> saidDigest == digest)
-                    .count();
-        }
     }
 
     Ordering(Replica replica) {
@@ -163,7 +159,7 @@ final class Ordering {
         Votes said = votes(commit.at());
         said.commits.putIfAbsent(from, commit.digest());
         advance(commit.at(), out);
-        return Votes.count(said.commits, commit.digest()) >= rules.oneHonest();
+        return Collections.frequency(said.commits.values(), commit.digest()) >= rules.oneHonest();
     }
 
     private Votes votes(Version at) {
@@ -183,7 +179,7 @@ final class Ordering {
         }
         if (isCommittedLocal(proposal)) {
             if (out.keepsLog() && !replica.knows(at.position())) {
-                explainDecision(Votes.count(votes(at).commits, proposal.digest()), out);
+                explainDecision(Collections.frequency(votes(at).commits.values(), proposal.digest()), out);
             }
             replica.decide(at.position(), proposal.order(), out);
         }
@@ -207,14 +203,14 @@ final class Ordering {
 
     /** The predicate <i>prepared(m, v, n, i)</i>, for this replica i. */
     private boolean isPrepared(Proposal proposal) {
-        return rules.isPrepared(Votes.count(votes(proposal.at()).prepares, proposal.digest()));
+        return rules.isPrepared(Collections.frequency(votes(proposal.at()).prepares.values(), proposal.digest()));
     }
 
     /** The predicate <i>committed-local(m, v, n, i)</i>. */
     private boolean isCommittedLocal(Proposal proposal) {
         return rules.isCommittedLocal(
                 proposal.equals(prepared.get(proposal.number())),
-                Votes.count(votes(proposal.at()).commits, proposal.digest()));
+                Collections.frequency(votes(proposal.at()).commits.values(), proposal.digest()));
     }
 
     /** The numbers that are given and not decided, with the votes that this replica has received. */

@@ -23,14 +23,7 @@ import java.util.Map;
  * majority of its own decides in the same way (Redis Sentinel, GitHub's Orchestrator); here the
  * nodes decide themselves.
  */
-final class Failover {
-    private final Replica replica;
-    private final Replication replication;
-
-    Failover(Replica replica, Replication replication) {
-        this.replica = replica;
-        this.replication = replication;
-    }
+record Failover(Replica replica, Replication replication) {
 
     // Candidates
 

@@ -1,5 +1,6 @@
 package dev.anachron.protocol.primarybackup;
 
+import java.util.function.ToLongFunction;
 import dev.anachron.base.NodeId;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.RoleKind;
@@ -89,8 +90,8 @@ final class Primary implements Role {
         return RoleKind.LEADER;
     }
 
-    Iterable<NodeId> backups() {
-        return backups.keySet();
+    Map<NodeId, Progress> backups() {
+        return backups;
     }
 
     int size() {
@@ -133,18 +134,18 @@ final class Primary implements Role {
 
     /** The position up to which all awaited backups have the log. */
     long acknowledgedByAwaited(long lastPosition) {
-        long least = lastPosition;
-        for (Progress backup : backups.values()) {
-            least = backup.awaited ? Math.min(least, backup.acknowledged) : least;
-        }
-        return least;
+        return leastOfAwaited(lastPosition, backup -> backup.acknowledged);
     }
 
     /** The position up to which all awaited backups have applied the committed entries. */
     long appliedByAwaited(long committed) {
-        long least = committed;
+        return leastOfAwaited(committed, backup -> backup.applied);
+    }
+
+    private long leastOfAwaited(long atMost, ToLongFunction<Progress> position) {
+        long least = atMost;
         for (Progress backup : backups.values()) {
-            least = backup.awaited ? Math.min(least, backup.applied) : least;
+            least = backup.awaited ? Math.min(least, position.applyAsLong(backup)) : least;
         }
         return least;
     }
@@ -160,24 +161,20 @@ final class Primary implements Role {
      * if {@code count} is 0.
      */
     long acknowledgedBy(int count, long lastPosition) {
-        if (count == 0) {
-            return lastPosition;
-        }
-        List<Long> reached = new ArrayList<>();
-        backups.values().forEach(backup -> reached.add(backup.acknowledged));
-        reached.sort(Comparator.reverseOrder());
-        return reached.get(count - 1);
+        return count == 0 ? lastPosition : reachedBy(count, backup -> backup.acknowledged);
     }
 
     /** When the latest message was sent that {@code count} backups have answered. */
     long heardByNanos(int count) {
-        if (count > backups.size()) {
-            return Long.MIN_VALUE;
-        }
-        List<Long> heard = new ArrayList<>();
-        backups.values().forEach(backup -> heard.add(backup.heardNanos));
-        heard.sort(Comparator.reverseOrder());
-        return heard.get(count - 1);
+        return count > backups.size() ? Long.MIN_VALUE : reachedBy(count, backup -> backup.heardNanos);
+    }
+
+    /** The greatest value that this many backups have reached. */
+    private long reachedBy(int count, ToLongFunction<Progress> value) {
+        List<Long> reached = new ArrayList<>();
+        backups.values().forEach(backup -> reached.add(value.applyAsLong(backup)));
+        reached.sort(Comparator.reverseOrder());
+        return reached.get(count - 1);
     }
 
     // Clients

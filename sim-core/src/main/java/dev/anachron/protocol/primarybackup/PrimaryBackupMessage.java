@@ -71,26 +71,14 @@ sealed interface PrimaryBackupMessage extends Message {
                 Entry forged = others.get(i).forged(random);
                 if (forged != null) {
                     others.set(i, forged);
-                    return new Replicate(
-                            epoch,
-                            sender,
-                            previous,
-                            previousAuthor,
-                            others,
-                            done,
-                            sentNanos,
-                            wallNanos);
+                    return with(others, done);
                 }
             }
-            return new Replicate(
-                    epoch,
-                    sender,
-                    previous,
-                    previousAuthor,
-                    entries,
-                    done + random.between(1, 9),
-                    sentNanos,
-                    wallNanos);
+            return with(entries, done + random.between(1, 9));
+        }
+
+        private Replicate with(List<Entry> sent, long doneUpTo) {
+            return new Replicate(epoch, sender, previous, previousAuthor, sent, doneUpTo, sentNanos, wallNanos);
         }
 
         @Override

@@ -29,38 +29,37 @@ final class Reasons {
         watchers = nodes;
     }
 
+    private static void refuses(NodeId asker, String why, Outbox out) {
+        out.refuses(asker, to -> to.word(why));
+    }
+
     // Primaries and backups
 
     void refusesOldEpoch(NodeId from, Outbox out) {
-        out.refuses(from, to -> to.word("it was already in a later epoch"));
+        refuses(from, "it was already in a later epoch", out);
     }
 
     /** This primary ignores another one of this epoch, or the news of a later one. */
     void staysPrimary(NodeId from, long itsEpoch, Outbox out) {
         if (itsEpoch == replica.epoch()) {
-            out.refuses(from, to -> to.word("it took itself for the primary of the same epoch"));
+            refuses(from, "it took itself for the primary of the same epoch", out);
         } else if (replica.rules.failover() == Rules.Failover.WATCHERS) {
-            out.refuses(
-                    from, to -> to.word("it stayed the primary until a watcher told it otherwise"));
+            refuses(from, "it stayed the primary until a watcher told it otherwise", out);
         } else {
-            out.refuses(from, to -> to.word("it stayed the primary, since it had no fencing"));
+            refuses(from, "it stayed the primary, since it had no fencing", out);
         }
     }
 
     void refusesEntries(NodeId primary, Outbox out) {
-        out.refuses(primary, to -> to.word("its log lacked earlier entries"));
+        refuses(primary, "its log lacked earlier entries", out);
     }
 
     void refusesLostEntries(NodeId primary, Outbox out) {
-        out.refuses(
-                primary, to -> to.word("the primary had since lost and replaced these entries"));
+        refuses(primary, "the primary had since lost and replaced these entries", out);
     }
 
     void keepsLostEntries(NodeId primary, Outbox out) {
-        out.refuses(
-                primary,
-                to -> to.word(
-                        "it had stopped replicating, since it had entries that the primary had lost"));
+        refuses(primary, "it had stopped replicating, since it had entries that the primary had lost", out);
     }
 
     void waitsToReconnect(NodeId primary, Outbox out) {
@@ -128,20 +127,14 @@ final class Reasons {
         }
         switch (replica.rules.failover()) {
             case NONE ->
-                out.refuses(
-                        request.client(),
-                        to -> to.word(
-                                "it was a backup, and without failover it never took over by itself"));
+                refuses(request.client(), "it was a backup, and without failover it never took over by itself", out);
             case WATCHERS ->
                 out.refuses(
                         request.client(),
                         to -> to.value(
                                 "it was a backup, which only " + watchers() + " could promote"));
             case OUTSIDE ->
-                out.refuses(
-                        request.client(),
-                        to -> to.word(
-                                "it was a backup, which only the service outside the cluster could promote"));
+                refuses(request.client(), "it was a backup, which only the service outside the cluster could promote", out);
             case MAJORITY, ALONE -> {}
         }
     }
@@ -151,30 +144,22 @@ final class Reasons {
     }
 
     void refusesWithoutLease(Request request, Outbox out) {
+        out.refuses(request.client(), to -> to.word(whyNoLease()));
+    }
+
+    private String whyNoLease() {
         if (replica.rules.failover() == Rules.Failover.WATCHERS) {
-            out.refuses(
-                    request.client(),
-                    to -> to.word(
-                            "it had no lease, since no majority of the watchers had confirmed it lately"));
+            return "it had no lease, since no majority of the watchers had confirmed it lately";
         } else if (replica.rules.outsideLog()) {
-            out.refuses(
-                    request.client(),
-                    to -> to.word("its session with the service outside the cluster was over"));
-        } else if (replica.rules.failover() == Rules.Failover.OUTSIDE) {
-            out.refuses(
-                    request.client(),
-                    to -> to.word("the service outside the cluster had replaced it"));
-        } else {
-            out.refuses(
-                    request.client(),
-                    to -> to.word("it had no lease, since no majority had answered it lately"));
+            return "its session with the service outside the cluster was over";
         }
+        return replica.rules.failover() == Rules.Failover.OUTSIDE
+                ? "the service outside the cluster had replaced it"
+                : "it had no lease, since no majority had answered it lately";
     }
 
     void refusesWithoutLog(Request change, Outbox out) {
-        out.refuses(
-                change.client(),
-                to -> to.word("it could not reach the log, which was on the larger side"));
+        refuses(change.client(), "it could not reach the log, which was on the larger side", out);
     }
 
     void refusesWhileCatchingUp(Request request, Outbox out) {
@@ -185,10 +170,7 @@ final class Reasons {
     }
 
     void refusesWhileRecovering(Request request, Outbox out) {
-        out.refuses(
-                request.client(),
-                to -> to.word(
-                        "it had restarted, and did not know yet how much of its log was done"));
+        refuses(request.client(), "it had restarted, and did not know yet how much of its log was done", out);
     }
 
     void refusesOldCopy(Request read, Outbox out) {
@@ -198,9 +180,7 @@ final class Reasons {
     }
 
     void refusesOffline(Request read, Outbox out) {
-        out.refuses(
-                read.client(),
-                to -> to.word("it had been taken offline, so changes no longer waited for it"));
+        refuses(read.client(), "it had been taken offline, so changes no longer waited for it", out);
     }
 
     void throttles(Request request, List<NodeId> lagging, Outbox out) {
@@ -258,15 +238,10 @@ final class Reasons {
             out.refuses(replica.self(), degraded);
         } else if (rules.waitsFor() != Rules.Wait.ASYNC
                 && primary.size() < replica.context.nodes().size() - 1) {
-            out.refuses(
-                    replica.self(),
-                    to -> to.word(
-                            "it knew of no backups since its promotion, and so waited for none"));
+            refuses(replica.self(), "it knew of no backups since its promotion, and so waited for none", out);
         } else if (rules.waitsFor() == Rules.Wait.SYNC
                 && rules.needed(primary.size()) < primary.size()) {
-            out.refuses(
-                    replica.self(),
-                    to -> to.word("it took half of its backups, rounded down, for all of them"));
+            refuses(replica.self(), "it took half of its backups, rounded down, for all of them", out);
         }
     }
 

@@ -55,8 +55,8 @@ final class Replication {
             replica.reasons.refusesLostEntries(from, out);
         } else if (stopsFollowing(message)) {
             replica.reasons.keepsLostEntries(from, out);
-            replica.doneUpTo(
-                    replica.log.lastPosition(), out); // the backup still replays what it has
+            // The backup still replays what it has.
+            replica.doneUpTo(replica.log.lastPosition(), out);
         } else {
             copy(from, message, out);
         }
@@ -206,12 +206,7 @@ final class Replication {
     }
 
     private void broadcast(Primary primary, Outbox out) {
-        for (NodeId backup : primary.backups()) {
-            Primary.Progress progress = primary.find(backup);
-            if (progress != null) {
-                send(primary, backup, progress, out);
-            }
-        }
+        primary.backups().forEach((backup, progress) -> send(primary, backup, progress, out));
     }
 
     private void send(Primary primary, NodeId backup, Primary.Progress progress, Outbox out) {
@@ -322,7 +317,7 @@ final class Replication {
         long done = replica.committed();
         Commit commit = new Commit(
                 replica.epoch(), replica.log.versionAt(done), replica.log.authorAt(done));
-        primary.backups().forEach(backup -> out.send(backup, commit));
+        primary.backups().keySet().forEach(backup -> out.send(backup, commit));
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.anachron.protocol.primarybackup;
 
+import org.jspecify.annotations.Nullable;
 import dev.anachron.base.Described;
 import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
@@ -72,13 +73,13 @@ final class Requests {
         } else if (!(replica.role() instanceof Primary primary)) {
             replica.reasons.redirects(request, out);
             NodeId known = replica.role() instanceof Backup backup ? backup.primary() : null;
-            out.reply(request, new Response.Redirect(request.serial(), request.attempt(), known));
+            redirect(request, known, out);
         } else if (!replication.holdsLease(primary)) {
             replica.reasons.refusesWithoutLease(request, out);
-            out.reply(request, new Response.Redirect(request.serial(), request.attempt(), null));
+            redirect(request, null, out);
         } else if (read && replica.done() < primary.inherited) {
             replica.reasons.refusesWhileCatchingUp(request, out);
-            out.reply(request, new Response.Busy(request.serial(), request.attempt(), CATCHING_UP));
+            busy(request, CATCHING_UP, out);
         } else if (read) {
             onRead(request, out);
         } else {
@@ -112,23 +113,19 @@ final class Requests {
             replica.reasons.waitsForBackups(request, out);
         } else if (!replication.hasGoodBackup(primary)) {
             out.refuses(request.client(), to -> to.word("no backup had answered it in time"));
-            out.reply(request, new Response.Redirect(request.serial(), request.attempt(), null));
+            redirect(request, null, out);
         } else if (replica.rules.outsideLog()
                 && replica.service != null
                 && replica.service.isLogOutOfReach()) {
             replica.reasons.refusesWithoutLog(request, out);
-            out.reply(request, new Response.Busy(request.serial(), request.attempt(), NO_LOG));
+            busy(request, NO_LOG, out);
         } else if (!replication.lagging(primary).isEmpty()) {
             replica.reasons.throttles(request, replication.lagging(primary), out);
-            out.reply(request, new Response.Busy(request.serial(), request.attempt(), THROTTLED));
+            busy(request, THROTTLED, out);
+        } else if (primary.successor != null) {
+            replica.reasons.handsOver(request, primary.successor, out);
+            busy(request, HANDING_OVER, out);
         } else {
-            if (primary.successor != null) {
-                replica.reasons.handsOver(request, primary.successor, out);
-                out.reply(
-                        request,
-                        new Response.Busy(request.serial(), request.attempt(), HANDING_OVER));
-                return;
-            }
             replica.append(
                     primary,
                     new Entry.Change(
@@ -145,6 +142,14 @@ final class Requests {
             replication.proceed(primary, out);
             replica.reasons.waitsForBackups(request, out);
         }
+    }
+
+    private static void busy(Request request, Described why, Outbox out) {
+        out.reply(request, new Response.Busy(request.serial(), request.attempt(), why));
+    }
+
+    private static void redirect(Request request, @Nullable NodeId primary, Outbox out) {
+        out.reply(request, new Response.Redirect(request.serial(), request.attempt(), primary));
     }
 
     // Reads, and what a session has seen

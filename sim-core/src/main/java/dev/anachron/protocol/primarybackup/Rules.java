@@ -166,9 +166,9 @@ record Rules(
                 settings.has("promotes")
                         ? Spelling.constant(Promotes.class, settings.choice("promotes"))
                         : Promotes.FURTHEST_LOG,
-                settings.has("ask-replicas") && settings.flag("ask-replicas"),
+                isOn(settings, "ask-replicas"),
                 settings.duration("tell-after", 0),
-                settings.has("count-from-ping") && settings.flag("count-from-ping"),
+                isOn(settings, "count-from-ping"),
                 settings.has("max-lag") && settings.choice("failover").equals("watchers")
                         ? settings.duration("max-lag")
                         : SimTime.NEVER,
@@ -176,17 +176,16 @@ record Rules(
                         ? Spelling.constant(BackupAhead.class, settings.choice("backup-ahead"))
                         : BackupAhead.RESYNCS,
                 settings.duration("max-staleness", SimTime.NEVER),
-                settings.has("throttle") && settings.flag("throttle") && canThrottle(settings),
-                settings.has("local-reads")
-                        && settings.flag("local-reads")
+                isOn(settings, "throttle") && canThrottle(settings),
+                isOn(settings, "local-reads")
                         && canReadLocally(settings),
                 settings.has("lagging-reads") ? settings.share("lagging-reads") : 0,
                 settings.duration("lagging-by", 0),
-                settings.has("notice-crashes") && settings.flag("notice-crashes"),
+                isOn(settings, "notice-crashes"),
                 !settings.has("deduplicate") || settings.flag("deduplicate"),
-                hasOutsideLog(settings),
+                isOn(settings, "outside-log") && settings.choice("failover").equals("outside"),
                 settings.number("read-replicas", 0),
-                settings.has("recovers-alone") && settings.flag("recovers-alone"),
+                isOn(settings, "recovers-alone"),
                 settings.duration("reconnect-every", 0),
                 settings.duration("ship-every", 0),
                 settings.duration("retry-failover-after", 0),
@@ -194,10 +193,8 @@ record Rules(
                 Spelling.constants(Bug.class, settings.names("bugs")));
     }
 
-    static boolean hasOutsideLog(Settings settings) {
-        return settings.has("outside-log")
-                && settings.flag("outside-log")
-                && settings.choice("failover").equals("outside");
+    private static boolean isOn(Settings settings, String flag) {
+        return settings.has(flag) && settings.flag(flag);
     }
 
     static boolean canThrottle(Settings settings) {

@@ -1,6 +1,5 @@
 package dev.anachron.protocol.primarybackup;
 
-import dev.anachron.base.NodeId;
 import dev.anachron.spi.NodeState;
 import dev.anachron.spi.NodeState.Fields;
 import dev.anachron.spi.NodeState.Lease;
@@ -9,12 +8,7 @@ import dev.anachron.spi.Spelling;
 import java.util.List;
 
 /** The state of a node for fault targets and reports. */
-final class StateReport {
-    private final Replica replica;
-
-    StateReport(Replica replica) {
-        this.replica = replica;
-    }
+record StateReport(Replica replica) {
 
     NodeState state() {
         Role role = replica.role();
@@ -46,13 +40,10 @@ final class StateReport {
     private void primary(Primary primary, Fields fields) {
         String waitsFor = Spelling.of(replica.rules.waitsFor());
         fields.put("waits", primary.degraded ? "no longer" : waitsFor);
-        for (NodeId backup : primary.backups()) {
-            Primary.Progress progress = primary.find(backup);
-            if (progress != null) {
-                fields.match(backup, progress.acknowledged);
-                fields.put("next " + backup, progress.next);
-            }
-        }
+        primary.backups().forEach((backup, progress) -> {
+            fields.match(backup, progress.acknowledged);
+            fields.put("next " + backup, progress.next);
+        });
         fields.count("clients that wait", primary.clientsWaiting());
         if (primary.successor != null) {
             fields.put("hands over to", primary.successor);

@@ -10,12 +10,7 @@ import dev.anachron.spi.Outbox;
  * A planned change of primary, for example for maintenance. The old primary stops before the new
  * one begins, so nothing is lost, however the log is replicated.
  */
-final class Switchover {
-    private final Replica replica;
-
-    Switchover(Replica replica) {
-        this.replica = replica;
-    }
+record Switchover(Replica replica) {
 
     boolean isPossible(TransferLeadership to) {
         return replica.role() instanceof Primary primary && primary.find(to.node()) != null;

@@ -11,14 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The replica's side of watching: it reports to each {@link Watcher}, and leads or follows as they
  * decide.
  */
-final class Watched {
-    private final Replica replica;
-    private final Replication replication;
-
-    Watched(Replica replica, Replication replication) {
-        this.replica = replica;
-        this.replication = replication;
-    }
+record Watched(Replica replica, Replication replication) {
 
     void onPing(NodeId watcher, Outbox out) {
         out.send(

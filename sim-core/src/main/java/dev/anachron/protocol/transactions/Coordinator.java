@@ -1,8 +1,11 @@
 package dev.anachron.protocol.transactions;
 
+import dev.anachron.protocol.transactions.TransactionTimer.TooLate;
+import dev.anachron.protocol.transactions.TransactionTimer.CommitWait;
+import dev.anachron.protocol.transactions.TransactionTimer.TimeIsPast;
+import dev.anachron.protocol.transactions.TransactionTimer.NextStatement;
 import dev.anachron.base.Command;
 import dev.anachron.base.Described;
-import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Statement;
 import dev.anachron.base.Version;
@@ -72,38 +75,9 @@ final class Coordinator {
     /** A decision to commit. */
     record Decision(long time, List<NodeId> uninformed) {}
 
-    /** The client has got its result and sends the next statement. */
-    record NextStatement(TransactionKey ticket) implements TransactionTimer.OfCoordinator, Advance {
-        @Override
-        public void describe(Description to) {
-            to.word("NextStatement").value(ticket);
-        }
-    }
 
-    /** The time of a commit is past on all clocks (Spanner, section 4.2.1). */
-    record TimeIsPast(TransactionKey ticket, long time)
-            implements TransactionTimer.OfCoordinator, Advance {
-        @Override
-        public void describe(Description to) {
-            to.word("TimeIsPast").value(ticket);
-        }
-    }
 
-    /** As {@link TimeIsPast}, for a commit that was decided before the wait. */
-    record CommitWait(TransactionKey ticket) implements TransactionTimer.OfCoordinator, Advance {
-        @Override
-        public void describe(Description to) {
-            to.word("CommitWait").value(ticket);
-        }
-    }
 
-    /** An answer or a lock did not come in time. */
-    record TooLate(TransactionKey ticket) implements TransactionTimer.OfCoordinator {
-        @Override
-        public void describe(Description to) {
-            to.word("TooLate").value(ticket);
-        }
-    }
 
     Coordinator(
             NodeContext context,
@@ -541,25 +515,23 @@ final class Coordinator {
     // Timers and restarts
 
     void onTimer(TransactionTimer.OfCoordinator timer, Outbox out) {
+        TransactionKey ticket = timer.ticket();
+        Running transaction = find(ticket);
         switch (timer) {
-            case NextStatement due -> {
-                Running transaction = find(due.ticket());
+            case CommitWait _ -> endCommitWait(ticket, out);
+            case NextStatement _ -> {
                 if (transaction != null) {
                     next(transaction, out);
                 }
             }
             case TimeIsPast past -> {
-                Running transaction = find(past.ticket());
                 if (transaction != null) {
                     commit(transaction, past.time(), out);
                 }
             }
-            case CommitWait wait -> endCommitWait(wait.ticket(), out);
-            case TooLate late -> {
-                Running transaction = find(late.ticket());
-                if (proposed.containsKey(late.ticket())
-                        || (transaction != null && transaction.proposes)) {
-                    findOut(late.ticket(), out);
+            case TooLate _ -> {
+                if (proposed.containsKey(ticket) || (transaction != null && transaction.proposes)) {
+                    findOut(ticket, out);
                 } else if (transaction != null) {
                     reasons.abortsLate(transaction, out);
                     abort(transaction, new Reason.Late(), out);

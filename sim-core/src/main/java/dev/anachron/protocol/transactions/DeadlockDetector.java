@@ -1,6 +1,6 @@
 package dev.anachron.protocol.transactions;
 
-import dev.anachron.base.Description;
+import dev.anachron.protocol.transactions.TransactionTimer.DeadlockTimeout;
 import dev.anachron.protocol.transactions.Locks.Lock;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Settings;
@@ -19,13 +19,6 @@ final class DeadlockDetector {
     /** The waits when the timers were last set. */
     private WaitsFor timed = new WaitsFor(new Locks());
 
-    /** A transaction has waited for a lock for {@code deadlock-timeout}. */
-    record DeadlockTimeout(TransactionKey ticket) implements TransactionTimer.OfParticipant {
-        @Override
-        public void describe(Description to) {
-            to.word("DeadlockTimeout").value(ticket);
-        }
-    }
 
     DeadlockDetector(Settings settings) {
         this.timeoutNanos = settings.duration("deadlock-timeout", 0);

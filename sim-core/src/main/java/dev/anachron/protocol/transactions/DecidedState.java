@@ -38,7 +38,7 @@ final class DecidedState {
 
     private static Content content(Table table, String key, Value value) {
         SortedSet<String> writers = new TreeSet<>();
-        table.since(key, Long.MIN_VALUE).forEach(version -> writers.add(version.writer()));
+        table.versions(key).forEach(version -> writers.add(version.writer()));
         return new Content(table.initially(), List.of(value), writers);
     }
 

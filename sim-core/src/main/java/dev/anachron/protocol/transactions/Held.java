@@ -72,7 +72,7 @@ final class Held implements Outbox, Journal {
 
     @Override
     public void setTimer(Timer timer, long delayNanos) {
-        if (timer instanceof Coordinator.CommitWait) {
+        if (timer instanceof TransactionTimer.CommitWait) {
             now.setTimer(timer, delayNanos); // the commit wait runs during the replication
         } else {
             effects.add(out -> out.setTimer(timer, delayNanos));

@@ -45,6 +45,11 @@ final class Locks {
      * @param all whether it is on all objects whose names begin like this
      */
     record Lock(TransactionKey owner, String target, boolean all, Mode mode) {
+        /** The target as in statements: {@code x}, or {@code account*}. */
+        String pattern() {
+            return all ? target + "*" : target;
+        }
+
         boolean writes() {
             return mode != Mode.SHARED;
         }
@@ -202,8 +207,8 @@ final class Locks {
             }
             Lock wanted = waiting.get(place);
             if (waiter.equals(start)) {
-                return blockers(
-                        wanted); // the start skips its own locks, which the others must find
+                // The start skips its own locks, which the others must find.
+                return blockers(wanted);
             }
             Kind kind = Kind.of(wanted);
             if (read.putIfAbsent(kind, 0) == null) {

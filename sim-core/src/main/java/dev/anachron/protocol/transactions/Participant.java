@@ -1,7 +1,9 @@
 package dev.anachron.protocol.transactions;
 
+import java.util.Objects;
+import dev.anachron.protocol.transactions.TransactionTimer.Abandoned;
+import dev.anachron.protocol.transactions.TransactionTimer.Undecided;
 import dev.anachron.base.Action;
-import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.ShownText;
 import dev.anachron.base.Statement;
@@ -65,21 +67,7 @@ final class Participant {
         void ask(Branch branch, Outbox out);
     }
 
-    /** A transaction that has voted still needs the decision. */
-    record Undecided(TransactionKey ticket) implements TransactionTimer.OfParticipant {
-        @Override
-        public void describe(Description to) {
-            to.word("Undecided").value(ticket);
-        }
-    }
 
-    /** No message has come about a transaction for too long. Its coordinator is another node. */
-    record Abandoned(TransactionKey ticket) implements TransactionTimer.OfParticipant {
-        @Override
-        public void describe(Description to) {
-            to.word("Abandoned").value(ticket);
-        }
-    }
 
     Participant(NodeContext context, Rules rules, Reasons reasons, Wire wire, Inquirer inquirer) {
         this.clock = context.clock();
@@ -186,19 +174,15 @@ final class Participant {
      * snapshots, a read only waits for commits that are under way.
      */
     private @Nullable Lock lock(Branch branch, Statement statement) {
-        if (statement instanceof Statement.ReadAll all) {
-            return rules.readsLock() || rules.snapshots()
-                    ? new Lock(branch.ticket, all.beginning(), true, Mode.SHARED)
-                    : null;
-        }
         String key = statement.about().orElse("");
         if (statement.writes() && rules.writesLock()) {
-            return new Lock(
-                    branch.ticket, key, false, rules.snapshots() ? Mode.UPDATE : Mode.EXCLUSIVE);
+            return new Lock(branch.ticket, key, false, rules.snapshots() ? Mode.UPDATE : Mode.EXCLUSIVE);
+        } else if (!rules.readsLock() && !rules.snapshots()) {
+            return null;
         }
-        return rules.readsLock() || rules.snapshots()
-                ? new Lock(branch.ticket, key, false, Mode.SHARED)
-                : null;
+        return statement instanceof Statement.ReadAll all
+                ? new Lock(branch.ticket, all.beginning(), true, Mode.SHARED)
+                : new Lock(branch.ticket, key, false, Mode.SHARED);
     }
 
     private void perform(Branch branch, Statement statement, Outbox out) {
@@ -363,20 +347,11 @@ final class Participant {
             return; // a copy of the message
         }
         Reason against = branch != null && branch.id.equals(prepare.branch())
-                ? against(ticket)
+                ? lockForVote(branch, current)
                 : new Reason.Forgotten();
-        if (against == null && branch != null && current) {
-            against = changed(branch);
-        }
-        if (against == null
-                && branch != null
-                && !(lockWrites(branch) && lockReads(branch, current))) {
-            against = new Reason.Late();
-        }
         if (branch == null || against != null) {
             drop(ticket, out);
-            Reason why = against == null ? new Reason.Forgotten() : against;
-            refuse(coordinator, ticket, why, out);
+            refuse(coordinator, ticket, Objects.requireNonNull(against), out);
             return;
         }
         out.cancelTimer(new Abandoned(ticket));
@@ -399,6 +374,15 @@ final class Participant {
         }
         long after = rules.usesClocks() ? Math.max(latestRead, table.latest()) : 0;
         wire.send(coordinator, new Prepared(ticket, writes, after), out);
+    }
+
+    /** Takes the locks that a vote needs. Returns why the transaction cannot commit; null if it can. */
+    private @Nullable Reason lockForVote(Branch branch, boolean current) {
+        Reason why = against(branch.ticket);
+        if (why == null && current) {
+            why = changed(branch);
+        }
+        return why != null || (lockWrites(branch) && lockReads(branch, current)) ? why : new Reason.Late();
     }
 
     /** With snapshots, only a commit that is under way keeps out readers and all other commits. */
@@ -520,22 +504,21 @@ final class Participant {
     // Timers and restarts
 
     void onTimer(TransactionTimer.OfParticipant timer, Outbox out) {
+        Branch branch = branches.get(timer.ticket());
         switch (timer) {
-            case Undecided undecided -> {
-                Branch branch = branches.get(undecided.ticket());
+            case Undecided _ -> {
                 if (branch != null) {
                     reasons.waitsForDecision(branch, rules.replicates(), out);
                     inquirer.ask(branch, out);
                     out.setTimer(timer, patienceNanos);
                 }
             }
-            case DeadlockDetector.DeadlockTimeout due -> endDeadlocks(due.ticket(), out);
-            case Abandoned abandoned -> {
+            case TransactionTimer.DeadlockTimeout due -> endDeadlocks(due.ticket(), out);
+            case Abandoned _ -> {
                 // A replicated shard cancels this timer only when a majority has the vote.
-                Branch branch = branches.get(abandoned.ticket());
                 if (branch != null && !branch.prepared) {
                     reasons.abandons(branch, out);
-                    drop(abandoned.ticket(), out);
+                    drop(branch.ticket, out);
                 }
             }
         }

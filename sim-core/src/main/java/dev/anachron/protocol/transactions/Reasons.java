@@ -114,7 +114,7 @@ final class Reasons {
     void waitsForLock(Lock wanted, Participant at, Outbox out) {
         out.waits(
                 wanted.owner().client(),
-                to -> to.value("the lock on " + wanted.target() + (wanted.all() ? "*" : "") + ", "
+                to -> to.value("the lock on " + wanted.pattern() + ", "
                         + holder(wanted, at)));
     }
 

@@ -128,7 +128,7 @@ final class ReplicatedNode implements Node {
         if (database != null) {
             step(
                     node -> node.onTimer(timer, held.getLast()),
-                    timer instanceof Coordinator.CommitWait,
+                    timer instanceof TransactionTimer.CommitWait,
                     out);
         }
     }

@@ -97,7 +97,7 @@ final class Steps {
         add(
                 wanted.owner(),
                 new Waited(
-                        wanted.target() + (wanted.all() ? "*" : ""),
+                        wanted.pattern(),
                         blockers.stream().map(Steps::id).toList(),
                         !holders.isEmpty()),
                 out);

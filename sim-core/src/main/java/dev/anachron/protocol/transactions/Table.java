@@ -49,7 +49,7 @@ final class Table {
 
     /** The last version committed up to a moment. */
     StoredVersion at(String key, long time) {
-        List<StoredVersion> all = versions.getOrDefault(key, List.of());
+        List<StoredVersion> all = versions(key);
         for (int i = all.size() - 1; i >= 0; i--) {
             if (all.get(i).time <= time) {
                 return all.get(i);
@@ -65,11 +65,9 @@ final class Table {
                 .toList();
     }
 
-    /** The versions that were committed after a moment. */
-    List<StoredVersion> since(String key, long time) {
-        return versions.getOrDefault(key, List.of()).stream()
-                .filter(kept -> kept.time > time)
-                .toList();
+    /** The committed versions of an object. */
+    List<StoredVersion> versions(String key) {
+        return versions.getOrDefault(key, List.of());
     }
 
     /** The time of the newest version. */

@@ -200,7 +200,7 @@ final class TransactionsNode implements Node {
     }
 
     private static String name(Lock lock) {
-        return lock.target() + (lock.all() ? "*" : "") + (lock.writes() ? " written" : " read")
+        return lock.pattern() + (lock.writes() ? " written" : " read")
                 + " by";
     }
 

@@ -227,13 +227,13 @@ public final class TransactionsProtocol implements Protocol {
     @Override
     public List<Class<? extends Timer>> timers() {
         return List.of(
-                Coordinator.NextStatement.class,
-                Coordinator.TimeIsPast.class,
-                Coordinator.CommitWait.class,
-                Coordinator.TooLate.class,
-                Participant.Undecided.class,
-                Participant.Abandoned.class,
-                DeadlockDetector.DeadlockTimeout.class);
+                TransactionTimer.NextStatement.class,
+                TransactionTimer.TimeIsPast.class,
+                TransactionTimer.CommitWait.class,
+                TransactionTimer.TooLate.class,
+                TransactionTimer.Undecided.class,
+                TransactionTimer.Abandoned.class,
+                TransactionTimer.DeadlockTimeout.class);
     }
 
     /** A client brings a transaction to the node that keeps its first object, which coordinates it. */

@@ -16,12 +16,7 @@ import dev.anachron.spi.Request;
  * Phase 3: the leader proposes, a quorum acknowledges, the leader commits, all in one order. This relies on
  * connections that keep the order of messages. A follower that finds a gap connects again.
  */
-final class Broadcast {
-    private final Peer peer;
-
-    Broadcast(Peer peer) {
-        this.peer = peer;
-    }
+record Broadcast(Peer peer) {
 
     // The leader
 

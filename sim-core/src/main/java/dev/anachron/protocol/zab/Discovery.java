@@ -15,14 +15,7 @@ import java.util.Collections;
  * Phase 1: a quorum promises to follow no epoch before the new one. Quorums overlap. So no two leaders get the same
  * epoch, and the leader of an earlier epoch can no longer commit.
  */
-final class Discovery {
-    private final Peer peer;
-    private final Synchronization synchronization;
-
-    Discovery(Peer peer, Synchronization synchronization) {
-        this.peer = peer;
-        this.synchronization = synchronization;
-    }
+record Discovery(Peer peer, Synchronization synchronization) {
 
     /** The leader oracle has named this leader. */
     void begin(NodeId leader, Outbox out) {

@@ -163,9 +163,9 @@ final class Reasons {
     }
 
     private String quorum() {
-        return peer.rules.followersNeeded(peer.context) < peer.context.majority()
+        return followersNeeded() < peer.context.majority()
                 ? "a majority"
-                : peer.rules.followersNeeded(peer.context)
+                : followersNeeded()
                         + " followers (it did not count itself towards the majority)";
     }
 

@@ -11,12 +11,7 @@ import dev.anachron.spi.NodeState.Fields;
 import java.util.List;
 
 /** The state of a node for reports, in the words of section IV. */
-final class StateReport implements ConsensusState {
-    private final Peer peer;
-
-    StateReport(Peer peer) {
-        this.peer = peer;
-    }
+record StateReport(Peer peer) implements ConsensusState {
 
     NodeState state() {
         Role role = peer.role();

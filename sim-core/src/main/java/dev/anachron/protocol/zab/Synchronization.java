@@ -8,14 +8,7 @@ import dev.anachron.spi.Outbox;
 import dev.anachron.spi.internal.RuleLog;
 
 /** Phase 2: a quorum accepts the leader's history, and thereby commits it. */
-final class Synchronization {
-    private final Peer peer;
-    private final Broadcast broadcast;
-
-    Synchronization(Peer peer, Broadcast broadcast) {
-        this.peer = peer;
-        this.broadcast = broadcast;
-    }
+record Synchronization(Peer peer, Broadcast broadcast) {
 
     // The leader
 

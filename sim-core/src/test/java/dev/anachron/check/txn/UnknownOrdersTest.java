@@ -38,7 +38,7 @@ class UnknownOrdersTest {
                 Isolation level = Objects.requireNonNull(Isolation.of(name));
                 boolean fits = any(versions, versions.chain().clone(), 0, 0, order -> {
                     Graph graph = new Precedence(history, writers, order, reads).graph();
-                    return new Ordering(history, writers, reads, graph)
+                    return new Ordering(history, reads, graph)
                                     .forbidden(level, IsolationJudge.BUDGET)
                             == null;
                 });
