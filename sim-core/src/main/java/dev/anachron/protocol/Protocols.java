@@ -44,7 +44,7 @@ public final class Protocols {
 
     private Protocols() {}
 
-    /** All of them: first those of the program, then the others in the order in which they were added. */
+    /** All protocols: first those of the program, then the others in the order in which they were added. */
     public static List<Protocol> known() {
         return known;
     }

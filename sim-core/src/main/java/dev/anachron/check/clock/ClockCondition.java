@@ -1,7 +1,7 @@
 package dev.anachron.check.clock;
 
-import dev.anachron.check.TraceChecker;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.TraceChecker;
 import dev.anachron.check.Verdict;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +14,6 @@ public final class ClockCondition extends TraceChecker {
     public ClockCondition() {
         super("clock-condition", "If one event happened before another, its logical time is less.");
     }
-
 
     @Override
     public Verdict check(Dossier run) {

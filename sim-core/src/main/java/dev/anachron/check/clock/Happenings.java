@@ -78,8 +78,8 @@ final class Happenings {
             causes.add(sending);
         }
         SortedMap<NodeId, Integer> past = new TreeMap<>();
-        causes.forEach(
-                cause -> cause.past().forEach((other, count) -> past.merge(other, count, Math::max)));
+        causes.forEach(cause ->
+                cause.past().forEach((other, count) -> past.merge(other, count, Math::max)));
         past.merge(node, 1, Integer::sum);
         Happening happening = new Happening(noted, event, causes, past);
         all.add(happening);

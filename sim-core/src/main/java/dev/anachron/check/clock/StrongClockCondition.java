@@ -1,7 +1,7 @@
 package dev.anachron.check.clock;
 
-import dev.anachron.check.TraceChecker;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.TraceChecker;
 import dev.anachron.check.Verdict;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +17,6 @@ public final class StrongClockCondition extends TraceChecker {
                 "strong-clock-condition",
                 "One event's logical time is less than another's just when it happened before it.");
     }
-
 
     @Override
     public Verdict check(Dossier run) {

@@ -44,8 +44,9 @@ public final class Convergence extends AbstractChecker {
                 continue;
             }
             List<Operation> last = lastReads(operations, calm);
-            boolean changed =
-                    operations.stream().anyMatch(o -> !o.isRead() && o.outcome() != Outcome.FAIL);
+            boolean changed = operations.stream()
+                    .anyMatch(operation ->
+                            !operation.isRead() && operation.outcome() != Outcome.FAIL);
             judged += last.size() > 1 && changed ? 1 : 0;
             Operation other = disagrees(last);
             if (other != null && operations.stream().anyMatch(Convergence::maybeLater)) {

@@ -3,8 +3,8 @@ package dev.anachron.check.coordination;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.ZnodeRequest;
-import dev.anachron.check.TraceChecker;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.TraceChecker;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.invariant.Roles;
@@ -36,7 +36,6 @@ public final class SessionLifetime extends TraceChecker {
                 "A coordination service ends a session only after its leader has heard nothing of the client for the"
                         + " whole timeout.");
     }
-
 
     /** When the leader that ended a session had last heard of it, or had begun to lead. */
     public static long silentSinceNanos(Noted end, Trace trace) {
@@ -96,21 +95,20 @@ public final class SessionLifetime extends TraceChecker {
         for (TraceEvent event : run.trace().events()) {
             hearing.take(event);
             if (event instanceof Noted noted && noted.fact() instanceof Fact.SessionEnds ends) {
-                    ended++;
-                    NodeId client = Znodes.client(ends.session());
-                    long silentNanos =
-                            noted.atNanos() - hearing.since(noted.node(), ends.session());
-                    if (silentNanos < ends.timeoutNanos()) {
-                        return Verdict.invalid(
-                                noted.node() + " ended the session of " + client + " at "
-                                        + SimTime.moment(noted.atNanos()) + ", only "
-                                        + SimTime.length(silentNanos, ends.timeoutNanos())
-                                        + " after it had begun to lead or had heard of the client; the"
-                                        + " timeout is "
-                                        + SimTime.length(ends.timeoutNanos(), silentNanos) + ".",
-                                List.of(Evidence.of(noted)));
-                    }
+                ended++;
+                NodeId client = Znodes.client(ends.session());
+                long silentNanos = noted.atNanos() - hearing.since(noted.node(), ends.session());
+                if (silentNanos < ends.timeoutNanos()) {
+                    return Verdict.invalid(
+                            noted.node() + " ended the session of " + client + " at "
+                                    + SimTime.moment(noted.atNanos()) + ", only "
+                                    + SimTime.length(silentNanos, ends.timeoutNanos())
+                                    + " after it had begun to lead or had heard of the client; the"
+                                    + " timeout is "
+                                    + SimTime.length(ends.timeoutNanos(), silentNanos) + ".",
+                            List.of(Evidence.of(noted)));
                 }
+            }
         }
         return Verdict.validFor(
                 ended, "session", "ended after a whole timeout without a sign of life.");

@@ -6,8 +6,8 @@ import dev.anachron.base.Value;
 import dev.anachron.base.Version;
 import dev.anachron.base.ZnodeRequest;
 import dev.anachron.base.ZnodeRequest.Verb;
-import dev.anachron.check.TraceChecker;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.TraceChecker;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.spi.Fact;
@@ -34,7 +34,6 @@ public final class SingleSystemImage extends TraceChecker {
                 "A client of a coordination service sees its tree as the log made it, and never an older state than"
                         + " before, whichever server answers.");
     }
-
 
     /** The tree after each entry of the log. */
     private static final class Replay {

@@ -31,7 +31,7 @@ final class Comebacks {
 
     private static final class ReportedState {
         final List<Fact.Stored> facts = new ArrayList<>();
-        /** When the node reported them; -1 before. */
+        /** When the node reported these versions; -1 before. */
         long atNanos = -1;
 
         boolean noted = true;

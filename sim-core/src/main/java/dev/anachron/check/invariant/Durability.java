@@ -4,8 +4,8 @@ import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.base.Version;
 import dev.anachron.base.VersionNotation;
-import dev.anachron.check.TraceChecker;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.TraceChecker;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.lost.Losses;
@@ -42,7 +42,6 @@ public final class Durability extends TraceChecker {
     public Durability() {
         super("durability", "No write that was acknowledged is lost.");
     }
-
 
     /** A transaction may concern several shards. */
     @Override

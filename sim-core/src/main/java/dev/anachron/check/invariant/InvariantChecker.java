@@ -1,8 +1,8 @@
 package dev.anachron.check.invariant;
 
-import dev.anachron.check.TraceChecker;
 import dev.anachron.check.Dossier;
 import dev.anachron.check.Dossier.Question;
+import dev.anachron.check.TraceChecker;
 import dev.anachron.check.Verdict;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.LogStates;
@@ -30,7 +30,6 @@ public final class InvariantChecker extends TraceChecker {
         super(invariant.name, invariant.promise);
         this.invariant = invariant;
     }
-
 
     @Override
     public Verdict check(Dossier part) {

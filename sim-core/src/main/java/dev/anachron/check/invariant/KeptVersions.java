@@ -76,7 +76,8 @@ final class KeptVersions {
     private void countReleased() {
         while (!released.isEmpty()) {
             Version version = released.remove();
-            if (references.computeIfPresent(version, (_, count) -> count == 1 ? null : count - 1) == null) {
+            if (references.computeIfPresent(version, (_, count) -> count == 1 ? null : count - 1)
+                    == null) {
                 overwriters.remove(version);
                 released.addAll(Objects.requireNonNullElse(ancestry.sources(version), List.of()));
                 if (kept.contains(version)) {

@@ -81,12 +81,12 @@ final class LastingFaults {
         cut.keySet().removeAll(working);
     }
 
-    /** Whether they may have kept a decision from this node. */
+    /** Whether the lasting faults may have kept a decision from this node. */
     boolean mayKeepFrom(NodeId node) {
         return disturbed.contains(node) || paused.stream().anyMatch(nodes::contains);
     }
 
-    /** Whether they stopped or separated any of the nodes and this client. Others must relay a request that one node never gets. */
+    /** Whether the lasting faults stopped or separated any of the nodes and this client. Others must relay a request that one node never gets. */
     boolean mayBlock(NodeId client) {
         Predicate<NodeId> needed =
                 party -> nodes.contains(party) || party.owner().equals(client.owner());

@@ -31,20 +31,20 @@ final class LogCopy {
     private @Nullable Executed state;
     /** While a node without a log is down, the state that its disk may still hold. */
     private @Nullable Executed savedState;
-    /** The last entry that it executed, or that its snapshot includes. */
+    /** The last entry that the node executed, or that its snapshot includes. */
     private Version applied = Version.NONE;
-    /** The end of the last snapshot that it installed, if the changes in it are known. */
+    /** The end of the last snapshot that the node installed, if the changes in it are known. */
     private long restored;
 
     private boolean spoke;
     private boolean up = true;
     /**
-     * Whether it has recorded any fact since its last start. If not, another crash leaves the disk
+     * Whether the node has recorded any fact since its last start. If not, another crash leaves the disk
      * as it was.
      */
     private boolean recovered;
 
-    /** The entries that produced its final state, for the search for single changes. */
+    /** The entries that produced the node's final state, for the search for single changes. */
     private record Found(Set<Described> contents, ByPosition<Version> at) {}
 
     private @Nullable Found found;
@@ -131,7 +131,7 @@ final class LogCopy {
         return up ? noted.log() : noted.disk();
     }
 
-    /** The epoch of its last entry, or the one that it leads. */
+    /** The epoch of the node's last entry, or the one that it leads. */
     long epoch() {
         Fact.Append last = log().get(log().last());
         long epoch = last == null ? 0 : last.entry().epoch();
@@ -142,29 +142,29 @@ final class LogCopy {
         return Math.max(log().last(), applied.position());
     }
 
-    /** Whether it recorded no entry. */
+    /** Whether the node recorded no entry. */
     boolean isSilent() {
         return !spoke;
     }
 
-    /** The epoch that it leads; 0 if it does not lead. */
+    /** The epoch that the node leads; 0 if it does not lead. */
     long leads() {
         return noted.leads() ? noted.term() : 0;
     }
 
-    /** Whether its log has the change, or its state if the log no longer has this entry. */
+    /** Whether the node's log has the change, or its state if the log no longer has this entry. */
     boolean has(Fact.Append change) {
         Described entry = contentAt(change);
         return entry == null ? hasExecuted(change) : entry.equals(change.content());
     }
 
-    /** Whether it has another entry in place of this one. */
+    /** Whether the node has another entry in place of this one. */
     boolean hasAnother(Fact.Append change) {
         return applied.position() >= change.entry().position() && !hasExecuted(change);
     }
 
     /**
-     * Whether it will replace the entry by the leader's entry at this position. If both have the
+     * Whether the node will replace the entry by the leader's entry at this position. If both have the
      * same number, it will not notice the difference. A snapshot does not show the number of an
      * entry that changed nothing, such as a no-op, but this is not the number of a change.
      */
@@ -178,7 +178,7 @@ final class LogCopy {
                         && leading.epoch() > change.entry().epoch();
     }
 
-    /** The entry that it has at a position, in its log or else in its state. */
+    /** The entry that the node has at a position, in its log or else in its state. */
     private @Nullable Version at(long position) {
         Fact.Append entry = log().get(position);
         return entry != null ? entry.entry() : executed().at().get(position);
@@ -190,7 +190,7 @@ final class LogCopy {
     }
 
     /**
-     * The ballot in which it accepted this content for the entry's position; -1 if it has another
+     * The ballot in which the node accepted this content for the entry's position; -1 if it has another
      * content there.
      */
     long accepted(Fact.Append change) {

@@ -1,7 +1,7 @@
 package dev.anachron.check.invariant;
 
-import dev.anachron.check.TraceChecker;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.TraceChecker;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Violation;
 import dev.anachron.trace.NodeException;
@@ -16,7 +16,6 @@ public final class NoExceptions extends TraceChecker {
     public NoExceptions() {
         super(NAME, "No node throws an exception or fails an assertion.");
     }
-
 
     @Override
     public Verdict judge(Dossier run) {

@@ -13,6 +13,6 @@ interface Remains {
     /** The end of a sentence that describes the present value in place of an acknowledged write. */
     String without(Operation lost);
 
-    /** Whether no node recorded its content. */
+    /** Whether no node recorded what it holds. */
     boolean isUnknown();
 }

@@ -1,8 +1,8 @@
 package dev.anachron.check.invariant;
 
 import dev.anachron.base.Counts;
-import dev.anachron.check.TraceChecker;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.TraceChecker;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.Violation;
@@ -20,7 +20,6 @@ public final class StepRuleChecker extends TraceChecker {
         super(rule.text(), rule.sentence());
         this.rule = rule;
     }
-
 
     @Override
     public Verdict judge(Dossier run) {

@@ -2,8 +2,8 @@ package dev.anachron.check.invariant;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
-import dev.anachron.check.TraceChecker;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.TraceChecker;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.spi.Fact;
@@ -23,7 +23,6 @@ public final class Validity extends TraceChecker {
     public Validity() {
         super("validity", "Only what a client has asked for is decided.");
     }
-
 
     @Override
     public Verdict check(Dossier part) {

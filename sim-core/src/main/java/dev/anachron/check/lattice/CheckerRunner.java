@@ -15,7 +15,6 @@ import dev.anachron.check.sequential.Sequential;
 import dev.anachron.check.session.Occasions;
 import dev.anachron.check.session.Sessions;
 import dev.anachron.history.Operation;
-
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -30,13 +30,13 @@ record Call(
         long invokedNanos,
         long returnedNanos) {
 
-    /** Whether it has to take effect. */
+    /** Whether the call has to take effect. */
     boolean certain() {
         return returnedNanos != SimTime.NEVER;
     }
 
     /**
-     * Whether it only observes: it does not change the object in any state that fits its result.
+     * Whether the call only observes: it does not change the object in any state that fits its result.
      */
     boolean observes() {
         if (command instanceof Command.CompareAndSet cas) {
@@ -46,7 +46,7 @@ record Call(
         return command.readsOnly() || (command.conditional() && Value.of(false).equals(result));
     }
 
-    /** The value that its answer shows the object to have had before; null if it shows none. */
+    /** The value that the call's answer shows the object to have had before; null if it shows none. */
     @Nullable
     Value needs() {
         if (command instanceof Command.CompareAndSet cas) {
@@ -66,7 +66,7 @@ record Call(
         return new Call(operation, command, result, invokedNanos, SimTime.NEVER);
     }
 
-    /** Whether its return or its result is known. */
+    /** Whether the call's return or its result is known. */
     boolean informed() {
         return certain() || result != null;
     }

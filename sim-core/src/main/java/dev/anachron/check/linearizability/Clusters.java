@@ -23,7 +23,7 @@ final class Clusters {
 
     /** The entry of the value's write; {@link #NONE} until it is called. */
     int[] writer = new int[FIRST_SIZE];
-    /** The earliest return of its operations. Whatever is called later comes after the write. */
+    /** The earliest return of a cluster's operations. Whatever is called later comes after the write. */
     long[] firstReturn = new long[FIRST_SIZE];
     /**
      * The latest call among its write and the reads that have returned. Whatever returned earlier

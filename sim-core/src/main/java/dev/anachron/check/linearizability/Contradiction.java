@@ -59,8 +59,9 @@ final class Contradiction {
         this.relaxedEffectOf = relaxed.stream().mapToInt(effects::effect).toArray();
         this.budget = budget;
         this.plain = Call.plain(calls);
-        this.pastMayBeForgotten = calls.stream().anyMatch(c -> c.command() instanceof CompareAndSet)
-                && !Call.kind(calls).accumulates();
+        this.pastMayBeForgotten =
+                calls.stream().anyMatch(call -> call.command() instanceof CompareAndSet)
+                        && !Call.kind(calls).accumulates();
         this.allowance = TRIES * budget;
         this.kept = new boolean[calls.size()];
         Arrays.fill(kept, true);

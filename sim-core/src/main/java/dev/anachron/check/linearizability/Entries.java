@@ -102,7 +102,7 @@ final class Entries {
         }
         return Value.isEmpty(value)
                 ? NOTHING
-                : others.computeIfAbsent(value, v -> NOTHING + 1 + others.size());
+                : others.computeIfAbsent(value, _ -> NOTHING + 1 + others.size());
     }
 
     long called(int entry) {
@@ -122,17 +122,17 @@ final class Entries {
         return (fields[WIDTH * entry + 3] & WRITES) != 0;
     }
 
-    /** Whether it is known to have taken effect. */
+    /** Whether an entry is known to have taken effect. */
     boolean returns(int entry) {
         return (fields[WIDTH * entry + 3] & RETURNS) != 0;
     }
 
-    /** Whether it is neither a read nor a write. */
+    /** Whether an entry is neither a read nor a write. */
     boolean foreign(int entry) {
         return (fields[WIDTH * entry + 3] & FOREIGN) != 0;
     }
 
-    /** Whether it is a write that failed. */
+    /** Whether an entry is a write that failed. */
     boolean failed(int entry) {
         return (fields[WIDTH * entry + 3] & FAILED) != 0;
     }

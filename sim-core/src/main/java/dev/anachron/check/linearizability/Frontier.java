@@ -70,7 +70,7 @@ final class Frontier {
         return comparisons;
     }
 
-    /** The memory that it uses. */
+    /** The memory that the frontier uses. */
     long bytes() {
         return (long) size * (width * (long) Long.BYTES + Integer.BYTES);
     }

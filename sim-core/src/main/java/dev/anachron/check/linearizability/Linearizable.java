@@ -192,7 +192,9 @@ public final class Linearizable extends AbstractChecker {
 
     /** The operations with their times in the history. */
     private static List<Operation> told(History history, List<Operation> operations) {
-        return operations.stream().map(o -> history.operation(o.id())).toList();
+        return operations.stream()
+                .map(operation -> history.operation(operation.id()))
+                .toList();
     }
 
     /**

@@ -64,7 +64,7 @@ final class Linearization {
         return state;
     }
 
-    /** Whether it has every call that has to take effect. */
+    /** Whether the order has every call that has to take effect. */
     boolean isComplete() {
         return returned == byReturn.size();
     }

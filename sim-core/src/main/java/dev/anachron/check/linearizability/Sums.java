@@ -26,7 +26,7 @@ final class Sums {
 
     private Sums(List<Operation> all, OperationWords words) {
         this.words = words;
-        this.all = all.stream().filter(o -> o.outcome() != Outcome.FAIL).toList();
+        this.all = all.stream().filter(other -> other.outcome() != Outcome.FAIL).toList();
     }
 
     /** A contradiction in the answer of one of these operations; null if there is no simple one. */
@@ -48,7 +48,7 @@ final class Sums {
     static @Nullable Wording tooMuch(Operation seer, List<Operation> all, OperationWords words) {
         Sums sums = new Sums(all, words);
         long most = sums.all.stream()
-                .filter(o -> !seer.precedes(o))
+                .filter(other -> !seer.precedes(other))
                 .mapToLong(Operations::delta)
                 .reduce(0, SimTime::plus);
         return !grows(all) || sum(seer) <= most
@@ -76,17 +76,17 @@ final class Sums {
 
     private @Nullable Wording shrunk(Operation seer) {
         return all.stream()
-                .filter(o -> answers(o) && o.precedes(seer))
-                .filter(o -> sum(o) > sum(seer))
+                .filter(other -> answers(other) && other.precedes(seer))
+                .filter(other -> sum(other) > sum(seer))
                 .findFirst()
-                .map(o -> wording(
+                .map(other -> wording(
                         seer,
-                        o.client().owner() + "'s " + CommandWords.owned(o.command())
+                        other.client().owner() + "'s " + CommandWords.owned(other.command())
                                 + " had already returned "
-                                + o.value().text() + " at "
-                                + words.moment(o.returnedNanos(), seer.invokedNanos())
+                                + other.value().text() + " at "
+                                + words.moment(other.returnedNanos(), seer.invokedNanos())
                                 + ", and the counter only grows.",
-                        o))
+                        other))
                 .orElse(null);
     }
 
@@ -95,23 +95,26 @@ final class Sums {
             return null;
         }
         return all.stream()
-                .filter(o ->
-                        o.id() != seer.id() && answers(o) && delta(o) > 0 && sum(o) == sum(seer))
+                .filter(other -> other.id() != seer.id()
+                        && answers(other)
+                        && delta(other) > 0
+                        && sum(other) == sum(seer))
                 .findFirst()
-                .map(o -> wording(
+                .map(other -> wording(
                         seer,
-                        o.client().owner() + "'s " + CommandWords.owned(o.command()) + " returned "
-                                + o.value().text()
-                                + " at " + words.moment(o.returnedNanos(), seer.invokedNanos())
+                        other.client().owner() + "'s " + CommandWords.owned(other.command())
+                                + " returned "
+                                + other.value().text()
+                                + " at " + words.moment(other.returnedNanos(), seer.invokedNanos())
                                 + ", too, although one of the two came first.",
-                        o))
+                        other))
                 .orElse(null);
     }
 
     private @Nullable Wording tooLittle(Operation seer) {
         long least = delta(seer)
                 + all.stream()
-                        .filter(o -> o.precedes(seer))
+                        .filter(other -> other.precedes(seer))
                         .mapToLong(Operations::delta)
                         .sum();
         return sum(seer) >= least

@@ -51,8 +51,9 @@ final class Unaccounted {
     /** A change without a cause that one of these operations saw; null if there is none. */
     static @Nullable Wording of(
             List<Operation> seers, List<Operation> operations, OperationWords words) {
-        List<Operation> all =
-                operations.stream().filter(o -> o.outcome() != Outcome.FAIL).toList();
+        List<Operation> all = operations.stream()
+                .filter(operation -> operation.outcome() != Outcome.FAIL)
+                .toList();
         if (WholeValue.of(all)) {
             return new Unaccounted(new WholeValue(words), all, words).seenBy(seers);
         }
@@ -196,7 +197,7 @@ final class Unaccounted {
 
     private String texts(Set<Operation> operations) {
         return operations.stream()
-                .map(o -> o.client().owner() + "'s " + words.command(o))
+                .map(operation -> operation.client().owner() + "'s " + words.command(operation))
                 .collect(Collectors.joining(", "));
     }
 }

@@ -75,7 +75,7 @@ final class UniqueQueue {
 
     private boolean read(List<Operation> operations) {
         all = ProgramOrder.moved(operations).stream()
-                .filter(o -> o.outcome() != Outcome.FAIL)
+                .filter(operation -> operation.outcome() != Outcome.FAIL)
                 .toList();
         return all.stream().allMatch(this::putIn) && all.stream().allMatch(this::takenOut);
     }
@@ -141,9 +141,9 @@ final class UniqueQueue {
                 + item(earlier).text() + " was still in the queue.";
         Stream<Operation> others = earlier.outCalled == SimTime.NEVER
                 ? all.stream()
-                        .filter(o -> o.command() instanceof Command.Dequeue
-                                && o.returnedNanos() >= earlier.inCalled()
-                                && o.invokedNanos() <= item.outReturned)
+                        .filter(operation -> operation.command() instanceof Command.Dequeue
+                                && operation.returnedNanos() >= earlier.inCalled()
+                                && operation.invokedNanos() <= item.outReturned)
                 : Stream.of(out(earlier));
         return Wording.of(sentence, Stream.concat(Stream.of(earlier.in, item.in, out), others));
     }
@@ -154,7 +154,8 @@ final class UniqueQueue {
 
     private Operation out(Item item) {
         return all.stream()
-                .filter(o -> o.command() instanceof Command.Dequeue && o.value().equals(item(item)))
+                .filter(operation -> operation.command() instanceof Command.Dequeue
+                        && operation.value().equals(item(item)))
                 .findFirst()
                 .orElseThrow();
     }

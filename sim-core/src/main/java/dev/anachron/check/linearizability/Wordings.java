@@ -92,7 +92,8 @@ final class Wordings {
 
     private static Wording unwritten(Operation read, List<Operation> all, OperationWords words) {
         Operation failed = all.stream()
-                .filter(o -> writes(o, read.value()) && o.outcome() == Outcome.FAIL)
+                .filter(operation ->
+                        writes(operation, read.value()) && operation.outcome() == Outcome.FAIL)
                 .findFirst()
                 .orElse(null);
         if (read.value() instanceof Value.Siblings siblings) {
@@ -293,7 +294,9 @@ final class Wordings {
 
     /** Whether the object is only read and written. */
     private static boolean plain(List<Operation> all) {
-        return all.stream().allMatch(o -> o.isRead() || o.command() instanceof Command.Write);
+        return all.stream()
+                .allMatch(operation ->
+                        operation.isRead() || operation.command() instanceof Command.Write);
     }
 
     private static Wording wording(String sentence, @Nullable Operation... operations) {
@@ -322,9 +325,9 @@ final class Wordings {
 
     private static List<Operation> writersOf(Operation read, List<Operation> all) {
         return all.stream()
-                .filter(o -> o.outcome() != Outcome.FAIL
-                        && writes(o, read.value())
-                        && o.invokedNanos() <= read.returnedNanos())
+                .filter(operation -> operation.outcome() != Outcome.FAIL
+                        && writes(operation, read.value())
+                        && operation.invokedNanos() <= read.returnedNanos())
                 .toList();
     }
 

@@ -37,22 +37,22 @@ public final class Holds {
             return lease.token();
         }
 
-        /** The fact with which it began. */
+        /** The fact with which the hold began. */
         public Noted given() {
             return given;
         }
 
-        /** The fact with which it ended; null while it has not. */
+        /** The fact with which the hold ended; null while it has not. */
         public @Nullable Noted ended() {
             return ended;
         }
 
-        /** Whether its lease expired. Otherwise it was given back or has not ended. */
+        /** Whether the hold's lease expired. Otherwise it was given back or has not ended. */
         public boolean expired() {
             return endedBy(Change.EXPIRED);
         }
 
-        /** Whether it ended in this way. */
+        /** Whether the hold ended in this way. */
         boolean endedBy(Change change) {
             return ended != null
                     && ended.fact() instanceof Fact.Lease lost

@@ -2,8 +2,8 @@ package dev.anachron.check.lock;
 
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
-import dev.anachron.check.TraceChecker;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.TraceChecker;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.lock.Holds.Hold;
@@ -37,7 +37,6 @@ public final class MutualExclusion extends TraceChecker {
                 "A lock has one holder at a time, and no write of a holder takes effect after the lock was"
                         + " given to another.");
     }
-
 
     @Override
     public Verdict check(Dossier run) {

@@ -3,8 +3,8 @@ package dev.anachron.check.lock;
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
-import dev.anachron.check.TraceChecker;
 import dev.anachron.check.Dossier;
+import dev.anachron.check.TraceChecker;
 import dev.anachron.check.Verdict;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
@@ -30,7 +30,6 @@ public final class TokenOrder extends TraceChecker {
                 "token-order",
                 "A storage that has taken a write takes none with an older fencing token.");
     }
-
 
     @Override
     public Verdict check(Dossier run) {

@@ -88,7 +88,7 @@ final class Register {
         this.begunBy = new Latest(writes, Operation::invokedNanos, Operation::latestEffectNanos);
         Map<Value, List<Operation>> byValue = new LinkedHashMap<>();
         writes.forEach(write ->
-                byValue.computeIfAbsent(value(write), v -> new ArrayList<>(1)).add(write));
+                byValue.computeIfAbsent(value(write), _ -> new ArrayList<>(1)).add(write));
         byValue.forEach((value, all) -> writersOf.put(
                 value, new Latest(all, Operation::invokedNanos, Operation::latestEffectNanos)));
     }

@@ -66,7 +66,8 @@ final class AnomalyText {
 
     /** Some transactions that no order of their writes fits, if there is no simpler reason. */
     Verdict of(int[] transactions) {
-        Map<Integer, Set<Integer>> proof = whole(IntStream.of(transactions).boxed().toList());
+        Map<Integer, Set<Integer>> proof =
+                whole(IntStream.of(transactions).boxed().toList());
         Set<Integer> appended = new TreeSet<>();
         for (int transaction : transactions) {
             for (int key : allKeys(transaction)) {
@@ -125,7 +126,9 @@ final class AnomalyText {
     }
 
     private Cycle shortened(Cycle cycle) {
-        return cycle.withoutMiddleWriters(step -> appends(step.from(), step.key()).count() <= 1).fromFirst();
+        return cycle.withoutMiddleWriters(
+                        step -> appends(step.from(), step.key()).count() <= 1)
+                .fromFirst();
     }
 
     private IntStream appends(int transaction, int key) {
@@ -228,7 +231,8 @@ final class AnomalyText {
     }
 
     private boolean shows(int read, int writer) {
-        return IntStream.range(0, on.length(read)).anyMatch(i -> wrote(writer, on.key(read), on.item(read, i)));
+        return IntStream.range(0, on.length(read))
+                .anyMatch(i -> wrote(writer, on.key(read), on.item(read, i)));
     }
 
     private boolean wrote(int writer, int key, int value) {
@@ -270,8 +274,7 @@ final class AnomalyText {
             }
         }
         List<Evidence> evidence = new ArrayList<>();
-        proof.forEach((transaction, keys) ->
-                evidence.add(evidence(transaction, keys)));
+        proof.forEach((transaction, keys) -> evidence.add(evidence(transaction, keys)));
         return evidence;
     }
 
@@ -294,7 +297,8 @@ final class AnomalyText {
     private boolean saw(int read, int writer) {
         return switch (on.kind(read)) {
             case READ, READ_BY_CONDITION ->
-                on.value(read) != Transactions.UNKNOWN && wrote(writer, on.key(read), on.value(read));
+                on.value(read) != Transactions.UNKNOWN
+                        && wrote(writer, on.key(read), on.value(read));
             case READ_LIST -> shows(read, writer);
             case WRITE, APPEND -> false;
         };
@@ -320,9 +324,10 @@ final class AnomalyText {
 
     /** One transaction saw only a part of the writes of the other. */
     private String half(Step seen, Step missed, Map<Integer, String> names) {
-        return clause(seen, names) + (seen.key() == missed.key()
-                ? " in one read of " + on.keyName(seen.key()) + " and missed it in another"
-                : " but missed its " + write(missed.to(), missed.key(), true));
+        return clause(seen, names)
+                + (seen.key() == missed.key()
+                        ? " in one read of " + on.keyName(seen.key()) + " and missed it in another"
+                        : " but missed its " + write(missed.to(), missed.key(), true));
     }
 
     private String clause(Step step, Map<Integer, String> names) {
@@ -380,7 +385,6 @@ final class AnomalyText {
                 .anyMatch(i -> !on.byCondition(i) && saw(i, missed.to()));
     }
 
-
     /** {@code write x=1}: the first or the last one of a key. */
     private String write(int transaction, int key, boolean first) {
         String text = "write of " + on.keyName(key);
@@ -397,8 +401,7 @@ final class AnomalyText {
 
     private String write(int operation) {
         return on.kind(operation) == Kind.APPEND
-                ? "append of " + on.valueText(operation) + " to "
-                        + on.keyText(operation)
+                ? "append of " + on.valueText(operation) + " to " + on.keyText(operation)
                 : on.text(operation);
     }
 
@@ -422,7 +425,7 @@ final class AnomalyText {
         return new Evidence(
                 transaction,
                 on.call(transaction) * SimTime.MILLI,
-                "T" + number(transaction) + ", " + on.client(transaction) + ": " + String.join(", ", told) + more
-                        + outcome);
+                "T" + number(transaction) + ", " + on.client(transaction) + ": "
+                        + String.join(", ", told) + more + outcome);
     }
 }

@@ -108,7 +108,11 @@ final class Arranging {
                         boolean notFirst = rules.forbids(version, other, later);
                         boolean notLast = rules.forbids(other, version, later);
                         if (notFirst || notLast) {
-                            before(puzzle, later, notFirst ? other : version, notFirst ? version : other);
+                            before(
+                                    puzzle,
+                                    later,
+                                    notFirst ? other : version,
+                                    notFirst ? version : other);
                             changed = true;
                         }
                         if (notFirst && notLast) {
@@ -120,7 +124,6 @@ final class Arranging {
         }
         return true;
     }
-
 
     /** Whether neither version is known to come before the other. */
     static boolean isOpen(List<BitSet> later, int version, int other) {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class Attempt {
     private final Operation operation;
     private final boolean earlier;
-    /** The writes that its client was told; without an answer, those that its statements ask for. */
+    /** The writes that the attempt's client was told; without an answer, those that its statements ask for. */
     final List<Write> writes = new ArrayList<>();
 
     final List<MicroOperation> micros = new ArrayList<>();
@@ -62,7 +62,7 @@ public final class Attempt {
         return operation;
     }
 
-    /** Whether it was aborted and its transaction was tried again. */
+    /** Whether the attempt was aborted and its transaction was tried again. */
     public boolean earlier() {
         return earlier;
     }
@@ -81,7 +81,7 @@ public final class Attempt {
         return Collections.unmodifiableList(implied);
     }
 
-    /** Whether it committed, or had no answer and a client read one of its writes. */
+    /** Whether the attempt committed, or had no answer and a client read one of its writes. */
     public boolean tookEffect() {
         return outcome() == Outcome.OK
                 || (outcome() == Outcome.INFO && writes.stream().anyMatch(write -> write.seen));

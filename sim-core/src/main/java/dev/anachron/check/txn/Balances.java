@@ -178,14 +178,12 @@ public final class Balances {
     }
 
     private IntStream operations(int transaction) {
-        return on.operationsOf(transaction)
-                .filter(i -> on.kind(i) == Kind.READ);
+        return on.operationsOf(transaction).filter(i -> on.kind(i) == Kind.READ);
     }
 
     private String account(int read) {
         return on.keys().text(on.key(read));
     }
-
 
     /** The initial balance, if the user stated one, is known only by its text. */
     private long balance(int read) {

@@ -15,12 +15,17 @@ import org.jspecify.annotations.Nullable;
  *
  * @param puzzles takes some transactions out of the history
  */
-record Contradiction(Transactions on, Writers writers, Reads reads, AnomalyText story, Isolation level, Function<int[], VersionOrderProblem> puzzles) {
+record Contradiction(
+        Transactions on,
+        Writers writers,
+        Reads reads,
+        AnomalyText story,
+        Isolation level,
+        Function<int[], VersionOrderProblem> puzzles) {
     /** The greatest number of steps for each attempt with fewer transactions, and for all of them. */
     private static final long STEPS = 2_000_000;
 
     private static final long ALL_STEPS = 40_000_000;
-
 
     /** The verdict on some transactions that no order fits. */
     Verdict explained(int[] all) {
@@ -84,10 +89,8 @@ record Contradiction(Transactions on, Writers writers, Reads reads, AnomalyText 
                 .orElse(Writers.NONE);
     }
 
-
     private boolean writes(int transaction, int key) {
-        return on.operationsOf(transaction)
-                .anyMatch(i -> on.key(i) == key && on.writes(i));
+        return on.operationsOf(transaction).anyMatch(i -> on.key(i) == key && on.writes(i));
     }
 
     /** The cycle that the level forbids among some edges of a puzzle; null if there is none. */

@@ -108,7 +108,7 @@ record Cycle(List<Step> steps) {
         return new Cycle(turned);
     }
 
-    /** The number of its transactions that missed a write of the next one. */
+    /** The number of the cycle's transactions that missed a write of the next one. */
     long missed() {
         return steps.stream().filter(step -> step.why().missed()).count();
     }

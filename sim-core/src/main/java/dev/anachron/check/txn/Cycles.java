@@ -8,7 +8,6 @@ final class Cycles {
     /** After a first cycle, the search for a shorter one may take this many steps. */
     private static final long STEPS = 20_000_000;
 
-
     private final Graph graph;
     private final Components within;
     private final CycleAutomaton walk;
@@ -48,7 +47,6 @@ final class Cycles {
         }
         return best;
     }
-
 
     private @Nullable Cycle spread(int place, int start) {
         int from = place / walk.states();

@@ -207,7 +207,8 @@ final class MissedWrites {
 
     /** Whether a read returned a version before one of that transaction. */
     private boolean isBefore(int read, int writer) {
-        return reads.saw(read) == Reads.INITIAL || comesBefore(reads.source(read), writer, on.key(read));
+        return reads.saw(read) == Reads.INITIAL
+                || comesBefore(reads.source(read), writer, on.key(read));
     }
 
     /** Whether one transaction wrote an earlier version of a key than the other. */

@@ -91,7 +91,9 @@ final class Neighbours {
     private IntStream neighbours(int transaction, Predicate<Edge> kinds) {
         Graph graph = ordering.graph();
         return IntStream.concat(
-                on.operationsOf(transaction).map(reads::source).filter(source -> source != Reads.NONE),
+                on.operationsOf(transaction)
+                        .map(reads::source)
+                        .filter(source -> source != Reads.NONE),
                 IntStream.range(0, graph.dataEdges(transaction))
                         .filter(edge -> kinds.test(Edge.of(graph.label(transaction, edge))))
                         .map(edge -> graph.to(transaction, edge)));

@@ -122,7 +122,8 @@ public final class OverwrittenUpdates {
         Operation asSeen = run.history().operation(update.transaction.id());
         if (asSeen.ok()) {
             lost.putIfAbsent(
-                    asSeen.id(), new LostUpdate(asSeen, run.history().operation(by.transaction.id())));
+                    asSeen.id(),
+                    new LostUpdate(asSeen, run.history().operation(by.transaction.id())));
         }
     }
 }

@@ -32,12 +32,12 @@ enum Phenomenon {
         return text;
     }
 
-    /** The weakest levels that forbid it. */
+    /** The weakest levels that forbid this phenomenon. */
     List<String> breaks() {
         return breaks;
     }
 
-    /** Whether a level forbids it, by itself or by a weaker one. */
+    /** Whether a level forbids this phenomenon, by itself or by a weaker one. */
     boolean violates(String level) {
         return breaks.contains(level)
                 || breaks.stream()

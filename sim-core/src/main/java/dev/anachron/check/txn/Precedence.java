@@ -3,7 +3,8 @@ package dev.anachron.check.txn;
 import java.util.Arrays;
 
 /** The edges that follow from the reads of a history when the order of all versions is known. */
-record Precedence(Transactions on, Writers writers, Versions versions, Reads reads) implements Graph.Edges {
+record Precedence(Transactions on, Writers writers, Versions versions, Reads reads)
+        implements Graph.Edges {
 
     /** The graph of these edges. */
     Graph graph() {

@@ -309,6 +309,4 @@ final class Reads {
     interface Sink {
         void read(int seen, int reader, int read);
     }
-
-
 }

@@ -1,6 +1,5 @@
 package dev.anachron.check.txn;
 
-import java.util.stream.IntStream;
 import dev.anachron.base.NodeId;
 import dev.anachron.check.order.ClientOrder;
 import dev.anachron.check.order.IntList;
@@ -11,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -437,8 +437,7 @@ public final class Transactions {
         int from = Math.max(0, table.length[operation] - SHOWN);
         StringBuilder text = new StringBuilder(from == 0 ? "[" : "[… ");
         for (int i = from; i < table.length[operation]; i++) {
-            text.append(i == from ? "" : " ")
-                    .append(values().text(item(operation, i)));
+            text.append(i == from ? "" : " ").append(values().text(item(operation, i)));
         }
         return text.append(']').toString();
     }

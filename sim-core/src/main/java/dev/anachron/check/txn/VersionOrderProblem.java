@@ -1,12 +1,12 @@
 package dev.anachron.check.txn;
 
-import java.util.function.IntUnaryOperator;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntUnaryOperator;
 
 /**
  * Some transactions whose writes may have come in several orders, and all that is certain about

@@ -14,13 +14,13 @@ public final class Write {
     /** The number of statements {@code only if} before it that may have ended its transaction. */
     final int guards;
 
-    /** Whether its value was {@link #UNKNOWN} before any read was looked at. */
+    /** Whether the write's value was {@link #UNKNOWN} before any read was looked at. */
     final boolean computed;
 
     Value value;
     /** The place of the written value among the values of its object, according to the store; 0 if it is not known. */
     long version;
-    /** Whether a client read it. */
+    /** Whether a client read the write. */
     boolean seen;
 
     int id;

@@ -157,7 +157,7 @@ final class Writers {
         return committed;
     }
 
-    /** Whether its own transaction overwrote this write. */
+    /** Whether the writer's own transaction overwrote this write. */
     boolean overwritten(int write) {
         return overwritten.get(write);
     }

@@ -40,10 +40,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class Cache implements Node {
     private final NodeContext context;
-    /** The node from which it fetches: the origin, or another cache in between. */
+    /** The node from which the cache fetches: the origin, or another cache in between. */
     private final NodeId source;
 
-    /** Every miss waits for it, so it is made once. */
+    /** What every miss waits for, made once. */
     private final transient Described freshCopy;
 
     private final transient Described renewal;
@@ -59,7 +59,7 @@ final class Cache implements Node {
     /** The latest changes that the origin has told of. */
     private final Map<String, Version> changed = new LinkedHashMap<>();
 
-    /** What it has, and when the origin gave it away, by this cache's clock. */
+    /** What the cache has, and when the origin gave it away, by this cache's clock. */
     private record Entry(Value value, Version version, long bornNanos) {}
 
     /** A fetch without an answer so far, its start, and the requests that wait for it, each since a moment. */
@@ -309,7 +309,7 @@ final class Cache implements Node {
         }
     }
 
-    /** Nothing, since it saves nothing. */
+    /** Nothing, since the cache saves nothing. */
     @Override
     public List<Fact.Stored> found() {
         return List.of();
@@ -326,7 +326,7 @@ final class Cache implements Node {
                 RoleKind.OTHER);
     }
 
-    /** Why it still uses a copy, for stories. */
+    /** Why the cache still uses a copy, for stories. */
     private String rule(String key, Entry entry) {
         if (entry.version().compareTo(changed.getOrDefault(key, Version.NONE)) < 0) {
             return "had kept a copy that arrived after the news of a newer version";

@@ -37,7 +37,7 @@ final class General implements Node {
     private static final Described AFTER_RETREAT =
             to -> to.word("a decision on the request, after it had last decided on retreat");
 
-    /** Whether its last decision was to retreat, for stories. */
+    /** Whether the general's last decision was to retreat, for stories. */
     private transient boolean retreated;
 
     private final NodeContext context;

@@ -50,7 +50,7 @@ final class Replica implements Node {
     private final long number;
 
     private SavedState kept = SavedState.NOTHING;
-    /** The time of its own last change. */
+    /** The time of the replica's own last change. */
     private long last;
     /** For each client, its latest change at this replica. */
     private final Map<NodeId, Own> latest = new LinkedHashMap<>();

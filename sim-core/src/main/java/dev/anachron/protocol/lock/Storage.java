@@ -152,7 +152,6 @@ final class Storage implements Node {
         out.send(service, new Registered(register.token()));
     }
 
-
     @Override
     public NodeState state() {
         return new NodeState(

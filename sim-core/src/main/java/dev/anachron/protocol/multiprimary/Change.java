@@ -46,7 +46,7 @@ record Change(
         return command.key();
     }
 
-    /** How many ids it uses up, from its version on. */
+    /** How many ids the change uses up, from its version on. */
     long ids() {
         return effect == null ? 1 : effect.update().ids();
     }

@@ -52,7 +52,7 @@ final class Primary implements Node {
 
     private final long number;
     private Version last;
-    /** The last time that it has used, which may be behind that of its last change. */
+    /** The last time that this primary has used, which may be behind that of its last change. */
     private long lastId;
     /** The greatest time of all these changes. */
     private long greatest;
@@ -144,7 +144,7 @@ final class Primary implements Node {
                 : held == null ? List.of() : List.of(held.version());
     }
 
-    /** Null if its object is of a type that cannot do that. */
+    /** The change that a request asks for; null if its object is of a type that cannot do that. */
     private @Nullable Change change(Request request) {
         Command command = request.command();
         Version version = new Version(number, nextTime());
@@ -236,7 +236,7 @@ final class Primary implements Node {
     }
 
     /**
-     * Whether it knows all earlier changes of the same primary. Otherwise it would never ask for
+     * Whether this primary knows all earlier changes of the same primary. Otherwise it would never ask for
      * the missing ones. Before it merges a change, it must also know those that the other primary
      * knew: a removal names additions (RR-7506, section 2.2.2).
      */

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class Acceptor {
     private final Rules rules;
     private long promised = Ballots.NONE;
-    /** The last proposal that it has accepted, by instance. */
+    /** The last proposal that the acceptor has accepted, by instance. */
     private final SortedMap<Long, Proposal> accepted = new TreeMap<>();
 
     Acceptor(Rules rules, List<Durable> saved) {
@@ -36,13 +36,13 @@ final class Acceptor {
         return promised;
     }
 
-    /** The last proposal that it has accepted for an instance; null when there is none. */
+    /** The last proposal that the acceptor has accepted for an instance; null when there is none. */
     @Nullable
     Proposal accepted(long instance) {
         return accepted.get(instance);
     }
 
-    /** The last instance for which it has accepted a proposal; 0 when there is none. */
+    /** The last instance for which the acceptor has accepted a proposal; 0 when there is none. */
     long lastInstance() {
         return accepted.isEmpty() ? 0 : accepted.lastKey();
     }
@@ -74,7 +74,7 @@ final class Acceptor {
         return new Accepted(proposal.at());
     }
 
-    /** A proposal that it accepts binds it like a promise; otherwise it could go back to a lower ballot. */
+    /** A proposal that the acceptor accepts binds it like a promise; otherwise it could go back to a lower ballot. */
     private void accept(Proposal proposal) {
         promised = Math.max(promised, proposal.ballot());
         accepted.put(proposal.instance(), proposal);

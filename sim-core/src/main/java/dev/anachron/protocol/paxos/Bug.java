@@ -43,7 +43,7 @@ public enum Bug {
         return mistake;
     }
 
-    /** A project in which it was found; empty if none is known. */
+    /** A project in which the mistake was found; empty if none is known. */
     public String seen() {
         return seen;
     }

@@ -18,7 +18,7 @@ final class DuringFlush implements ParallelFlush {
     private final SessionStore state;
     private final BiConsumer<Request, Outbox> onWeakRead;
 
-    /** The ballot with which it led at the last flush. */
+    /** The ballot with which the node led at the last flush. */
     private long ballot = Ballots.NONE;
 
     DuringFlush(Proposer proposer, SessionStore state, BiConsumer<Request, Outbox> onWeakRead) {

@@ -84,7 +84,7 @@ final class EachForItsOwn implements Policy {
         context.peers().forEach(peer -> out.send(peer, chosen));
     }
 
-    /** The instance that it is busy with may be decided, by its own proposal or by another one. */
+    /** The instance that the proposer is busy with may be decided, by its own proposal or by another one. */
     @Override
     public void onLearned(Outbox out) {
         Role role = proposer.role();
@@ -97,7 +97,7 @@ final class EachForItsOwn implements Policy {
         proposeNext(out);
     }
 
-    /** Section 2.4: it backs off for a random time, so that one of two rivals can finish. */
+    /** Section 2.4: the proposer backs off for a random time, so that one of two rivals can finish. */
     @Override
     public void onOutbid(Outbox out) {
         long atMostNanos = rules.longestBackOffNanos(refusals);
@@ -114,8 +114,6 @@ final class EachForItsOwn implements Policy {
         backsOff = false;
         proposeNext(out);
     }
-
-
 
     /** A learner asks another one for instances that it missed. */
     @Override

@@ -39,7 +39,7 @@ final class Learner {
         return upTo;
     }
 
-    /** The last instance that it has executed. Clients see no ballot: an instance has one value under every ballot. */
+    /** The last instance that the learner has executed. Clients see no ballot: an instance has one value under every ballot. */
     Version applied() {
         return new Version(0, upTo);
     }
@@ -48,7 +48,7 @@ final class Learner {
         return chosen.containsKey(instance);
     }
 
-    /** The last instance whose value it knows; there may be gaps before it. */
+    /** The last instance whose value the learner knows; there may be gaps before it. */
     long lastInstance() {
         return chosen.isEmpty() ? 0 : chosen.lastKey();
     }

@@ -19,7 +19,9 @@ import java.util.SortedMap;
  * One distinguished proposer, the leader, proposes for all (section 3, also called Multi-Paxos). The promises of its
  * phase 1 hold for every later instance, so that a command takes phase 2 only.
  */
-record OneForAll(NodeContext context, Rules rules, Acceptor acceptor, Learner learner, Proposer proposer) implements Policy {
+record OneForAll(
+        NodeContext context, Rules rules, Acceptor acceptor, Learner learner, Proposer proposer)
+        implements Policy {
 
     @Override
     public boolean leads() {
@@ -65,10 +67,9 @@ record OneForAll(NodeContext context, Rules rules, Acceptor acceptor, Learner le
         }
     }
 
-    /** The other nodes learn it from the leader's next message. */
+    /** The other nodes learn the choice from the leader's next message. */
     @Override
     public void onChosen(Proposal proposal, Outbox out) {}
-
 
     // The leader
 
@@ -130,5 +131,4 @@ record OneForAll(NodeContext context, Rules rules, Acceptor acceptor, Learner le
             next = acceptor.accepted(learner.upTo() + 1);
         }
     }
-
 }

@@ -98,7 +98,7 @@ final class Proposer {
     }
 
     /**
-     * The ballot with which it proposes; for an idle node, the highest one that its acceptor has
+     * The ballot with which the node proposes; for an idle node, the highest one that its acceptor has
      * promised.
      */
     long ballot() {

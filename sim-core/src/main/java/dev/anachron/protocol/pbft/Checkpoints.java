@@ -1,11 +1,11 @@
 package dev.anachron.protocol.pbft;
 
-import java.util.Collections;
 import dev.anachron.base.NodeId;
 import dev.anachron.protocol.pbft.PbftDurable.Stable;
 import dev.anachron.protocol.pbft.PbftMessage.Checkpoint;
 import dev.anachron.spi.Durable;
 import dev.anachron.spi.Outbox;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SortedMap;
@@ -62,7 +62,7 @@ final class Checkpoints {
         }
     }
 
-    /** Returns whether an honest replica has reached it. */
+    /** Returns whether an honest replica has reached the checkpoint. */
     boolean onCheckpoint(NodeId from, Checkpoint checkpoint, Outbox out) {
         return count(from, checkpoint, out) >= replica.rules.oneHonest();
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The content of a sequence number: a request or nothing. */
 sealed interface Order extends Described {
-    /** Stands for it in prepares and commits. No two orders have the same digest. */
+    /** Stands for the order in prepares and commits. No two orders have the same digest. */
     long digest();
 
     /** The command of a client; null for the null request. */

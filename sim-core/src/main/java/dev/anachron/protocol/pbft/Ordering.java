@@ -1,6 +1,5 @@
 package dev.anachron.protocol.pbft;
 
-import java.util.Collections;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Version;
 import dev.anachron.protocol.pbft.PbftDurable.Prepared;
@@ -14,6 +13,7 @@ import dev.anachron.spi.Request;
 import dev.anachron.spi.internal.RuleLog;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +46,6 @@ final class Ordering {
     private static final class Votes {
         final Map<NodeId, Long> prepares = new LinkedHashMap<>();
         final Map<NodeId, Long> commits = new LinkedHashMap<>();
-
     }
 
     Ordering(Replica replica) {
@@ -179,7 +178,8 @@ final class Ordering {
         }
         if (isCommittedLocal(proposal)) {
             if (out.keepsLog() && !replica.knows(at.position())) {
-                explainDecision(Collections.frequency(votes(at).commits.values(), proposal.digest()), out);
+                explainDecision(
+                        Collections.frequency(votes(at).commits.values(), proposal.digest()), out);
             }
             replica.decide(at.position(), proposal.order(), out);
         }
@@ -203,7 +203,8 @@ final class Ordering {
 
     /** The predicate <i>prepared(m, v, n, i)</i>, for this replica i. */
     private boolean isPrepared(Proposal proposal) {
-        return rules.isPrepared(Collections.frequency(votes(proposal.at()).prepares.values(), proposal.digest()));
+        return rules.isPrepared(
+                Collections.frequency(votes(proposal.at()).prepares.values(), proposal.digest()));
     }
 
     /** The predicate <i>committed-local(m, v, n, i)</i>. */

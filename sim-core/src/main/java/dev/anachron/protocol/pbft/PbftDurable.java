@@ -22,7 +22,7 @@ sealed interface PbftDurable extends Durable
         }
     }
 
-    /** The proposal that it accepted there has prepared. */
+    /** The proposal that the replica accepted there has prepared. */
     record Prepared(Version at) implements PbftDurable {
         @Override
         public void describe(Description to) {

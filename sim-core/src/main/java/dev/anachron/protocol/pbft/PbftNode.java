@@ -83,7 +83,7 @@ final class PbftNode implements Node {
         }
     }
 
-    /** Section 4.1: a backup relays it to the primary, and expects to see it executed. */
+    /** Section 4.1: a backup relays a request to the primary, and expects to see it executed. */
     private void onRequest(Request request, boolean relayed, Outbox out) {
         if (replica.hasExecuted(request)) {
             replica.answer(request, out);

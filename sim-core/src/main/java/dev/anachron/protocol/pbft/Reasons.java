@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class Reasons {
     private final Replica replica;
 
-    /** Every request gives it, so it is made once. */
+    /** Every request gives this reason, so it is made once. */
     private final Described execution =
             new AwaitedAnswers(this::othersNeeded, to -> to.value(execution()));
 

@@ -36,7 +36,7 @@ final class Replica {
     final transient Reasons reasons = new Reasons(this);
 
     private long view;
-    /** False between its view change and the new view. */
+    /** False between the replica's view change and the new view. */
     private boolean begun = true;
 
     /** By sequence number. */
@@ -46,7 +46,7 @@ final class Replica {
     private long executed;
     /** A digest of all executed requests, in their order. */
     private long digest;
-    /** The checkpoints that it has reached and not yet told the others. */
+    /** The checkpoints that the replica has reached and not yet told the others. */
     private final List<Checkpoint> reached = new ArrayList<>();
 
     /** By client, the latest request that is not executed yet. */
@@ -112,7 +112,7 @@ final class Replica {
         return begun && primary().equals(self());
     }
 
-    /** Section 4.4: it leaves its view and waits for a later one. */
+    /** Section 4.4: the replica leaves its view and waits for a later one. */
     void await(long later, Outbox out) {
         timer.giveUpView(out);
         enter(later, false, out);

@@ -148,7 +148,7 @@ final class ViewChanges {
         begin(begins, out);
     }
 
-    /** Any replica may pass it on: the view changes in it prove it. */
+    /** Any replica may pass a new view on: the view changes in it prove it. */
     void onNewView(NodeId from, NewView begins, Outbox out) {
         boolean news = begins.view() > replica.view()
                 || (begins.view() == replica.view() && !replica.hasBegun());

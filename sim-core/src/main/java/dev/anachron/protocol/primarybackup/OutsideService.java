@@ -93,7 +93,7 @@ final class OutsideService {
         return isOutnumberedFor(LOG_ROUNDS);
     }
 
-    /** Whether it has been there for so long that its session is over. */
+    /** Whether the primary has been on the smaller side for so long that its session is over. */
     boolean isSessionOver() {
         return isOutnumberedFor(patienceRounds);
     }

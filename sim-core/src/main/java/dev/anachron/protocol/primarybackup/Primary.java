@@ -1,6 +1,5 @@
 package dev.anachron.protocol.primarybackup;
 
-import java.util.function.ToLongFunction;
 import dev.anachron.base.NodeId;
 import dev.anachron.spi.Request;
 import dev.anachron.spi.RoleKind;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,13 +27,13 @@ final class Primary implements Role {
         /** When the latest message that the backup answered was sent, by the primary's clock. */
         long heardNanos = Long.MIN_VALUE;
 
-        /** With {@link LocalReads}, the position up to which it has applied the log. */
+        /** With {@link LocalReads}, the position up to which the backup has applied the log. */
         long applied;
 
-        /** Whether 'sync' and 'throttle' wait for it. */
+        /** Whether 'sync' and 'throttle' wait for the backup. */
         boolean awaited = true;
 
-        /** If it is awaited again but still offline, the position that it needs to be online. */
+        /** If the backup is awaited again but still offline, the position that it needs to be online. */
         long onlineAt;
 
         Progress(long next) {
@@ -52,15 +52,15 @@ final class Primary implements Role {
     final Incarnation incarnation;
 
     /**
-     * The length of its log when its epoch began. Until all of this counts as done, its state may
+     * The length of the primary's log when its epoch began. Until all of this counts as done, its state may
      * be behind.
      */
     final long inherited;
 
-    /** With 'ship-every', the position up to which it sends its log. */
+    /** With 'ship-every', the position up to which the primary sends its log. */
     long shipped;
 
-    /** Whether it has given up waiting for acknowledgements, until its backups have caught up. */
+    /** Whether the primary has given up waiting for acknowledgements, until its backups have caught up. */
     boolean degraded;
 
     /**
@@ -70,7 +70,7 @@ final class Primary implements Role {
     @Nullable
     NodeId successor;
 
-    /** Whether the timer runs after which it stops waiting for acknowledgements. */
+    /** Whether the timer runs after which the primary stops waiting for acknowledgements. */
     boolean impatient;
 
     Primary(Incarnation incarnation, List<NodeId> backups, long lastPosition) {
@@ -166,7 +166,9 @@ final class Primary implements Role {
 
     /** When the latest message was sent that {@code count} backups have answered. */
     long heardByNanos(int count) {
-        return count > backups.size() ? Long.MIN_VALUE : reachedBy(count, backup -> backup.heardNanos);
+        return count > backups.size()
+                ? Long.MIN_VALUE
+                : reachedBy(count, backup -> backup.heardNanos);
     }
 
     /** The greatest value that this many backups have reached. */

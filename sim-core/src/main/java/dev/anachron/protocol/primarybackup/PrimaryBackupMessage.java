@@ -78,7 +78,8 @@ sealed interface PrimaryBackupMessage extends Message {
         }
 
         private Replicate with(List<Entry> sent, long doneUpTo) {
-            return new Replicate(epoch, sender, previous, previousAuthor, sent, doneUpTo, sentNanos, wallNanos);
+            return new Replicate(
+                    epoch, sender, previous, previousAuthor, sent, doneUpTo, sentNanos, wallNanos);
         }
 
         @Override

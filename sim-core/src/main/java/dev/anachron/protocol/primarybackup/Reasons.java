@@ -59,7 +59,10 @@ final class Reasons {
     }
 
     void keepsLostEntries(NodeId primary, Outbox out) {
-        refuses(primary, "it had stopped replicating, since it had entries that the primary had lost", out);
+        refuses(
+                primary,
+                "it had stopped replicating, since it had entries that the primary had lost",
+                out);
     }
 
     void waitsToReconnect(NodeId primary, Outbox out) {
@@ -127,14 +130,20 @@ final class Reasons {
         }
         switch (replica.rules.failover()) {
             case NONE ->
-                refuses(request.client(), "it was a backup, and without failover it never took over by itself", out);
+                refuses(
+                        request.client(),
+                        "it was a backup, and without failover it never took over by itself",
+                        out);
             case WATCHERS ->
                 out.refuses(
                         request.client(),
                         to -> to.value(
                                 "it was a backup, which only " + watchers() + " could promote"));
             case OUTSIDE ->
-                refuses(request.client(), "it was a backup, which only the service outside the cluster could promote", out);
+                refuses(
+                        request.client(),
+                        "it was a backup, which only the service outside the cluster could promote",
+                        out);
             case MAJORITY, ALONE -> {}
         }
     }
@@ -170,7 +179,10 @@ final class Reasons {
     }
 
     void refusesWhileRecovering(Request request, Outbox out) {
-        refuses(request.client(), "it had restarted, and did not know yet how much of its log was done", out);
+        refuses(
+                request.client(),
+                "it had restarted, and did not know yet how much of its log was done",
+                out);
     }
 
     void refusesOldCopy(Request read, Outbox out) {
@@ -180,7 +192,10 @@ final class Reasons {
     }
 
     void refusesOffline(Request read, Outbox out) {
-        refuses(read.client(), "it had been taken offline, so changes no longer waited for it", out);
+        refuses(
+                read.client(),
+                "it had been taken offline, so changes no longer waited for it",
+                out);
     }
 
     void throttles(Request request, List<NodeId> lagging, Outbox out) {
@@ -238,10 +253,16 @@ final class Reasons {
             out.refuses(replica.self(), degraded);
         } else if (rules.waitsFor() != Rules.Wait.ASYNC
                 && primary.size() < replica.context.nodes().size() - 1) {
-            refuses(replica.self(), "it knew of no backups since its promotion, and so waited for none", out);
+            refuses(
+                    replica.self(),
+                    "it knew of no backups since its promotion, and so waited for none",
+                    out);
         } else if (rules.waitsFor() == Rules.Wait.SYNC
                 && rules.needed(primary.size()) < primary.size()) {
-            refuses(replica.self(), "it took half of its backups, rounded down, for all of them", out);
+            refuses(
+                    replica.self(),
+                    "it took half of its backups, rounded down, for all of them",
+                    out);
         }
     }
 

@@ -7,12 +7,12 @@ final class Reconnection {
     private final long everyNanos;
     private @Nullable Incarnation latest;
 
-    /** When it last heard its primary, which is the moment of the crash within a heartbeat. */
+    /** When the backup last heard its primary, which is the moment of the crash within a heartbeat. */
     private long heardNanos;
 
     private long nextAttemptNanos = Long.MIN_VALUE;
 
-    /** @param everyNanos 0 if it reconnects at once */
+    /** @param everyNanos 0 if the backup reconnects at once */
     Reconnection(long everyNanos) {
         this.everyNanos = everyNanos;
     }

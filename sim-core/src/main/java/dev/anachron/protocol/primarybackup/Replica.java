@@ -31,7 +31,7 @@ final class Replica {
     final Rules rules;
     final transient Reasons reasons = new Reasons(this);
 
-    /** Null unless it decides on failovers. */
+    /** Null unless an outside service decides on failovers. */
     final @Nullable OutsideService service;
 
     final Log log = new Log();
@@ -46,19 +46,19 @@ final class Replica {
     /** Changes up to here are safe. With {@link LocalReads}, the primary's are done only when its backups have applied them. */
     private long committed;
 
-    /** By the wall clock: it shows all changes that were done before this moment. */
+    /** By the wall clock: the replica shows all changes that were done before this moment. */
     private long freshNanos;
 
-    /** Until this moment of its own clock it believes that the last primary is alive. */
+    /** Until this moment of the replica's own clock it believes that the last primary is alive. */
     private long trustsUntilNanos;
 
-    /** Entries that it has acknowledged and not yet saved. */
+    /** Entries that the replica has acknowledged and not yet saved. */
     private final List<Entry> unsaved = new ArrayList<>();
 
-    /** The last position that it received, even if it could not use the entry. */
+    /** The last position that the replica received, even if it could not use the entry. */
     private long heardOf;
 
-    /** The length of the log at its restart, as far as these entries are still there. */
+    /** The length of the log at the replica's restart, as far as these entries are still there. */
     private long restored;
 
     /** For each watcher, when this node sent the latest report that the watcher has confirmed. */
@@ -117,7 +117,7 @@ final class Replica {
         }
     }
 
-    /** Whether it may show less than before its restart, since it does not save how much is done. */
+    /** Whether the replica may show less than before its restart, since it does not save how much is done. */
     boolean isRecovering() {
         return done < restored && log.versionAt(done).epoch() < epoch;
     }
@@ -176,7 +176,7 @@ final class Replica {
         out.note(new Fact.Role(role.text(), "epoch", epoch, role instanceof Primary, role.kind()));
     }
 
-    /** Whether it ignores later epochs. */
+    /** Whether the replica ignores later epochs. */
     boolean isDeaf() {
         boolean waitsForWatchers = rules.failover() == Rules.Failover.WATCHERS;
         return role instanceof Primary
@@ -282,7 +282,7 @@ final class Replica {
     }
 
     /**
-     * Whether a majority of the watchers has heard it so recently that they cannot have promoted
+     * Whether a majority of the watchers has heard the replica so recently that they cannot have promoted
      * another node.
      */
     boolean isWatched() {
@@ -290,7 +290,7 @@ final class Replica {
         return heardNanos != Long.MIN_VALUE && nowNanos() < leaseUntilNanos(heardNanos);
     }
 
-    /** The latest moment since which a majority of the watchers has heard it; {@link Long#MIN_VALUE} if none has. */
+    /** The latest moment since which a majority of the watchers has heard the replica; {@link Long#MIN_VALUE} if none has. */
     long watchedNanos() {
         return watchersNanos.values().stream()
                 .sorted(Comparator.reverseOrder())
@@ -362,7 +362,7 @@ final class Replica {
         return earlier;
     }
 
-    /** Returns whether it changed anything. */
+    /** Returns whether the entry changed anything. */
     private static boolean execute(Entry entry, SessionStore state) {
         if (entry.content() instanceof Entry.Change change) {
             return state.apply(entry.version(), change.client(), change.serial(), change.command());

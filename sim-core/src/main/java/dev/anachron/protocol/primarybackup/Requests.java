@@ -1,6 +1,5 @@
 package dev.anachron.protocol.primarybackup;
 
-import org.jspecify.annotations.Nullable;
 import dev.anachron.base.Described;
 import dev.anachron.base.Description;
 import dev.anachron.base.NodeId;
@@ -15,6 +14,8 @@ import dev.anachron.spi.Response;
 import dev.anachron.spi.SessionStore;
 import dev.anachron.spi.Store;
 import dev.anachron.spi.internal.RuleLog;
+
+import org.jspecify.annotations.Nullable;
 
 /**
  * The requests of clients: the primary serves changes and strong reads, any node serves other

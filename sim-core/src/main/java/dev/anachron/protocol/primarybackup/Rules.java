@@ -95,11 +95,11 @@ record Rules(
      * synchronous_commit.
      */
     enum Acknowledges {
-        /** When it is on the disk: on. */
+        /** When the change is on the disk: on. */
         SAVED,
         /** Before that: remote_write. */
         RECEIVED,
-        /** When it is on the disk and reads show it: remote_apply. */
+        /** When the change is on the disk and reads show it: remote_apply. */
         APPLIED
     }
 
@@ -177,8 +177,7 @@ record Rules(
                         : BackupAhead.RESYNCS,
                 settings.duration("max-staleness", SimTime.NEVER),
                 isOn(settings, "throttle") && canThrottle(settings),
-                isOn(settings, "local-reads")
-                        && canReadLocally(settings),
+                isOn(settings, "local-reads") && canReadLocally(settings),
                 settings.has("lagging-reads") ? settings.share("lagging-reads") : 0,
                 settings.duration("lagging-by", 0),
                 isOn(settings, "notice-crashes"),

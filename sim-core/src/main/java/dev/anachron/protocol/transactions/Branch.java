@@ -29,7 +29,7 @@ final class Branch {
     final Footprint footprint = new Footprint();
     /** The number of the latest statement. */
     int step;
-    /** The statement that it executes, or waits to execute. */
+    /** The statement that the branch executes, or waits to execute. */
     @Nullable
     Statement statement;
     /** Whether the participant has voted for the commit, and so can no longer abort by itself. */
@@ -53,12 +53,12 @@ final class Branch {
     /** The objects that a transaction has read and written, for conflict checks. */
     static final class Footprint {
         final SortedSet<String> read = new TreeSet<>();
-        /** Beginnings of names: it has read all objects that are called so. */
+        /** Beginnings of names: the transaction has read all objects that are called so. */
         final SortedSet<String> conditions = new TreeSet<>();
 
         final SortedSet<String> written = new TreeSet<>();
 
-        /** Whether it has read something that another one wrote, or looked where that appeared. */
+        /** Whether the transaction has read something that another one wrote, or looked where that appeared. */
         boolean readWhatWrote(Footprint other) {
             return other.written.stream()
                     .anyMatch(key ->
@@ -78,7 +78,7 @@ final class Branch {
         footprint.written.add(key);
     }
 
-    /** How often it has written an object. */
+    /** How often the transaction has written an object. */
     long count(String key) {
         return writes.stream().filter(write -> write.key().equals(key)).count();
     }

@@ -1,9 +1,5 @@
 package dev.anachron.protocol.transactions;
 
-import dev.anachron.protocol.transactions.TransactionTimer.TooLate;
-import dev.anachron.protocol.transactions.TransactionTimer.CommitWait;
-import dev.anachron.protocol.transactions.TransactionTimer.TimeIsPast;
-import dev.anachron.protocol.transactions.TransactionTimer.NextStatement;
 import dev.anachron.base.Command;
 import dev.anachron.base.Described;
 import dev.anachron.base.NodeId;
@@ -22,6 +18,10 @@ import dev.anachron.protocol.transactions.TransactionRecord.Answered;
 import dev.anachron.protocol.transactions.TransactionRecord.Decided;
 import dev.anachron.protocol.transactions.TransactionRecord.Ended;
 import dev.anachron.protocol.transactions.TransactionRecord.Proposed;
+import dev.anachron.protocol.transactions.TransactionTimer.CommitWait;
+import dev.anachron.protocol.transactions.TransactionTimer.NextStatement;
+import dev.anachron.protocol.transactions.TransactionTimer.TimeIsPast;
+import dev.anachron.protocol.transactions.TransactionTimer.TooLate;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Fact.Progress.Stage;
 import dev.anachron.spi.LocalClock;
@@ -74,10 +74,6 @@ final class Coordinator {
 
     /** A decision to commit. */
     record Decision(long time, List<NodeId> uninformed) {}
-
-
-
-
 
     Coordinator(
             NodeContext context,
@@ -153,7 +149,7 @@ final class Coordinator {
         out.reply(request, new Response.Busy(request.serial(), request.attempt(), why));
     }
 
-    /** Whether it is that request, or an earlier one. */
+    /** Whether this request, or a later one of its client, was refused. */
     private boolean wasRefused(Request request) {
         Request last = refused.get(request.client());
         return last != null

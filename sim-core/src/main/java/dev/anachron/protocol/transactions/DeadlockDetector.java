@@ -1,7 +1,7 @@
 package dev.anachron.protocol.transactions;
 
-import dev.anachron.protocol.transactions.TransactionTimer.DeadlockTimeout;
 import dev.anachron.protocol.transactions.Locks.Lock;
+import dev.anachron.protocol.transactions.TransactionTimer.DeadlockTimeout;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Settings;
 
@@ -18,7 +18,6 @@ final class DeadlockDetector {
     private final boolean abortsSmallest;
     /** The waits when the timers were last set. */
     private WaitsFor timed = new WaitsFor(new Locks());
-
 
     DeadlockDetector(Settings settings) {
         this.timeoutNanos = settings.duration("deadlock-timeout", 0);

@@ -42,7 +42,7 @@ final class DecidedState {
         return new Content(table.initially(), List.of(value), writers);
     }
 
-    /** Whether its coordinator has decided to commit, or the outcome with the highest ballot says so. */
+    /** Whether a transaction's coordinator has decided to commit, or the outcome with the highest ballot says so. */
     private static boolean commits(TransactionKey ticket, List<TransactionsNode> nodes) {
         return nodes.stream().anyMatch(node -> node.coordinator.decided.containsKey(ticket))
                 || nodes.stream()

@@ -27,7 +27,7 @@ final class Held implements Outbox, Journal {
     /** The place in the log that has to be committed. */
     long position;
 
-    /** The client of the last transaction about which it holds back a message, for stories. */
+    /** The client of the last transaction about which the step holds back a message, for stories. */
     transient @Nullable NodeId client;
 
     /** Delivers messages to nodes, clients and shards. */
@@ -47,7 +47,7 @@ final class Held implements Outbox, Journal {
     }
 
     /**
-     * Whether it needs a place in the log of its own: it has records, or says something on which
+     * Whether the step needs a place in the log of its own: it has records, or says something on which
      * others rely. Such a message could be wrong if there were a new leader already.
      */
     boolean needsMajority() {

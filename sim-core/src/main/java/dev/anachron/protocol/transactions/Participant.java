@@ -1,8 +1,5 @@
 package dev.anachron.protocol.transactions;
 
-import java.util.Objects;
-import dev.anachron.protocol.transactions.TransactionTimer.Abandoned;
-import dev.anachron.protocol.transactions.TransactionTimer.Undecided;
 import dev.anachron.base.Action;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.ShownText;
@@ -22,6 +19,8 @@ import dev.anachron.protocol.transactions.TransactionRecord.Change;
 import dev.anachron.protocol.transactions.TransactionRecord.Dropped;
 import dev.anachron.protocol.transactions.TransactionRecord.Voted;
 import dev.anachron.protocol.transactions.TransactionRecord.Watched;
+import dev.anachron.protocol.transactions.TransactionTimer.Abandoned;
+import dev.anachron.protocol.transactions.TransactionTimer.Undecided;
 import dev.anachron.spi.Fact;
 import dev.anachron.spi.Fact.Progress.Stage;
 import dev.anachron.spi.LocalClock;
@@ -32,6 +31,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -54,7 +54,7 @@ final class Participant {
     /** The latest snapshot that a transaction has read here, if clocks give the times. */
     private long latestRead;
 
-    /** The number of branches since its start. */
+    /** The number of branches since the participant's start. */
     private long begun;
 
     /** How a node reaches the others, and itself. */
@@ -66,8 +66,6 @@ final class Participant {
     interface Inquirer {
         void ask(Branch branch, Outbox out);
     }
-
-
 
     Participant(NodeContext context, Rules rules, Reasons reasons, Wire wire, Inquirer inquirer) {
         this.clock = context.clock();
@@ -176,7 +174,8 @@ final class Participant {
     private @Nullable Lock lock(Branch branch, Statement statement) {
         String key = statement.about().orElse("");
         if (statement.writes() && rules.writesLock()) {
-            return new Lock(branch.ticket, key, false, rules.snapshots() ? Mode.UPDATE : Mode.EXCLUSIVE);
+            return new Lock(
+                    branch.ticket, key, false, rules.snapshots() ? Mode.UPDATE : Mode.EXCLUSIVE);
         } else if (!rules.readsLock() && !rules.snapshots()) {
             return null;
         }
@@ -382,7 +381,9 @@ final class Participant {
         if (why == null && current) {
             why = changed(branch);
         }
-        return why != null || (lockWrites(branch) && lockReads(branch, current)) ? why : new Reason.Late();
+        return why != null || (lockWrites(branch) && lockReads(branch, current))
+                ? why
+                : new Reason.Late();
     }
 
     /** With snapshots, only a commit that is under way keeps out readers and all other commits. */

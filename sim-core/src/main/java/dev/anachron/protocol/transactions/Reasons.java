@@ -17,7 +17,7 @@ final class Reasons {
     private final boolean asksOracle;
     private final long patienceNanos;
 
-    /** Every transaction may give it, so it is made once. */
+    /** Every transaction may give this reason, so it is made once. */
     private final Described timestamp = to -> to.value(timestamp());
 
     Reasons(NodeContext context, Oracle oracle) {
@@ -114,8 +114,7 @@ final class Reasons {
     void waitsForLock(Lock wanted, Participant at, Outbox out) {
         out.waits(
                 wanted.owner().client(),
-                to -> to.value("the lock on " + wanted.pattern() + ", "
-                        + holder(wanted, at)));
+                to -> to.value("the lock on " + wanted.pattern() + ", " + holder(wanted, at)));
     }
 
     private static String holder(Lock wanted, Participant at) {

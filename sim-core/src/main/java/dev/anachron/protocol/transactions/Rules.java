@@ -136,7 +136,7 @@ final class Rules {
         return snapshots() && isolation == Isolation.SERIALIZABLE && !checksReads();
     }
 
-    /** Whether every statement looks for them, too, as in PostgreSQL's predicate.c. */
+    /** Whether every statement looks for such conflicts, too, as in PostgreSQL's predicate.c. */
     boolean abortsEarly() {
         return earlyAborts && checksConflicts();
     }

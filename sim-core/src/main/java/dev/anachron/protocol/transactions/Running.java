@@ -23,7 +23,7 @@ import java.util.TreeSet;
 final class Running implements Described {
     final TransactionKey ticket;
     final List<Statement> program;
-    /** The participants that have done something for it. */
+    /** The participants that have done something for the transaction. */
     final SortedSet<NodeId> participants = new TreeSet<>();
     /** By participant that has answered, the branch that did. */
     final SortedMap<NodeId, Branch.Id> branches = new TreeMap<>();
@@ -35,7 +35,7 @@ final class Running implements Described {
 
     private final Map<String, Long> numbers = new LinkedHashMap<>();
     private List<Action> actions = new ArrayList<>();
-    /** The latest attempt of its client, which gets the answer. */
+    /** The latest attempt of the transaction's client, which gets the answer. */
     Request request;
 
     long snapshot;
@@ -79,7 +79,7 @@ final class Running implements Described {
         }
     }
 
-    /** The sum of the numbers that it has read or written, each object once. */
+    /** The sum of the numbers that the transaction has read or written, each object once. */
     long sum() {
         return numbers.values().stream().mapToLong(number -> number).sum();
     }
@@ -111,7 +111,7 @@ final class Running implements Described {
         actions = all;
     }
 
-    /** Whether it has written anything. */
+    /** Whether the transaction has written anything. */
     boolean writes() {
         return actions.stream().anyMatch(action -> action.kind().writes());
     }
@@ -120,7 +120,7 @@ final class Running implements Described {
         return new Value.Actions(actions);
     }
 
-    /** Describes the other nodes for which it waits. */
+    /** Describes the other nodes for which the transaction waits. */
     @Override
     public void describe(Description to) {
         String nodes = NodeId.list(List.copyOf(awaited));

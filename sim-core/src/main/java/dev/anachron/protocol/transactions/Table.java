@@ -23,12 +23,12 @@ final class Table {
      */
     record StoredVersion(
             Value value, long number, long time, @Nullable TransactionKey by) {
-        /** The name of its transaction in histories. */
+        /** The name of the version's transaction in histories. */
         String writer() {
             return by == null ? "" : by.text();
         }
 
-        /** The name of its transaction in stories, with the client instead of its connection. */
+        /** The name of the version's transaction in stories, with the client instead of its connection. */
         String shownWriter() {
             return by == null ? "" : ShownText.of(by);
         }

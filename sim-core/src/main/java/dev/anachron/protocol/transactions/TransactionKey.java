@@ -29,7 +29,7 @@ record TransactionKey(NodeId client, long serial, long attempt, long begunNanos)
         return new TransactionKey(request.client(), request.serial(), request.attempt(), nowNanos);
     }
 
-    /** Whether it is an attempt at the operation of this request. */
+    /** Whether this is an attempt at the operation of this request. */
     boolean isFor(Request request) {
         return client.equals(request.client()) && serial == request.serial();
     }

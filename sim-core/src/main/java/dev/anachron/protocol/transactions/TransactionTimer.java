@@ -19,8 +19,7 @@ sealed interface TransactionTimer extends Timer {
     }
 
     /** The time of a commit is past on all clocks (Spanner, section 4.2.1). */
-    record TimeIsPast(TransactionKey ticket, long time)
-            implements OfCoordinator, Advance {
+    record TimeIsPast(TransactionKey ticket, long time) implements OfCoordinator, Advance {
         @Override
         public void describe(Description to) {
             to.word("TimeIsPast").value(ticket);
@@ -68,5 +67,4 @@ sealed interface TransactionTimer extends Timer {
             to.word("DeadlockTimeout").value(ticket);
         }
     }
-
 }

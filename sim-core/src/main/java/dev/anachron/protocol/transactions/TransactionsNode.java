@@ -200,8 +200,7 @@ final class TransactionsNode implements Node {
     }
 
     private static String name(Lock lock) {
-        return lock.pattern() + (lock.writes() ? " written" : " read")
-                + " by";
+        return lock.pattern() + (lock.writes() ? " written" : " read") + " by";
     }
 
     @Override

@@ -255,7 +255,7 @@ public final class TransactionsProtocol implements Protocol {
         return new ShardedTransactions(this, shards, Shares.of(names), log, logProtocol);
     }
 
-    /** A new object, since it remembers the cluster of its run. */
+    /** A new object, since the protocol remembers the cluster of its run. */
     @Override
     public Protocol opened() {
         return new TransactionsProtocol(log, logProtocol);

@@ -189,7 +189,7 @@ record Broadcast(Peer peer) {
         return all;
     }
 
-    /** Whether it has all transactions up to this one. If not, the connection broke. */
+    /** Whether this node has all transactions up to this one. If not, the connection broke. */
     private boolean hasAll(NodeId leader, Zxid upTo, Outbox out) {
         boolean gap = upTo.isAfter(peer.history.last());
         if (gap) {

@@ -52,7 +52,7 @@ final class Election {
         }
     }
 
-    /** Whether its leader no longer leads, or never did. */
+    /** Whether this node's leader no longer leads, or never did. */
     private boolean isLeft(NodeId from, Vote vote) {
         return peer.role() instanceof Following following
                 && following.leader().equals(from)

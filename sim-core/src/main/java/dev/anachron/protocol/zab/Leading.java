@@ -17,7 +17,7 @@ final class Leading implements Role {
     static final class Follower {
         /** The position up to which the follower has acknowledged the history; -1 before it did. */
         long acknowledged = -1;
-        /** When it was last heard, by the leader's clock. */
+        /** When the follower was last heard, by the leader's clock. */
         long heardNanos;
 
         Follower(long heardNanos) {
@@ -27,10 +27,10 @@ final class Leading implements Role {
 
     Phase phase = Phase.DISCOVERY;
 
-    /** The epoch that it proposes and then leads; 0 before a quorum has reported its epochs. */
+    /** The epoch that the leader proposes and then leads; 0 before a quorum has reported its epochs. */
     long epoch;
 
-    /** When it last counted its quorum. */
+    /** When the leader last counted its quorum. */
     long countedNanos;
     /** By follower, the latest epoch that it has accepted (CEPOCH). */
     final Map<NodeId, Long> accepted = new LinkedHashMap<>();
@@ -41,7 +41,7 @@ final class Leading implements Role {
     /** By follower, the last transaction of its history. */
     final Map<NodeId, Zxid> lasts = new LinkedHashMap<>();
 
-    /** The followers that have its history and get all new transactions. */
+    /** The followers that have the leader's history and get all new transactions. */
     final Map<NodeId, Follower> followers = new LinkedHashMap<>();
 
     @Override

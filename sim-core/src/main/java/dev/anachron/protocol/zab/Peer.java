@@ -45,10 +45,10 @@ final class Peer {
     /** {@link #execute} decides which retries count. */
     private SessionStore state = new SessionStore(false);
 
-    /** The number of transactions that it knows to be committed. All of them are delivered. */
+    /** The number of transactions that this node knows to be committed. All of them are delivered. */
     private long committed;
 
-    /** The number of transactions at the start of its history that came from its own disk. */
+    /** The number of transactions at the start of this node's history that came from its own disk. */
     private long recovered;
 
     private BiConsumer<Transaction, Outbox> delivery = (transaction, out) -> {};
@@ -89,12 +89,12 @@ final class Peer {
 
     // Epochs
 
-    /** {@code f.p}: the latest epoch that it has promised to follow. */
+    /** {@code f.p}: the latest epoch that this node has promised to follow. */
     long acceptedEpoch() {
         return acceptedEpoch;
     }
 
-    /** {@code f.a}: the latest epoch whose leader's history it has accepted. */
+    /** {@code f.a}: the latest epoch whose leader's history this node has accepted. */
     long currentEpoch() {
         return currentEpoch;
     }
@@ -121,7 +121,7 @@ final class Peer {
         out.note(new Fact.Role(role.text(), "epoch", currentEpoch, leads, role.kind()));
     }
 
-    /** Changes the state of its role. */
+    /** Changes the state of this node's role. */
     void update(Role next) {
         role = next;
     }
@@ -157,7 +157,7 @@ final class Peer {
         out.setTimer(CountVotes.ONLY, settings.finalizeWaitNanos());
     }
 
-    /** The node that it votes for, or follows. */
+    /** The node that this node votes for, or follows. */
     Notification notification() {
         if (role instanceof Looking looking) {
             return new Notification(round, looking.vote(), true);
@@ -174,13 +174,13 @@ final class Peer {
         round = later;
     }
 
-    /** Whether it serves clients: in phase 3 only. */
+    /** Whether this node serves clients: in phase 3 only. */
     boolean isServing() {
         return (role instanceof Leading leading && leading.phase == Phase.BROADCAST)
                 || (role instanceof Following following && following.phase() == Phase.BROADCAST);
     }
 
-    /** Whether that node is its leader, and this the epoch of both. */
+    /** Whether that node is the leader of this one, and this the epoch of both. */
     boolean follows(NodeId node, long epoch) {
         return role instanceof Following following
                 && following.phase() != Phase.DISCOVERY
@@ -188,7 +188,7 @@ final class Peer {
                 && epoch == currentEpoch;
     }
 
-    /** Restarts the time for which it leads or follows without an answer. */
+    /** Restarts the time for which this node leads or follows without an answer. */
     void setGiveUpTimer(Outbox out) {
         out.setTimer(GiveUp.ONLY, settings.syncLimitNanos());
     }
@@ -246,12 +246,12 @@ final class Peer {
         return state;
     }
 
-    /** Whether the transaction that it executed last came from its own disk. */
+    /** Whether the transaction that this node executed last came from its own disk. */
     boolean isReplaying() {
         return state.applied().position() <= recovered;
     }
 
-    /** Calls this after each transaction that it executes. */
+    /** Calls this after each transaction that this node executes. */
     void onDelivery(BiConsumer<Transaction, Outbox> listener) {
         delivery = listener;
     }
@@ -284,7 +284,7 @@ final class Peer {
         return !settings.deduplicates() && !(command instanceof ZnodeRequest);
     }
 
-    /** Returns whether it changed anything. A client's changes keep their order, as ZooKeeper's SessionMoved ensures. */
+    /** Returns whether the transaction changed anything. A client's changes keep their order, as ZooKeeper's SessionMoved ensures. */
     private boolean execute(long position) {
         Transaction transaction = history.get(position);
         SessionStore.Session last = state.session(transaction.client());

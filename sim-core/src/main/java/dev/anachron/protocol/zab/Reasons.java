@@ -165,8 +165,7 @@ final class Reasons {
     private String quorum() {
         return followersNeeded() < peer.context.majority()
                 ? "a majority"
-                : followersNeeded()
-                        + " followers (it did not count itself towards the majority)";
+                : followersNeeded() + " followers (it did not count itself towards the majority)";
     }
 
     private int followersNeeded() {

@@ -32,7 +32,7 @@ record Rules(Set<Bug> bugs) {
         return votes >= context.majority() || has(Bug.ELECT_WITHOUT_QUORUM) ? candidate : null;
     }
 
-    /** Sorts its own id among the addresses by which it knows the others. */
+    /** Sorts the node's own id among the addresses by which it knows the others. */
     private static NodeId firstAddress(NodeContext context) {
         SortedMap<String, NodeId> known = new TreeMap<>();
         known.put(context.self().name(), context.self());

@@ -70,8 +70,7 @@ class CommitOrderTest {
         Reads reads = new Reads(history, writers, versions, anomalies);
         int[] chain = new CommitOrder(history, writers, versions, reads, level).chain();
         Graph graph = new Precedence(history, writers, versions.arranged(chain), reads).graph();
-        return new Ordering(history, reads, graph).forbidden(level, IsolationJudge.BUDGET)
-                == null;
+        return new Ordering(history, reads, graph).forbidden(level, IsolationJudge.BUDGET) == null;
     }
 
     /**
