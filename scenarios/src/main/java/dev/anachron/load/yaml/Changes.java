@@ -241,7 +241,7 @@ public final class Changes {
     }
 
     /** The number of an item, from 1; 0 if there is none. */
-    private static int numberOf(Items items, String key) {
+    public static int numberOf(Items items, String key) {
         List<Tree> all = items.items();
         for (int i = 0; i < all.size(); i++) {
             if (key.equals(String.valueOf(i + 1)) || key.equals(nameOf(all.get(i)))) {
