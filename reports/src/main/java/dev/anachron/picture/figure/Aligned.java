@@ -1,8 +1,8 @@
 package dev.anachron.picture.figure;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Gives figures of one kind the same axes, so that they can be compared. */
 public final class Aligned {
@@ -10,40 +10,33 @@ public final class Aligned {
 
     /** The figures with axes that cover the values of all. Axes of different kinds stay as they are. */
     public static List<Figure> of(List<Figure> figures) {
-        List<Axis> x = axes(figures.stream().map(Figure::x).toList());
-        List<Axis> y =
-                axes(figures.stream().map(figure -> figure.y().withUsualTicks()).toList());
+        List<Axis> x = widened(figures.stream().map(Figure::x).toList());
+        List<Axis> y = widened(
+                figures.stream().map(figure -> figure.y().withUsualTicks()).toList());
         List<Figure> aligned = new ArrayList<>();
-        for (Figure figure : figures) {
-            int i = aligned.size();
-            aligned.add(figure.on(x.get(i), y.get(i), figure.series()));
+        for (int i = 0; i < figures.size(); i++) {
+            aligned.add(figures.get(i).onAxes(x.get(i), y.get(i)));
         }
         return aligned;
     }
 
-    private static List<Axis> axes(List<Axis> axes) {
-        boolean alike = axes.stream()
-                        .filter(axis -> axis instanceof Axis.Numbers)
-                        .map(axis -> kind((Axis.Numbers) axis))
-                        .distinct()
-                        .count()
-                == 1;
-        if (!alike || !axes.stream().allMatch(Axis.Numbers.class::isInstance)) {
+    private static List<Axis> widened(List<Axis> axes) {
+        if (!axes.stream().allMatch(Axis.Numbers.class::isInstance)) {
             return axes;
         }
-        double from = numbers(axes).mapToDouble(Axis.Numbers::from).min().orElseThrow();
-        double to = numbers(axes).mapToDouble(Axis.Numbers::to).max().orElseThrow();
-        return numbers(axes)
-                .<Axis>map(number ->
-                        new Axis.Numbers(number.label(), number.unit(), number.scale(), from, to))
-                .toList();
-    }
-
-    private static Stream<Axis.Numbers> numbers(List<Axis> axes) {
-        return axes.stream().map(Axis.Numbers.class::cast);
-    }
-
-    private static Axis.Numbers kind(Axis.Numbers axis) {
-        return new Axis.Numbers(axis.label(), axis.unit(), axis.scale(), 1, 2);
+        List<Axis.Numbers> numbers = axes.stream().map(Axis.Numbers.class::cast).toList();
+        if (numbers.stream()
+                        .map(axis -> List.of(axis.label(), axis.unit(), axis.scale()))
+                        .distinct()
+                        .count()
+                != 1) {
+            return axes;
+        }
+        double from = numbers.stream().mapToDouble(Axis.Numbers::from).min().orElseThrow();
+        double to = numbers.stream().mapToDouble(Axis.Numbers::to).max().orElseThrow();
+        Axis.Numbers first = numbers.getFirst();
+        return Collections.nCopies(
+                axes.size(),
+                new Axis.Numbers(first.label(), first.unit(), first.scale(), from, to));
     }
 }

@@ -25,6 +25,12 @@ public sealed interface Axis {
     /** One line for listings. */
     String text();
 
+    private static void requireRange(double from, double to) {
+        if (!(FiniteNumbers.require(from, "an axis") < FiniteNumbers.require(to, "an axis"))) {
+            throw new IllegalArgumentException("an axis from " + from + " to " + to);
+        }
+    }
+
     /**
      * Numbers.
      *
@@ -34,13 +40,21 @@ public sealed interface Axis {
      */
     record Numbers(String label, String unit, Scale scale, double from, double to) implements Axis {
         public Numbers {
-            if (!(FiniteNumbers.require(from, "an axis") < FiniteNumbers.require(to, "an axis"))) {
-                throw new IllegalArgumentException("an axis from " + from + " to " + to);
-            }
+            requireRange(from, to);
             if (!Double.isFinite(scale.position(from)) || !Double.isFinite(scale.position(to))) {
                 throw new IllegalArgumentException(
                         "a " + scale.text() + " axis cannot reach from " + from + " to " + to);
             }
+        }
+
+        /** A linear axis that begins at 0. */
+        public static Numbers fromZero(String label, String unit, double to) {
+            return new Numbers(label, unit, Scale.LINEAR, 0, to);
+        }
+
+        /** An axis of true time. */
+        public static Numbers seconds(double from, double to) {
+            return new Numbers(TIME, "s", Scale.LINEAR, from, to);
         }
 
         /** The label by which {@link #isTime} recognises time. */
@@ -86,9 +100,7 @@ public sealed interface Axis {
     /** An axis without labels, for positions that are not measured. */
     record Bare(double from, double to) implements Axis {
         public Bare {
-            if (!(FiniteNumbers.require(from, "an axis") < FiniteNumbers.require(to, "an axis"))) {
-                throw new IllegalArgumentException("an axis from " + from + " to " + to);
-            }
+            requireRange(from, to);
         }
 
         @Override
@@ -110,7 +122,7 @@ public sealed interface Axis {
     /**
      * Categories from top to bottom. The middle of lane {@code i} has the value {@code i}.
      *
-     * @param names one each
+     * @param names the name of each lane
      */
     record Lanes(String label, List<String> names) implements Axis {
         public Lanes {

@@ -94,7 +94,7 @@ final class BandLabels {
         }
         List<Segment> rules = new ArrayList<>();
         for (Label label : labels) {
-            canvas.text(LOOK, Anchor.START, label.x, plot.y() - 7 - label.row * ROW, label.words);
+            canvas.text(LOOK, label.x, plot.y() - 7 - label.row * ROW, label.words);
             // A label at the right edge begins before its line, which must not cross it.
             int above = label.x < label.lineX ? label.row : label.row + 1;
             double rise = label.words.isEmpty() ? 0 : Math.max(0, above * ROW - 2);

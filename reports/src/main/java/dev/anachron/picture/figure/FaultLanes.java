@@ -2,7 +2,6 @@ package dev.anachron.picture.figure;
 
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.layout.TextWidth;
-import dev.anachron.picture.model.Anchor;
 import dev.anachron.picture.model.Box;
 import dev.anachron.picture.model.Mark;
 import dev.anachron.picture.model.Pen;
@@ -44,7 +43,7 @@ record FaultLanes(Figure figure, double width) {
     }
 
     private List<String> lines(String label) {
-        return TextWidth.wrapped(label, LOOK, width, Integer.MAX_VALUE);
+        return TextWidth.wrapped(label, LOOK, width);
     }
 
     double height() {
@@ -61,21 +60,14 @@ record FaultLanes(Figure figure, double width) {
                     .filter(band -> band.label().equals(label))
                     .map(band -> place.band(band.from(), band.to()))
                     .toList();
-            double x = Math.min(
-                    bands.getFirst().x(),
-                    plot.right()
-                            - lines(label).stream()
-                                    .mapToDouble(LOOK::width)
-                                    .max()
-                                    .orElse(0));
+            double widest = LOOK.widest(lines(label).stream());
+            double x = Math.min(bands.getFirst().x(), plot.right() - widest);
             for (String line : lines(label)) {
                 y += LINE;
-                canvas.text(LOOK, Anchor.START, x, y - 3, line);
+                canvas.text(LOOK, x, y - 3, line);
             }
             double top = y;
-            canvas.line(
-                    new Style.Paint(Role.GRID, Pen.THIN),
-                    Segment.level(plot.x(), plot.right(), top + BAR / 2));
+            canvas.line(Role.GRID, Pen.THIN, Segment.level(plot.x(), plot.right(), top + BAR / 2));
             canvas.add(new Mark.Boxes(
                     new Style.Paint(Role.PLAIN, Pen.FULL),
                     bands.stream()

@@ -14,7 +14,7 @@ import java.util.Map;
  * @param x from left to right
  * @param y from bottom to top
  * @param series the marks, in the order of drawing
- * @param bands shaded stretches behind them
+ * @param bands shaded stretches behind the marks
  * @param guides reference lines
  */
 public record Figure(
@@ -80,8 +80,12 @@ public record Figure(
         return new Figure(other, x, y, series, bands, guides);
     }
 
-    Figure on(Axis otherX, Axis otherY, List<Series> marks) {
-        return new Figure(heading, otherX, otherY, marks, bands, guides);
+    public Figure withSeries(List<Series> marks) {
+        return new Figure(heading, x, y, marks, bands, guides);
+    }
+
+    Figure onAxes(Axis otherX, Axis otherY) {
+        return new Figure(heading, otherX, otherY, series, bands, guides);
     }
 
     public String title() {
@@ -96,7 +100,7 @@ public record Figure(
         return heading.alt();
     }
 
-    /** The series in the legend. Those of one name and colour share a key. */
+    /** The series in the legend. Series with the same name and colour share a key. */
     public List<Series> legend() {
         Map<List<Object>, Series> keys = new LinkedHashMap<>();
         series.stream()
@@ -123,7 +127,7 @@ public record Figure(
                         ? roles.contains(series.role())
                         : names.contains(series.name()))
                 .toList();
-        return kept.isEmpty() ? this : new Figure(heading, x, y, kept, bands, guides);
+        return kept.isEmpty() ? this : withSeries(kept);
     }
 
     /** The figure in the format of a slide. */

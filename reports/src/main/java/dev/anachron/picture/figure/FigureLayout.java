@@ -93,7 +93,7 @@ final class FigureLayout {
         PlotScale place = new PlotScale(figure, plot);
         canvas.add(plot(place, labels.shaded(), canvas));
         beside.draw(place, canvas);
-        xLabel(plot);
+        canvas.text(AXIS, Anchor.END, plot.right(), page.height() - 14, label(figure.x()));
         notice(plot);
         canvas.optionalText(TextStyle.muted(12), Anchor.START, MARGIN, page.height() - 14, source);
         return canvas.drawing(
@@ -128,7 +128,7 @@ final class FigureLayout {
                         : null);
     }
 
-    /** Title and subtitle; returns where they end. A long title is smaller, and then has more lines. */
+    /** Writes title and subtitle, and returns where they end. A long title is smaller, and then has more lines. */
     private double heading() {
         double room = page.width() - 2 * MARGIN;
         double fitting = Math.floor(room / TextStyle.plain(1, true).width(figure.title()));
@@ -140,18 +140,14 @@ final class FigureLayout {
         return y + 10;
     }
 
-    /** Writes a text from this base line on; returns its last one. */
+    /** Writes a text from this base line on; returns the base line of its last line. */
     private double lines(String words, TextStyle look, double first) {
         double step = look.size() + 5;
-        double y = first - step;
-        for (String line : TextWidth.lines(words, look, page.width() - 2 * MARGIN, MOST_LINES)) {
-            y += step;
-            canvas.text(look, Anchor.START, MARGIN, y, line);
-        }
-        return Math.max(first, y);
+        List<String> lines = TextWidth.lines(words, look, page.width() - 2 * MARGIN, MOST_LINES);
+        return Math.max(first, canvas.textLines(look, MARGIN, first - step, step, lines));
     }
 
-    /** The label of the y axis, and the legend to the right of it, or above it if a key is too long; returns where they end. */
+    /** Writes the label of the y axis, and the legend to the right of it, or above it if a key is too long; returns where they end. */
     private double legend(double y) {
         String label = hasUnitsAtTicks(figure) ? figure.y().label() : label(figure.y());
         double from = MARGIN + AXIS.width(label) + 30;
@@ -172,7 +168,7 @@ final class FigureLayout {
         if (page.width() - used - MARGIN + BEFORE_KEY < MARGIN + AXIS.width(label)) {
             base += LEGEND_ROW;
         }
-        canvas.text(AXIS, Anchor.START, MARGIN, base, label);
+        canvas.text(AXIS, MARGIN, base, label);
         return base + 10;
     }
 
@@ -186,12 +182,9 @@ final class FigureLayout {
         double y = base;
         for (Series series : row) {
             canvas.add(MarkLayout.key(series, new Position(x + 30, base - 5)));
-            y = base - LEGEND_ROW;
-            for (String line : TextWidth.wrapped(
-                    series.name(), BODY, page.width() - MARGIN - 44, MOST_LINES)) {
-                y += LEGEND_ROW;
-                canvas.text(BODY, Anchor.START, x + 44, y, line);
-            }
+            List<String> name =
+                    TextWidth.wrapped(series.name(), BODY, page.width() - MARGIN - 44, MOST_LINES);
+            y = canvas.textLines(BODY, x + 44, base - LEGEND_ROW, LEGEND_ROW, name);
             x += keyWidth(series);
         }
         return Math.max(base, y);
@@ -201,15 +194,10 @@ final class FigureLayout {
         return 44 + BODY.width(series.name());
     }
 
-    private void xLabel(Box plot) {
-        canvas.text(AXIS, Anchor.END, plot.right(), page.height() - 14, label(figure.x()));
-    }
-
     private void notice(Box plot) {
-        Position middle = new Position(plot.x() + plot.width() / 2, plot.y() + plot.height() / 2);
-        TextStyle look = TextStyle.muted(20);
-        canvas.text(
-                look, Anchor.MIDDLE, middle.x(), middle.y(), figure.heading().notice());
+        double x = plot.x() + plot.width() / 2;
+        double y = plot.y() + plot.height() / 2;
+        canvas.text(TextStyle.muted(20), Anchor.MIDDLE, x, y, figure.heading().notice());
     }
 
     /** Where the plot begins: right of the widest label of the y axis. */
@@ -254,11 +242,9 @@ final class FigureLayout {
         return kept;
     }
 
-    static String label(Axis axis) {
-        if (axis instanceof Axis.Ticked ticked) {
-            return label(ticked.numbers());
-        }
-        return axis instanceof Axis.Numbers numbers && !numbers.unit().isEmpty()
+    private static String label(Axis axis) {
+        return axis.withUsualTicks() instanceof Axis.Numbers numbers
+                        && !numbers.unit().isEmpty()
                 ? axis.label() + " (" + numbers.unit() + ")"
                 : axis.label();
     }

@@ -203,8 +203,7 @@ final class MarkLayout {
                     new Mark.Polyline(stroke(cards.role(), cards.dashed()), outline(frame), false));
             Position mark = new Position(frame.x() + CARD_HEIGHT / 2, frame.y() + CARD_HEIGHT / 2);
             places.add(mark);
-            canvas.text(
-                    CARD, Anchor.START, frame.x() + CARD_HEIGHT - 4, mark.y() + 5, card.words());
+            canvas.text(CARD, frame.x() + CARD_HEIGHT - 4, mark.y() + 5, card.words());
         }
         marks.add(dots(cards.role(), cards.shape(), BIG_DOT, places));
     }

@@ -300,16 +300,12 @@ final class OverviewLayout {
 
     private static List<String> lines(String words, TextStyle look, double room) {
         String shown = TextWidth.brief(words, LETTERS_AT_MOST);
-        return TextWidth.wrapped(shown, look, room, Integer.MAX_VALUE);
+        return TextWidth.wrapped(shown, look, room);
     }
 
     /** Writes a text in as many lines as it needs, and returns where it ends. */
     private double write(String words, TextStyle look, double x, double above, double room) {
-        double y = above;
-        for (String line : lines(words, look, room)) {
-            y += look.size() + 2;
-            canvas.text(look, Anchor.START, x, y, line);
-        }
+        double y = canvas.textLines(look, x, above, look.size() + 2, lines(words, look, room));
         return y + (words.isEmpty() ? 0 : 2);
     }
 }

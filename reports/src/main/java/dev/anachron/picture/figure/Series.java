@@ -203,6 +203,10 @@ public sealed interface Series {
         public Labels {
             labels = List.copyOf(labels);
         }
+
+        public static Labels single(Role role, double y, String words) {
+            return new Labels("", role, List.of(new Label(y, words)));
+        }
     }
 
     /** An edge of the picture. Stored reports use both. */

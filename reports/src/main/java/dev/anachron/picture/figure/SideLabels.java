@@ -1,13 +1,10 @@
 package dev.anachron.picture.figure;
 
 import dev.anachron.picture.layout.Canvas;
-import dev.anachron.picture.model.Anchor;
 import dev.anachron.picture.model.Box;
 import dev.anachron.picture.model.Pen;
-import dev.anachron.picture.model.Position;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Segment;
-import dev.anachron.picture.model.Style;
 import dev.anachron.picture.model.TextStyle;
 
 import java.util.ArrayList;
@@ -33,25 +30,22 @@ final class SideLabels {
     SideLabels(Figure figure, double room) {
         for (Series series : figure.series()) {
             if (series instanceof Series.Labels some) {
-                some.labels()
-                        .forEach(label ->
-                                labels.add(new Label(some.role(), label.y(), label.words())));
+                for (Series.Label label : some.labels()) {
+                    labels.add(new Label(some.role(), label.y(), label.words()));
+                }
             }
         }
         size = labels.isEmpty() ? SIZE : Math.min(SIZE, Math.max(1, room - GAP) / widest());
     }
 
-    /** The room that they take. */
+    /** The width that the labels take beside the plot. */
     double width() {
         return labels.isEmpty() ? 0 : GAP + size * widest();
     }
 
     /** The greatest width of a label of size 1. */
     private double widest() {
-        return labels.stream()
-                .mapToDouble(label -> TextStyle.plain(1, false).width(label.words))
-                .max()
-                .orElse(0);
+        return TextStyle.plain(1, false).widest(labels.stream().map(Label::words));
     }
 
     void draw(PlotScale place, Canvas canvas) {
@@ -75,14 +69,12 @@ final class SideLabels {
         for (int i = 0; i < heights.length; i++) {
             Label label = sorted.get(i);
             TextStyle look = TextStyle.of(Math.min(size, row - 1), false, label.role);
-            Position at = new Position(plot.right() + GAP, heights[i] + 4.5);
-            canvas.text(look, Anchor.START, at.x(), at.y(), label.words);
-            Position wanted =
-                    new Position(plot.right(), Math.max(plot.y() + row / 2, place.y(label.y)));
-            if (Math.abs(wanted.y() - heights[i]) > 2) {
-                canvas.line(
-                        new Style.Paint(label.role, Pen.THIN),
-                        new Segment(wanted.x(), wanted.y(), at.x() - 3, heights[i]));
+            double x = plot.right() + GAP;
+            canvas.text(look, x, heights[i] + 4.5, label.words);
+            double wanted = Math.max(plot.y() + row / 2, place.y(label.y));
+            if (Math.abs(wanted - heights[i]) > 2) {
+                Segment lead = new Segment(plot.right(), wanted, x - 3, heights[i]);
+                canvas.line(label.role, Pen.THIN, lead);
             }
         }
     }

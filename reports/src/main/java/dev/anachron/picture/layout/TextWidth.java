@@ -73,6 +73,11 @@ public final class TextWidth {
         return lines;
     }
 
+    /** Wraps a text into as many lines as it needs. */
+    public static List<String> wrapped(String words, TextStyle look, double width) {
+        return wrapped(words, look, width, Integer.MAX_VALUE);
+    }
+
     private static int withinWord(String word, TextStyle look, double width) {
         int end = word.offsetByCodePoints(0, 1);
         while (end < word.length()

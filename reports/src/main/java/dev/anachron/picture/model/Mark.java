@@ -38,6 +38,10 @@ public sealed interface Mark {
      * @param size roughly the width of the shape
      */
     record Dots(Style style, Shape shape, double size, List<Position> places) implements Simple {
+        public static Dots cross(Style style, double size, Position at) {
+            return new Dots(style, Shape.CROSS, size, List.of(at));
+        }
+
         public static Dots circle(Style style, double size, double x, double y) {
             return new Dots(style, Shape.CIRCLE, size, List.of(new Position(x, y)));
         }

@@ -15,11 +15,13 @@ public record Segment(double x, double y, double endX, double endY) {
         return new Segment(from, y, to, y);
     }
 
-    /** The place that lies this share of the way from its beginning. */
+    public Position end() {
+        return new Position(endX, endY);
+    }
+
+    /** The place that lies this share of the way from the segment's beginning. */
     public Position at(double share) {
-        return share == 1
-                ? new Position(endX, endY)
-                : new Position(x + share * (endX - x), y + share * (endY - y));
+        return share == 1 ? end() : new Position(x + share * (endX - x), y + share * (endY - y));
     }
 
     /** The corners of an arrow's head at its end. */

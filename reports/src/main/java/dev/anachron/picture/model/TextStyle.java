@@ -1,5 +1,7 @@
 package dev.anachron.picture.model;
 
+import java.util.stream.Stream;
+
 /** The look of a text. With classes, size and weight are those that the style sheet gives them. */
 public record TextStyle(double size, boolean bold, Style style) {
     public static TextStyle of(double size, boolean bold, Role role) {
@@ -26,6 +28,11 @@ public record TextStyle(double size, boolean bold, Style style) {
     public TextStyle and(Style.Classes colours) {
         return new TextStyle(
                 size, bold, style instanceof Style.Classes own ? own.and(colours) : colours);
+    }
+
+    /** The width of the widest of these texts; 0 if there is none. */
+    public double widest(Stream<String> texts) {
+        return texts.mapToDouble(this::width).max().orElse(0);
     }
 
     public double width(String words) {

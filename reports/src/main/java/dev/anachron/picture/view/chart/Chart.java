@@ -2,20 +2,28 @@ package dev.anachron.picture.view.chart;
 
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.report.Judged;
+import dev.anachron.report.Texts;
 
 import java.util.List;
 import java.util.function.Predicate;
 
 /** A kind of picture of one variant. */
-public interface Chart extends ChartKind {
+public abstract class Chart extends ChartKind {
+    protected Chart(Section section, String name, String title, String caption) {
+        super(section, name, title, caption);
+    }
 
-    /** Whether there is data for it. Otherwise it is not drawn. */
-    default boolean applies(Judged judged) {
+    protected Chart(String name, String title, String caption) {
+        this(Section.MORE, name, title, caption);
+    }
+
+    /** Whether a variant has data for this chart, which is not drawn otherwise. */
+    public boolean applies(Judged judged) {
         return true;
     }
 
-    /** The section of the page that shows it. */
-    enum Section {
+    /** The sections of the page that show charts. */
+    public enum Section {
         /** The chart is shown with the causes. */
         ODDS,
         /** Beside the timeline, with the errors of clocks. */
@@ -28,20 +36,20 @@ public interface Chart extends ChartKind {
         FILE
     }
 
-    Figure draw(Judged judged);
+    public abstract Figure draw(Judged judged);
 
     /** The chart of one of several variants, which may share its axes with theirs. */
-    default Figure drawAmong(Judged judged, List<Judged> variants) {
+    public Figure drawAmong(Judged judged, List<Judged> variants) {
         return draw(TitleWords.namedAmong(judged, variants));
     }
 
     /** The pictures of one variant among others, for a chart that may need several. */
-    default List<Figure> parts(Judged judged, List<Judged> variants) {
+    public List<Figure> parts(Judged judged, List<Judged> variants) {
         return List.of(drawAmong(judged, variants));
     }
 
     /** The texts around a chart. Its title is the run's finding if the chart shows that measure, and otherwise the chart's name. */
-    default Figure.Heading heading(
+    protected Figure.Heading heading(
             Judged judged, Predicate<String> shows, List<String> details, String notice) {
         return judged.shown()
                 .filter(finding -> shows.test(finding.checker()))
@@ -50,12 +58,12 @@ public interface Chart extends ChartKind {
     }
 
     /** The title with the name of the variant. */
-    default String title(Judged judged) {
-        return TitleWords.joined(title(), " · ", judged.variant().name());
+    protected String title(Judged judged) {
+        return Texts.joined(" · ", title(), judged.variant().name());
     }
 
     /** The texts around a chart whose title is its finding. */
-    default Figure.Heading findingHeading(
+    protected Figure.Heading findingHeading(
             Judged judged, String finding, List<String> details, String notice) {
         return TitleWords.heading(title(judged), finding, details, notice);
     }
@@ -65,13 +73,13 @@ public interface Chart extends ChartKind {
      *
      * @param content what the chart shows, for screen readers
      */
-    default Figure.Heading summaryHeading(
+    protected Figure.Heading summaryHeading(
             Judged judged, String content, String summary, boolean empty) {
         return summaryHeading(judged, content, List.of(summary), empty);
     }
 
     /** Makes a heading for a summary in clauses, the most important first. */
-    default Figure.Heading summaryHeading(
+    protected Figure.Heading summaryHeading(
             Judged judged, String content, List<String> clauses, boolean empty) {
         String summary = String.join("; ", clauses);
         return TitleWords.summary(

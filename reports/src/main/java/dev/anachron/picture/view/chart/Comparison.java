@@ -6,8 +6,15 @@ import dev.anachron.report.Report;
 import java.util.Optional;
 
 /** A kind of picture that compares all variants. */
-public interface Comparison extends ChartKind {
+public abstract class Comparison extends ChartKind {
+    protected Comparison(Chart.Section section, String name, String title, String caption) {
+        super(section, name, title, caption);
+    }
+
+    protected Comparison(String name, String title, String caption) {
+        this(Chart.Section.MORE, name, title, caption);
+    }
 
     /** The figure; empty if there is no data for it. */
-    Optional<Figure> draw(Report report);
+    public abstract Optional<Figure> draw(Report report);
 }

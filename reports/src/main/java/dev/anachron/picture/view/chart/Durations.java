@@ -20,7 +20,7 @@ public final class Durations {
     public static Axis.Numbers axis(String label, long least, long typical, long most) {
         double top = SimTime.toMillis(most);
         if (most <= 10 * typical) {
-            return new Axis.Numbers(label, "ms", Scale.LINEAR, 0, most == 0 ? 10 : 1.2 * top);
+            return Axis.Numbers.fromZero(label, "ms", most == 0 ? 10 : 1.2 * top);
         }
         return least < SimTime.MICRO
                 ? new Axis.Numbers(label, "ms", Scale.SYMLOG, -0.5, tickAbove(Math.max(1, top)))

@@ -9,7 +9,6 @@ import dev.anachron.history.Operation;
 import dev.anachron.observation.FaultReport;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
-import dev.anachron.picture.figure.Scale;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.report.BrokenPromises;
 import dev.anachron.report.Findings;
@@ -78,7 +77,7 @@ public final class OverTime {
         String setUp = SetUpLine.of(judged, variants)
                 .named(name)
                 .text(text -> text.length() <= 2 * TitleWords.LONGEST_SUBTITLE);
-        String subtitle = TitleWords.joined(setUp, "\n", band.title());
+        String subtitle = Texts.joined("\n", setUp, band.title());
         return band.with(new Figure.Heading(title, subtitle, title + ". " + subtitle, notice));
     }
 
@@ -99,7 +98,7 @@ public final class OverTime {
 
     /** The axis runs from the start of the run to its end. */
     public static Axis.Numbers axis(Run run) {
-        return new Axis.Numbers(Axis.Numbers.TIME, "s", Scale.LINEAR, 0, seconds(endNanos(run)));
+        return Axis.Numbers.seconds(0, seconds(endNanos(run)));
     }
 
     /** A band for each fault, cut off at the end of the run. */
@@ -158,12 +157,7 @@ public final class OverTime {
             fromNanos = Math.min(fromNanos, window.fromNanos());
             toNanos = Math.max(toNanos, Math.min(window.toNanos(), endNanos(variant.run())));
         }
-        return new Axis.Numbers(
-                Axis.Numbers.TIME,
-                "s",
-                Scale.LINEAR,
-                fromNanos < toNanos ? seconds(fromNanos) : 0,
-                seconds(toNanos));
+        return Axis.Numbers.seconds(fromNanos < toNanos ? seconds(fromNanos) : 0, seconds(toNanos));
     }
 
     /** The description of a fault, or only its type if that names too many parties for a line. */

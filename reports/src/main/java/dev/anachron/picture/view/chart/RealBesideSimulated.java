@@ -71,7 +71,7 @@ public enum RealBesideSimulated {
                         ""),
                 this == LATENCY
                         ? new Axis.Numbers(label, unit, Scale.LOG, heights[0] / 2, 2 * top)
-                        : new Axis.Numbers(label, unit, Scale.LINEAR, 0, top),
+                        : Axis.Numbers.fromZero(label, unit, top),
                 List.of(
                         new Series.Ways("", Role.FAINT, Series.Pen.FULL, ranges(simulated)),
                         new Series.Points("simulated seeds", Role.FAINT, Shape.SQUARE, simulated),

@@ -4,12 +4,13 @@ import dev.anachron.history.Outcome;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.layout.TextWidth;
 import dev.anachron.report.Judged;
+import dev.anachron.report.Texts;
 import dev.anachron.scenario.Scenario;
 
 import java.util.ArrayList;
 import java.util.List;
 
-/** Shares and lists in the titles of charts. */
+/** Words the titles, subtitles and legends of charts. */
 public final class TitleWords {
     /** The letters of a subtitle that an audience reads at a glance. */
     public static final int LONGEST_SUBTITLE = 90;
@@ -34,11 +35,6 @@ public final class TitleWords {
                 original.values()));
     }
 
-    /** Both parts, with the separator only if neither is empty. */
-    public static String joined(String first, String separator, String second) {
-        return first + (first.isEmpty() || second.isEmpty() ? "" : separator) + second;
-    }
-
     /** An outcome in a legend. Files keep Jepsen's names. */
     public static String outcome(Outcome outcome) {
         return switch (outcome) {
@@ -57,8 +53,8 @@ public final class TitleWords {
         List<String> rest = new ArrayList<>(sentences);
         String subtitle = TextWidth.brief(subject, LONGEST_SUBTITLE);
         if (!rest.isEmpty()
-                && joined(subject, ". ", rest.getFirst()).length() <= LONGEST_SUBTITLE) {
-            subtitle = joined(subject, ". ", rest.removeFirst());
+                && Texts.joined(". ", subject, rest.getFirst()).length() <= LONGEST_SUBTITLE) {
+            subtitle = Texts.joined(". ", subject, rest.removeFirst());
         }
         rest.removeIf(String::isEmpty);
         return new Figure.Heading(

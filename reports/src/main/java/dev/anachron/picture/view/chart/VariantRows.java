@@ -158,8 +158,7 @@ public record VariantRows(
 
     /** A text beside the lane of a line, which ends with the share of answers if some are missing. */
     public Series label(Line line, Role role, String words) {
-        String text = Texts.joined("; ", words, line.answered());
-        return new Series.Labels("", role, List.of(new Series.Label(lane(line), text)));
+        return Series.Labels.single(role, lane(line), Texts.joined("; ", words, line.answered()));
     }
 
     /** A chart with a lane for each line, and a rule above each phase. */
@@ -171,7 +170,7 @@ public record VariantRows(
                     new Series.Link(new Vertex(x.from(), lane), new Vertex(x.to(), lane));
             series.add(new Series.Ways("", Role.MARK, Series.Pen.THIN, List.of(rule)));
             // With a label for every lane, crowded labels stay beside theirs.
-            series.add(new Series.Labels("", Role.MARK, List.of(new Series.Label(lane, ""))));
+            series.add(Series.Labels.single(Role.MARK, lane, ""));
         }
         return new Figure(
                 TitleWords.heading("", title, List.of(Texts.joined(" ", details, note())), ""),

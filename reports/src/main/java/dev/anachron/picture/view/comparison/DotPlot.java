@@ -6,7 +6,6 @@ import dev.anachron.comparison.RequestColumn;
 import dev.anachron.comparison.ResultTables;
 import dev.anachron.comparison.Row;
 import dev.anachron.picture.layout.Canvas;
-import dev.anachron.picture.model.Anchor;
 import dev.anachron.picture.model.Box;
 import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.model.Pen;
@@ -123,11 +122,7 @@ public final class DotPlot {
         for (List<Band> block : Grouping.by(part.stream(), Band::phase).values()) {
             y += headings(block);
             canvas.text(
-                    heading,
-                    Anchor.START,
-                    Frame.MARGIN,
-                    y - 5,
-                    table.heading(block.getFirst().phase()));
+                    heading, Frame.MARGIN, y - 5, table.heading(block.getFirst().phase()));
             y = drawBlock(canvas, block, panels, y, stretch);
         }
         for (Panel panel : panels) {
@@ -146,11 +141,8 @@ public final class DotPlot {
         double title = frame.drawTitle(canvas);
         double top = names.drawHeadings(canvas, title);
         double width = panels.getFirst().width();
-        double longestWord = panels.stream()
-                .flatMap(panel -> Stream.of(panel.column().heading(table).split(" ", -1)))
-                .mapToDouble(heading::width)
-                .max()
-                .orElseThrow();
+        double longestWord = heading.widest(panels.stream()
+                .flatMap(panel -> Stream.of(panel.column().heading(table).split(" ", -1))));
         TextStyle look = TextStyle.plain(
                 Math.floor(heading.size() * Math.min(1, width / longestWord)), true);
         // Headings wrap early, so that neighbours do not read as one.
@@ -175,7 +167,8 @@ public final class DotPlot {
             int shared = i == 0 ? 0 : band.shared(block.get(i - 1));
             if (shared == 0 || shared < band.names().size() - 1) {
                 canvas.line(
-                        new Style.Paint(shared == 0 ? Role.FAINT : Role.GRID, Pen.THIN),
+                        shared == 0 ? Role.FAINT : Role.GRID,
+                        Pen.THIN,
                         Segment.level(Frame.MARGIN, Frame.WIDTH - Frame.MARGIN, y));
             }
             double middle = y + band.height() * stretch / 2;

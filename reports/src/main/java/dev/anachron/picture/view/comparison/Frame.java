@@ -41,8 +41,8 @@ record Frame(String title, String source) {
     static double write(
             Canvas canvas, String words, TextStyle look, double x, double top, double width) {
         double y = top;
-        for (String line : TextWidth.wrapped(words, look, width, Integer.MAX_VALUE)) {
-            canvas.text(look, Anchor.START, x, y + line(look) / 2 + 0.36 * look.size(), line);
+        for (String line : TextWidth.wrapped(words, look, width)) {
+            canvas.text(look, x, y + line(look) / 2 + 0.36 * look.size(), line);
             y += line(look);
         }
         return y;

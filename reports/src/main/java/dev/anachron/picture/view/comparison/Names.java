@@ -57,11 +57,8 @@ final class Names {
     }
 
     private void add(String heading, Function<Row, String> name) {
-        double widest = Stream.concat(
-                        Stream.of(heading.split(" ", -1)), table.rows().stream().map(name))
-                .mapToDouble(look::width)
-                .max()
-                .orElse(0);
+        Stream<String> words = Stream.of(heading.split(" ", -1));
+        double widest = look.widest(Stream.concat(words, table.rows().stream().map(name)));
         columns.add(new Column(heading, name, widest));
     }
 
@@ -96,8 +93,7 @@ final class Names {
     }
 
     private int lines(String name, int column) {
-        return TextWidth.wrapped(name, look, columns.get(column).width, Integer.MAX_VALUE)
-                .size();
+        return TextWidth.wrapped(name, look, columns.get(column).width).size();
     }
 
     /** The colour of a row's dots, and of its clients' name. */
@@ -122,17 +118,18 @@ final class Names {
         for (int i = from; i < columns.size(); i++) {
             String name = band.names().get(i);
             boolean ofClients = clients.size() > 1 && i == columns.size() - 1;
-            TextStyle own = ofClients ? TextStyle.of(look.size(), false, colour(band.row())) : look;
-            write(canvas, name, own, i, middle - lines(name, i) * Frame.line(look) / 2);
+            TextStyle lettering =
+                    ofClients ? TextStyle.of(look.size(), false, colour(band.row())) : look;
+            write(canvas, name, lettering, i, middle - lines(name, i) * Frame.line(look) / 2);
         }
     }
 
-    private double write(Canvas canvas, String words, TextStyle own, int column, double top) {
+    private double write(Canvas canvas, String words, TextStyle lettering, int column, double top) {
         double x = Frame.MARGIN
                 + columns.stream()
                         .limit(column)
                         .mapToDouble(left -> left.width + GAP)
                         .sum();
-        return Frame.write(canvas, words, own, x, top, columns.get(column).width);
+        return Frame.write(canvas, words, lettering, x, top, columns.get(column).width);
     }
 }

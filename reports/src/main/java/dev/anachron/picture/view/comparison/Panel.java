@@ -128,7 +128,7 @@ record Panel(
         }
         // The grid must not cross the number.
         canvas.box(BACKGROUND, new Box(start, y - letters / 2, length, letters), "");
-        canvas.text(look, Anchor.START, start, y + 0.36 * letters, text);
+        canvas.text(look, start, y + 0.36 * letters, text);
     }
 
     private Mark dot(Style style, double x, double y, boolean atLeast) {
@@ -152,7 +152,7 @@ record Panel(
         double start = Math.max(left + INSET, x(0) - TICK.width(low) / 2);
         double end = Math.min(left + width - INSET, x(last) + TICK.width(high) / 2);
         if (start + TICK.width(low + " " + high) <= end) {
-            canvas.text(TICK, Anchor.START, start, y + 12, low);
+            canvas.text(TICK, start, y + 12, low);
             canvas.text(TICK, Anchor.END, end, y + 12, high);
         }
     }

@@ -8,7 +8,6 @@ import dev.anachron.picture.model.Pen;
 import dev.anachron.picture.model.Position;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Segment;
-import dev.anachron.picture.model.Shape;
 import dev.anachron.picture.model.Style.Paint;
 import dev.anachron.report.messages.Arrow;
 
@@ -86,17 +85,17 @@ final class StepCanvas {
         // The class must see whom the open request asks.
         boolean asks = shows(asksNanos);
         if (shows(fateNanos(arrow)) || (asks && arrived)) {
-            canvas.line(new Paint(colour, arrived ? Pen.OUTLINE : Pen.DOTTED), line);
+            canvas.line(colour, arrived ? Pen.OUTLINE : Pen.DOTTED, line);
             if (arrived) {
                 canvas.head(new Paint(colour, Pen.FULL), line);
             } else if (arrow.fate() == Arrow.Fate.LOST) {
                 Paint paint = new Paint(colour, Pen.THICK);
-                canvas.add(new Mark.Dots(paint, Shape.CROSS, 9, List.of(line.at(1))));
+                canvas.add(Mark.Dots.cross(paint, 9, line.at(1)));
             }
         } else if (asks || arrow.sentNanos() < untilNanos) {
             double share = asks ? 1 : (edge - line.x()) / Math.max(1, line.endX() - line.x());
             Position tip = line.at(Math.min(asks ? 1 : 0.8, share));
-            canvas.line(new Paint(colour, Pen.OUTLINE), Segment.between(line.at(0), tip));
+            canvas.line(colour, Pen.OUTLINE, Segment.between(line.at(0), tip));
             return Optional.of(tip);
         }
         return Optional.empty();

@@ -51,14 +51,18 @@ final class CellSentences {
             case TransactionStepClaim took -> statement(took);
             case Retried retry -> new Cell("begins again", aborts(retry.aborts()), Role.FAINT);
             case GaveUp end -> new Cell("client gives up", aborts(end.aborts()), Role.VIOLATION);
-            default ->
-                new Cell(
-                        ((Fact.Progress) ((Reported) claim).noted().fact())
-                                .what()
-                                .text(),
-                        "",
-                        Role.FAINT);
+            default -> {
+                Fact.Progress progress =
+                        (Fact.Progress) ((Reported) claim).noted().fact();
+                yield new Cell(progress.what().text(), "", Role.FAINT);
+            }
         };
+    }
+
+    /** Says which node gave a step its timestamp. */
+    static String stamped(long timeNanos, TransactionStepClaim step) {
+        return "stamped " + SimTime.moment(Math.max(0, timeNanos)) + " by "
+                + step.entry().node();
     }
 
     private static String aborts(long count) {
@@ -74,9 +78,7 @@ final class CellSentences {
                         "snapshot",
                         switch (snapshot.source()) {
                             case ORACLE -> "";
-                            case CLOCK ->
-                                "stamped " + SimTime.moment(Math.max(0, snapshot.time())) + " by "
-                                        + took.entry().node();
+                            case CLOCK -> stamped(snapshot.time(), took);
                             case PARTICIPANT -> "of " + took.entry().node() + " alone";
                         },
                         Role.FAINT);
@@ -95,41 +97,37 @@ final class CellSentences {
                         (wait.held() ? "locked by " : "behind ") + others(took),
                         Role.INDETERMINATE);
             case Victim _ -> new Cell("aborted", "victim of the deadlock", Role.VIOLATION);
-            case Aborted abort ->
-                new Cell(
-                        "aborted",
-                        switch (abort.ground()) {
-                            case DEADLOCK -> "deadlock";
-                            case CHANGED -> others(took) + " changed " + abort.key() + " first";
-                            case DANGEROUS -> "missed a write of " + others(took);
-                            case LOCKED -> "an object was locked";
-                            case TIME_OUT -> "timeout";
-                            case FORGOTTEN -> "a participant lost its part";
-                            case MAJORITY -> "by a majority";
-                            case GIVEN_UP -> "client gave up";
-                        },
-                        Role.VIOLATION);
+            case Aborted abort -> new Cell("aborted", ground(abort, took), Role.VIOLATION);
             default -> commit(step);
+        };
+    }
+
+    private static String ground(Aborted abort, TransactionStepClaim took) {
+        return switch (abort.ground()) {
+            case DEADLOCK -> "deadlock";
+            case CHANGED -> others(took) + " changed " + abort.key() + " first";
+            case DANGEROUS -> "missed a write of " + others(took);
+            case LOCKED -> "an object was locked";
+            case TIME_OUT -> "timeout";
+            case FORGOTTEN -> "a participant lost its part";
+            case MAJORITY -> "by a majority";
+            case GIVEN_UP -> "client gave up";
         };
     }
 
     private static Cell commit(TransactionStep step) {
         return switch (step) {
-            case Committed commit ->
-                commit.decision() == Decision.MEMORY
-                        ? new Cell("commit", "decision not logged", Role.VIOLATION)
-                        : new Cell(
-                                "commit",
-                                commit.decision() == Decision.MAJORITY
-                                        ? "decided by a majority"
-                                        : "",
-                                Role.FAINT);
+            case Committed commit
+            when commit.decision() == Decision.MEMORY ->
+                new Cell("commit", "decision not logged", Role.VIOLATION);
+            case Committed commit
+            when commit.decision() == Decision.MAJORITY ->
+                new Cell("commit", "decided by a majority", Role.FAINT);
+            case Committed _ -> new Cell("commit", "", Role.FAINT);
             case Prepared _ -> new Cell("prepare?", "coordinator asks for votes", Role.FAINT);
-            case Voted vote ->
-                new Cell(
-                        "votes yes",
-                        vote.logged() ? "keeps its locks" : "vote not logged",
-                        vote.logged() ? Role.FAINT : Role.VIOLATION);
+            case Voted vote
+            when vote.logged() -> new Cell("votes yes", "keeps its locks", Role.FAINT);
+            case Voted _ -> new Cell("votes yes", "vote not logged", Role.VIOLATION);
             case Inquired asked ->
                 new Cell(
                         "in doubt",
@@ -141,11 +139,8 @@ final class CellSentences {
             case CommitIgnored _ -> new Cell("not applied", "no record of it", Role.VIOLATION);
             case PresumedAbort _ -> new Cell("abort", "no decision on record", Role.VIOLATION);
             case AbortChosen _ -> new Cell("abort", "decided by a majority", Role.VIOLATION);
-            default ->
-                new Cell(
-                        "rolled back",
-                        step instanceof Abandoned ? "coordinator silent" : "unlocks",
-                        Role.FAINT);
+            case Abandoned _ -> new Cell("rolled back", "coordinator silent", Role.FAINT);
+            default -> new Cell("rolled back", "unlocks", Role.FAINT);
         };
     }
 
@@ -182,17 +177,13 @@ final class CellSentences {
     }
 
     /** Why the arrow's first transaction has to come before its second. */
-    static String of(Dependency edge) {
+    static String reason(Dependency edge) {
         String from = edge.from().who().name();
         String to = edge.to().who().name();
         return switch (edge.kind()) {
-            case SEEN ->
-                to + " saw " + from + "'s "
-                        + values(edge.from().entry().write().stream().toList());
+            case SEEN -> to + " saw " + from + "'s " + written(edge.from());
             case OVERWRITTEN -> to + " wrote " + key(edge.from()) + " after " + from;
-            case MISSED ->
-                from + " missed " + to + "'s "
-                        + values(edge.to().entry().write().stream().toList());
+            case MISSED -> from + " missed " + to + "'s " + written(edge.to());
             case EARLIER -> from + " ended before " + to + " began";
         };
     }
@@ -203,7 +194,7 @@ final class CellSentences {
     }
 
     static String forgotten(TransactionClaim.Forgotten lost) {
-        return values(lost.write().entry().write().stream().toList()) + " is lost for good";
+        return written(lost.write()) + " is lost for good";
     }
 
     static String waiting(TransactionStepClaim wait) {
@@ -219,6 +210,10 @@ final class CellSentences {
                     + list.values().get(size - 1).text() + " ]";
         }
         return Action.brief(value);
+    }
+
+    private static String written(TransactionStepClaim step) {
+        return values(step.entry().write().stream().toList());
     }
 
     private static String key(TransactionStepClaim write) {

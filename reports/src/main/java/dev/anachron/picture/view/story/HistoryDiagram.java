@@ -13,10 +13,8 @@ import dev.anachron.picture.model.Box;
 import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.model.Mark;
 import dev.anachron.picture.model.Pen;
-import dev.anachron.picture.model.Position;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Segment;
-import dev.anachron.picture.model.Shape;
 import dev.anachron.picture.model.Style;
 import dev.anachron.picture.model.TextStyle;
 import dev.anachron.picture.view.PictureKind;
@@ -76,13 +74,8 @@ public final class HistoryDiagram {
                 .distinct()
                 .sorted(Comparator.comparing(Row::client).thenComparingInt(Row::number))
                 .toList();
-        this.left = GAP
-                + Math.min(
-                        LONGEST_NAME,
-                        rows.stream()
-                                .mapToDouble(row -> NAME.width(row.client().name()))
-                                .max()
-                                .orElse(0));
+        double names = NAME.widest(rows.stream().map(row -> row.client().name()));
+        this.left = GAP + Math.min(LONGEST_NAME, names);
         double distance = -GAP;
         for (long moment : operations.stream()
                 .flatMap(operation -> Stream.of(begin(operation), end(operation)))
@@ -127,6 +120,10 @@ public final class HistoryDiagram {
                 : 2 * operation.returnedNanos() + 1;
     }
 
+    private String text(Operation operation) {
+        return operation.client().owner() + " " + words.apply(operation);
+    }
+
     private String label(Operation operation) {
         return TextWidth.cut(words.apply(operation), LABEL, LONGEST_LABEL);
     }
@@ -139,13 +136,8 @@ public final class HistoryDiagram {
         Canvas canvas = new Canvas();
         for (Row row :
                 rows.stream().filter(candidate -> candidate.number() == 0).toList()) {
-            canvas.text(
-                    NAME,
-                    Anchor.START,
-                    0,
-                    y(row) + 5,
-                    TextWidth.cut(row.client().name(), NAME, left - GAP + 1));
-            canvas.line(new Style.Paint(Role.FAINT, Pen.THIN), Segment.level(left, width, y(row)));
+            canvas.cutText(NAME, Anchor.START, 0, y(row) + 5, row.client().name(), left - GAP + 1);
+            canvas.line(Role.FAINT, Pen.THIN, Segment.level(left, width, y(row)));
         }
         for (Operation operation : operations) {
             Role role = proof.contains(operation.id())
@@ -156,25 +148,18 @@ public final class HistoryDiagram {
             double from = x.applyAsDouble(begin(operation));
             Box bar = new Box(
                     from, y(row(operation)) - BAR / 2, x.applyAsDouble(end(operation)) - from, BAR);
-            canvas.box(
-                    new Style.Paint(role, Pen.FAINT),
-                    bar,
-                    operation.client().owner() + " " + words.apply(operation));
-            canvas.box(new Style.Paint(role, Pen.THIN), bar, "");
-            canvas.text(LABEL, Anchor.START, from + 2, bar.y() - 9, label(operation));
+            canvas.box(new Style.Paint(role, Pen.FAINT), bar, text(operation));
+            canvas.box(role, Pen.THIN, bar);
+            canvas.text(LABEL, from + 2, bar.y() - 9, label(operation));
         }
         if (order != null) {
             drawOrder(canvas, order, x);
         }
-        double bottom = LANE * rows.size();
-        for (String line : TextWidth.lines(legend(), LEGEND, width, 5)) {
-            bottom += VersionGrid.LINE;
-            canvas.text(LEGEND, Anchor.START, 0, bottom, line);
-        }
+        List<String> legend = TextWidth.lines(legend(), LEGEND, width, 5);
+        double bottom = canvas.textLines(LEGEND, 0, LANE * rows.size(), VersionGrid.LINE, legend);
         String description = legend()
                 + operations.stream()
-                        .map(operation -> " " + operation.client().owner() + " "
-                                + words.apply(operation) + ".")
+                        .map(operation -> " " + text(operation) + ".")
                         .collect(Collectors.joining());
         return canvas.drawing(new Style.Classes(classes), width, bottom + BAR, "", description);
     }
@@ -183,23 +168,19 @@ public final class HistoryDiagram {
     private void drawOrder(Canvas canvas, SerialOrder serial, ToDoubleFunction<Long> x) {
         List<Operation> all = serial.operations();
         for (int i = 0; i < all.size(); i++) {
-            List<Operation> own = all.subList(i, i + 1);
-            double earliest = (serial.realTime() ? all.subList(0, i + 1) : own)
-                    .stream()
-                            .mapToDouble(operation -> x.applyAsDouble(begin(operation)))
-                            .max()
-                            .orElseThrow();
-            double latest = (serial.realTime() ? all.subList(i, all.size()) : own)
-                    .stream()
-                            .mapToDouble(operation -> x.applyAsDouble(end(operation)))
-                            .min()
-                            .orElseThrow();
+            List<Operation> earlier = all.subList(serial.realTime() ? 0 : i, i + 1);
+            List<Operation> later = all.subList(i, serial.realTime() ? all.size() : i + 1);
+            double earliest = x.applyAsDouble(earlier.stream()
+                    .map(HistoryDiagram::begin)
+                    .max(Long::compare)
+                    .orElseThrow());
+            double latest = x.applyAsDouble(
+                    later.stream().map(HistoryDiagram::end).min(Long::compare).orElseThrow());
             double share = serial.realTime() ? 0.15 + 0.7 * (i + 0.5) / all.size() : 0.5;
-            Position point =
-                    new Position(earliest + share * (latest - earliest), y(row(all.get(i))));
-            canvas.add(new Mark.Dots(
-                    new Style.Paint(Role.MARK, Pen.FULL), Shape.CIRCLE, 21, List.of(point)));
-            canvas.text(NUMBER, Anchor.MIDDLE, point.x(), point.y() + 4.5, Integer.toString(i + 1));
+            double pointX = earliest + share * (latest - earliest);
+            double pointY = y(row(all.get(i)));
+            canvas.add(Mark.Dots.circle(new Style.Paint(Role.MARK, Pen.FULL), 21, pointX, pointY));
+            canvas.text(NUMBER, Anchor.MIDDLE, pointX, pointY + 4.5, Integer.toString(i + 1));
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.anachron.picture.view.story;
 
 import dev.anachron.picture.model.Role;
+import dev.anachron.picture.model.TextStyle;
 
 import java.util.List;
 
@@ -25,8 +26,8 @@ record LogTable(
     /**
      * One node.
      *
-     * @param acts whether the step is its own
-     * @param more whether its log goes on behind the last column
+     * @param acts whether this node takes the step
+     * @param more whether the node's log goes on behind the last column
      */
     record Row(String node, boolean acts, String state, List<Cell> cells, boolean more) {}
 
@@ -38,6 +39,14 @@ record LogTable(
     record Cell(int column, List<String> texts, Role colour, boolean settled) {
         String text() {
             return texts.getFirst();
+        }
+
+        /** The fullest text that fits a width, or else the shortest. */
+        String fitting(TextStyle look, double width) {
+            return texts.stream()
+                    .filter(text -> look.width(text) + 1 <= width)
+                    .findFirst()
+                    .orElse(texts.getLast());
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.anachron.picture.view.story;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.explain.Claim;
+import dev.anachron.explain.Claims;
 import dev.anachron.explain.EventClaim;
 import dev.anachron.explain.TransactionClaim.Blocked;
 import dev.anachron.explain.TransactionClaim.Forgotten;
@@ -33,7 +34,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The steps of a story in rows, with a column for each transaction. One in two-phase commit has a column per node. */
+/** The steps of a story in rows, with a column for each transaction. A transaction in two-phase commit has a column per node. */
 final class Schedule {
     private static final TextStyle HEAD = TextStyle.plain(16, true);
     private static final TextStyle TEXT = TextStyle.plain(14, true);
@@ -65,9 +66,8 @@ final class Schedule {
         this.canvas = canvas;
         this.narrator = narrator;
         this.story = story;
-        this.distributed = story.stream()
-                .filter(TransactionStepClaim.class::isInstance)
-                .map(TransactionStepClaim.class::cast)
+        this.distributed = new Claims(story)
+                .all(TransactionStepClaim.class)
                 .filter(took -> took.entry().is(Voted.class) || took.entry().is(Applied.class))
                 .map(TransactionStepClaim::who)
                 .findFirst()
@@ -120,16 +120,13 @@ final class Schedule {
 
     private Box box(int column, double y, double height) {
         double indent = Math.min(left > 0 ? 400 : 40, 80.0 * (columns.size() - 1));
+        double staggeredX = left + column * indent / (columns.size() - 1);
         return staggered
-                ? new Box(
-                        left + column * indent / (columns.size() - 1),
-                        y,
-                        width - left - indent,
-                        height)
+                ? new Box(staggeredX, y, width - left - indent, height)
                 : new Box(left + column * (cellWidth() + gap), y, cellWidth(), height);
     }
 
-    /** Returns the height. */
+    /** Draws rows of at most this height, and returns the height of the schedule. */
     double draw(double rowAtMost) {
         List<List<Claim>> rows = rows();
         double step = left == 0 ? 25 : Math.max(19, Math.min(rowAtMost, ROOM / rows.size()));
@@ -138,12 +135,9 @@ final class Schedule {
         List<Runnable> cells = new ArrayList<>();
         for (int i = 0; i < rows.size(); i++) {
             Box row = new Box(left, top + i * step, width - left, height);
-            if (left > 0
-                    && (i == 0
-                            || !moment(rows.get(i).getFirst())
-                                    .equals(moment(rows.get(i - 1).getFirst())))) {
-                canvas.text(
-                        TIME, Anchor.START, 0, baseline(row), moment(rows.get(i).getFirst()));
+            String moment = moment(rows.get(i).getFirst());
+            if (left > 0 && (i == 0 || !moment.equals(moment(rows.get(i - 1).getFirst())))) {
+                canvas.text(TIME, 0, baseline(row), moment);
             }
             for (Claim claim : rows.get(i)) {
                 if (!isCell(claim)) {
@@ -206,38 +200,25 @@ final class Schedule {
     private void heads() {
         for (int i = 0; i < columns.size(); i++) {
             Box head = box(i, 0, TOP - 6);
-            canvas.text(
-                    HEAD,
-                    Anchor.START,
-                    head.x() + 6,
-                    19,
-                    TextWidth.cut(columns.get(i), HEAD, head.width() - 12));
-            canvas.line(
-                    new Style.Paint(Role.MARK, Pen.THIN),
-                    Segment.level(head.x(), head.right(), head.bottom()));
+            canvas.cutText(HEAD, Anchor.START, head.x() + 6, 19, columns.get(i), head.width() - 12);
+            canvas.line(Role.MARK, Pen.THIN, Segment.level(head.x(), head.right(), head.bottom()));
         }
     }
 
     private void band(Claim claim, Box row) {
-        if (claim instanceof Undelivered lost) {
-            band(
-                    CellSentences.undelivered(lost),
-                    Role.VIOLATION,
-                    List.of(lost.message().to()),
-                    row);
-        } else if (claim instanceof Forgotten lost) {
-            band(
-                    CellSentences.forgotten(lost),
-                    Role.VIOLATION,
-                    List.of(lost.write().entry().node()),
-                    row);
-        } else {
-            band(
-                    fitting(claim, row),
-                    Role.FAULT,
-                    claim instanceof EventClaim.Processes some ? some.nodes() : List.of(),
-                    row);
+        switch (claim) {
+            case Undelivered lost ->
+                loss(CellSentences.undelivered(lost), lost.message().to(), row);
+            case Forgotten lost ->
+                loss(CellSentences.forgotten(lost), lost.write().entry().node(), row);
+            case EventClaim.Processes some ->
+                band(fitting(claim, row), Role.FAULT, some.nodes(), row);
+            default -> band(fitting(claim, row), Role.FAULT, List.of(), row);
         }
+    }
+
+    private void loss(String text, NodeId node, Box row) {
+        band(text, Role.VIOLATION, List.of(node), row);
     }
 
     /** The sentence of a fault, or else its label, or else its kind. */
@@ -264,13 +245,8 @@ final class Schedule {
         Box column = own < 0 ? row : box(own, row.y(), row.height());
         Box box = TEXT.width(text) + 12 <= column.width() ? column : row;
         canvas.box(new Style.Paint(role, Pen.PALE), box, text);
-        canvas.box(new Style.Paint(role, Pen.OUTLINE), box, "");
-        canvas.text(
-                TEXT,
-                Anchor.START,
-                box.x() + 6,
-                baseline(box),
-                TextWidth.cut(text, TEXT, box.width() - 12));
+        canvas.box(role, Pen.OUTLINE, box);
+        canvas.cutText(TEXT, Anchor.START, box.x() + 6, baseline(box), text, box.width() - 12);
     }
 
     private void cell(OfTransaction claim, Box box) {
@@ -283,10 +259,8 @@ final class Schedule {
             switch (other) {
                 case SkewedSnapshot skew
                 when skew.commit().equals(claim) ->
-                    note = "stamped "
-                            + SimTime.moment(
-                                    Math.max(0, ((Committed) skew.commit().step()).time()))
-                            + " by " + skew.commit().entry().node();
+                    note = CellSentences.stamped(
+                            ((Committed) skew.commit().step()).time(), skew.commit());
                 case Blocked blocked
                 when blocked.first().equals(claim) ->
                     note = "blocked for "
@@ -304,7 +278,7 @@ final class Schedule {
                 new Mark.Boxes(new Style.Paint(role, Pen.PALE), List.of(box)),
                 narrator.sentence((Claim) claim).text(),
                 claim.operation().id()));
-        canvas.text(TEXT, Anchor.START, box.x() + 6, baseline(box), text);
+        canvas.text(TEXT, box.x() + 6, baseline(box), text);
         if (!note.isEmpty() && TEXT.width(text) + NOTE.width(note) + 20 <= box.width()) {
             canvas.text(NOTE, Anchor.END, box.right() - 6, baseline(box), note);
         }

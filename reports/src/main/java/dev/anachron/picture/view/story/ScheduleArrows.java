@@ -8,10 +8,9 @@ import dev.anachron.explain.TransactionClaim.TransactionStepClaim;
 import dev.anachron.explain.TransactionClaim.Undelivered;
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.model.Box;
-import dev.anachron.picture.model.Pen;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Segment;
-import dev.anachron.picture.model.Style;
+import dev.anachron.spi.internal.AttemptId;
 import dev.anachron.spi.internal.TransactionStep.Applied;
 import dev.anachron.spi.internal.TransactionStep.CommitIgnored;
 import dev.anachron.spi.internal.TransactionStep.Committed;
@@ -25,8 +24,6 @@ import dev.anachron.trace.JournalEntry;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.function.Predicate;
 
 /** The arrows between the cells of a {@link Schedule}: dependencies, waits, and the messages of two-phase commit. */
 record ScheduleArrows(Canvas canvas, Map<TransactionStepClaim, Box> boxes) {
@@ -37,16 +34,7 @@ record ScheduleArrows(Canvas canvas, Map<TransactionStepClaim, Box> boxes) {
                     order.cycle().forEach(edge -> arrow(edge.from(), edge.to(), role(edge)));
                 case DirtyRead dirty -> arrow(dirty.write(), dirty.read(), Role.VIOLATION);
                 case TransactionStepClaim took
-                when took.step() instanceof Waited wait ->
-                    wait.blockers()
-                            .forEach(blocker -> lastBefore(
-                                            took,
-                                            entry -> wait.held()
-                                                    && entry.attempt().equals(blocker)
-                                                    && entry.actions().stream()
-                                                            .anyMatch(action -> action.key()
-                                                                    .equals(wait.target())))
-                                    .ifPresent(holder -> arrow(took, holder, Role.INDETERMINATE)));
+                when took.step() instanceof Waited wait -> waits(took, wait);
                 case TransactionStepClaim took -> messages(took, story);
                 default -> {}
             }
@@ -55,6 +43,20 @@ record ScheduleArrows(Canvas canvas, Map<TransactionStepClaim, Box> boxes) {
 
     static Role role(Dependency edge) {
         return edge.kind() == Dependency.Kind.MISSED ? Role.VIOLATION : Role.MARK;
+    }
+
+    /** Draws an arrow to the last step with which each blocker touched the object that it holds. */
+    private void waits(TransactionStepClaim took, Waited wait) {
+        for (AttemptId blocker : wait.blockers()) {
+            boxes.keySet().stream()
+                    .filter(holder -> wait.held()
+                            && holder.entry().isBefore(took.entry())
+                            && holder.entry().attempt().equals(blocker))
+                    .filter(holder -> holder.entry().actions().stream()
+                            .anyMatch(action -> action.key().equals(wait.target())))
+                    .reduce((_, later) -> later)
+                    .ifPresent(holder -> arrow(took, holder, Role.INDETERMINATE));
+        }
     }
 
     /** A vote answers the request to prepare, a commit needs every vote, and a participant acts on the decision. */
@@ -81,13 +83,6 @@ record ScheduleArrows(Canvas canvas, Map<TransactionStepClaim, Box> boxes) {
         }
     }
 
-    private Optional<TransactionStepClaim> lastBefore(
-            TransactionStepClaim took, Predicate<JournalEntry> fits) {
-        return boxes.keySet().stream()
-                .filter(claim -> claim.entry().isBefore(took.entry()) && fits.test(claim.entry()))
-                .reduce((_, later) -> later);
-    }
-
     private void arrow(TransactionStepClaim source, TransactionStepClaim target, Role role) {
         Box from = box(source);
         Box to = box(target);
@@ -98,8 +93,7 @@ record ScheduleArrows(Canvas canvas, Map<TransactionStepClaim, Box> boxes) {
                     middle(from),
                     rightwards ? to.x() : to.right(),
                     middle(to));
-            canvas.line(new Style.Paint(role, Pen.OUTLINE), line);
-            canvas.head(new Style.Paint(role, Pen.FULL), line);
+            canvas.arrow(role, line);
         }
     }
 

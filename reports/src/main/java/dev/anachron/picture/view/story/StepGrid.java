@@ -4,13 +4,11 @@ import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.layout.TextWidth;
-import dev.anachron.picture.model.Anchor;
 import dev.anachron.picture.model.Box;
 import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.model.Pen;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Segment;
-import dev.anachron.picture.model.Style;
 import dev.anachron.picture.model.TextStyle;
 
 import java.util.List;
@@ -42,39 +40,27 @@ final class StepGrid {
         }
         boolean led = rows.stream().anyMatch(StepRow::led);
         boolean framed = rows.stream().anyMatch(row -> !row.row().quorum().isEmpty());
-        canvas.text(
-                LEGEND,
-                Anchor.START,
-                0,
-                y + VersionGrid.LINE,
-                "A box: the node's own value of the step's key at that time."
-                        + (framed ? " A frame: the nodes that had answered." : "")
-                        + (led ? " " + StepCells.LEADS + "acts as leader." : ""));
+        String legend = "A box: the node's own value of the step's key at that time."
+                + (framed ? " A frame: the nodes that had answered." : "")
+                + (led ? " " + StepCells.LEADS + "acts as leader." : "");
+        canvas.text(LEGEND, 0, y + VersionGrid.LINE, legend);
         return grid.drawing("diagram wide", width, y + VersionGrid.LINE + VersionGrid.FRAME);
     }
 
-    /** Returns its height. */
+    /** Draws a fault or a note across all columns, and returns its height. */
     private double band(VersionRow row, double top) {
         List<String> lines = TextWidth.lines(
                 row.caption(), BAND, width - VersionGrid.TIME_WIDTH - 4, LINES_AT_MOST);
         double height = VersionGrid.LINE * lines.size() + 4;
-        canvas.box(
-                new Style.Paint(row.role(), row.role() == Role.FAULT ? Pen.PALE : Pen.FULL),
-                new Box(0, top + 1, width, height - 2),
-                "");
-        canvas.text(VersionGrid.TIME, Anchor.START, 0, top + 16, SimTime.moment(row.atNanos()));
-        for (int i = 0; i < lines.size(); i++) {
-            canvas.text(
-                    BAND,
-                    Anchor.START,
-                    VersionGrid.TIME_WIDTH,
-                    top + 16 + VersionGrid.LINE * i,
-                    lines.get(i));
-        }
+        Pen pen = row.role() == Role.FAULT ? Pen.PALE : Pen.FULL;
+        canvas.box(row.role(), pen, new Box(0, top + 1, width, height - 2));
+        canvas.text(VersionGrid.TIME, 0, top + 16, SimTime.moment(row.atNanos()));
+        canvas.textLines(
+                BAND, VersionGrid.TIME_WIDTH, top + 16 - VersionGrid.LINE, VersionGrid.LINE, lines);
         return height;
     }
 
-    /** Returns its height. */
+    /** Draws a step with its cells and walls, and returns its height. */
     private double step(StepRow step, double top) {
         VersionRow row = step.row();
         double cell = row.cells().stream().allMatch(shown -> shown.note().text().isEmpty())
@@ -85,9 +71,8 @@ final class StepGrid {
                 VersionGrid.LINE * grid.lines(row, LINES_AT_MOST).size() + VersionGrid.FRAME);
         grid.wideRow(row, top + height / 2, LINES_AT_MOST, cell);
         for (int wall : step.walls()) {
-            canvas.line(
-                    new Style.Paint(Role.FAULT, Pen.HEAVY),
-                    new Segment(grid.edge(wall), top, grid.edge(wall), top + height));
+            double x = grid.edge(wall);
+            canvas.line(Role.FAULT, Pen.HEAVY, new Segment(x, top, x, top + height));
         }
         return height;
     }

@@ -4,10 +4,11 @@ import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.TransactionClaim;
 import dev.anachron.explain.TransactionClaim.Deadlock;
+import dev.anachron.explain.TransactionClaim.Dependency;
 import dev.anachron.explain.TransactionClaim.NoSerialOrder;
+import dev.anachron.explain.TransactionClaim.TransactionStepClaim;
 import dev.anachron.explain.text.Narrator;
 import dev.anachron.picture.layout.Canvas;
-import dev.anachron.picture.layout.TextWidth;
 import dev.anachron.picture.model.Anchor;
 import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.model.Mark;
@@ -36,7 +37,18 @@ final class TransactionDiagram {
     private final List<Claim> story;
 
     /** A transaction in a cycle, with the arrow to the next one. */
-    private record Link(String name, String label, Role role) {}
+    private record Link(String name, String label, Role role) {
+        static Link before(Dependency edge) {
+            return new Link(
+                    edge.from().who().name(),
+                    CellSentences.reason(edge),
+                    ScheduleArrows.role(edge));
+        }
+
+        static Link waiting(TransactionStepClaim wait) {
+            return new Link(wait.who().name(), CellSentences.waiting(wait), Role.INDETERMINATE);
+        }
+    }
 
     TransactionDiagram(Judged judged, List<Claim> story) {
         this.narrator = new Narrator(judged.dossier());
@@ -74,32 +86,13 @@ final class TransactionDiagram {
 
     /** Draws the cycle, if there is one, and returns its lower end. */
     private double side(double x, double top, double row) {
-
         for (Claim claim : story) {
             if (claim instanceof NoSerialOrder order) {
-                return cycle(
-                        "Impossible: each before the next",
-                        order.cycle().stream()
-                                .map(edge -> new Link(
-                                        edge.from().who().name(),
-                                        CellSentences.of(edge),
-                                        ScheduleArrows.role(edge)))
-                                .toList(),
-                        x,
-                        top,
-                        row);
+                List<Link> links = order.cycle().stream().map(Link::before).toList();
+                return cycle("Impossible: each before the next", links, x, top, row);
             } else if (claim instanceof Deadlock deadlock) {
-                return cycle(
-                        "Deadlock: each waits for the next",
-                        deadlock.waits().stream()
-                                .map(wait -> new Link(
-                                        wait.who().name(),
-                                        CellSentences.waiting(wait),
-                                        Role.INDETERMINATE))
-                                .toList(),
-                        x,
-                        top,
-                        row);
+                List<Link> links = deadlock.waits().stream().map(Link::waiting).toList();
+                return cycle("Deadlock: each waits for the next", links, x, top, row);
             }
         }
         return top;
@@ -107,7 +100,7 @@ final class TransactionDiagram {
 
     /** The transactions below each other, with an arrow back from the last to the first. */
     private double cycle(String title, List<Link> links, double left, double top, double row) {
-        canvas.text(HEAD, Anchor.START, left, top + 19, title);
+        canvas.text(HEAD, left, top + 19, title);
         double step = Math.max(54, Math.min(96 * row / ROW, 300.0 / links.size()));
         double x = left + 46;
         double first = top + 58;
@@ -118,12 +111,7 @@ final class TransactionDiagram {
             canvas.text(HEAD, Anchor.MIDDLE, x, y + 6, link.name());
             TextStyle look = TextStyle.of(
                     14, true, link.role() == Role.VIOLATION ? Role.VIOLATION : Role.MARK);
-            canvas.text(
-                    look,
-                    Anchor.START,
-                    x + 16,
-                    y + step / 2 + 5,
-                    TextWidth.cut(link.label(), look, SIDE - 64));
+            canvas.cutText(look, Anchor.START, x + 16, y + step / 2 + 5, link.label(), SIDE - 64);
             double turn = y + step * 0.7;
             List<Segment> lines = i + 1 < links.size()
                     ? List.of(new Segment(x, y + RADIUS, x, y + step - RADIUS))

@@ -6,9 +6,9 @@ import dev.anachron.base.Value;
 import dev.anachron.check.Change;
 import dev.anachron.history.Operation;
 import dev.anachron.picture.layout.TextWidth;
-import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.picture.view.summary.FilmRecords.DrawnOperation;
 import dev.anachron.player.CommandLabel;
+import dev.anachron.report.Texts;
 import dev.anachron.report.messages.Arrow;
 
 import java.util.List;
@@ -104,11 +104,11 @@ record Captions(FilmRecords records, KeyEvents keyEvents) {
         String read = assignments(actions, kind -> !kind.writes());
         String written = assignments(actions, kind -> kind == Action.Kind.WRITE);
         String appended = assignments(actions, kind -> kind == Action.Kind.APPEND);
-        String changes = TitleWords.joined(
-                written.isEmpty() ? "" : "writes " + written,
+        String changes = Texts.joined(
                 ", ",
+                written.isEmpty() ? "" : "writes " + written,
                 appended.isEmpty() ? "" : "appends " + appended);
-        String both = TitleWords.joined(read.isEmpty() ? "" : "sees " + read, ", ", changes);
+        String both = Texts.joined(", ", read.isEmpty() ? "" : "sees " + read, changes);
         return both.isEmpty()
                 ? List.of("does nothing")
                 : List.of(both, changes.isEmpty() ? read : changes);
@@ -141,7 +141,7 @@ record Captions(FilmRecords records, KeyEvents keyEvents) {
     String lost(DrawnOperation call) {
         String what = call.adds()
                 ? "addition"
-                : TitleWords.joined(call.command().function(), " of ", brief(call.argument()));
+                : Texts.joined(" of ", call.command().function(), brief(call.argument()));
         return "in the end, " + records.name(call.client()) + "’s " + what + " is";
     }
 

@@ -4,6 +4,7 @@ import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.view.story.StoryDiagram;
 import dev.anachron.picture.view.summary.SummaryPicture.Caption;
+import dev.anachron.player.Film;
 
 import java.util.List;
 import java.util.stream.Collectors;
@@ -29,17 +30,10 @@ record Format(double width, double step, double half, double gap) {
 
     /** The space for the names of the parties. */
     double left(FilmRecords records) {
-        double names = names(records);
+        double names = Styles.BIG.widest(records.film().parties().stream().map(Film.Party::name));
         boolean clocks = !records.film().interior().clocks().isEmpty();
         return narrow()
                 ? Math.max(clocks ? 64 : 0, names + 10)
                 : Math.max(clocks ? 128 : 112, names + 64);
-    }
-
-    private static double names(FilmRecords records) {
-        return records.film().parties().stream()
-                .mapToDouble(party -> Styles.BIG.width(party.name()))
-                .max()
-                .orElse(0);
     }
 }

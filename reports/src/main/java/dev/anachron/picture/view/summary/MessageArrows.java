@@ -8,7 +8,6 @@ import dev.anachron.picture.model.Box;
 import dev.anachron.picture.model.Mark;
 import dev.anachron.picture.model.Position;
 import dev.anachron.picture.model.Segment;
-import dev.anachron.picture.model.Shape;
 import dev.anachron.picture.model.Style;
 import dev.anachron.picture.view.summary.FilmRecords.DrawnOperation;
 import dev.anachron.picture.view.summary.NamedMessages.Named;
@@ -155,13 +154,7 @@ final class MessageArrows {
         canvas.line(wrong ? Styles.MESSAGE.and(Styles.WRONG) : style, line);
         canvas.keepClear(line, wrong);
         if (message.lost()) {
-            canvas.add(
-                    new Mark.Dots(
-                            Styles.LOST,
-                            Shape.CROSS,
-                            8,
-                            List.of(new Position(line.endX(), line.endY()))),
-                    "lost");
+            canvas.add(Mark.Dots.cross(Styles.LOST, 8, line.end()), "lost");
             canvas.keepClear(new Box(line.endX(), line.endY(), 0, 0).grown(SHORT, SHORT / 2));
         } else {
             canvas.head(wrong ? Styles.HEAD.and(Styles.WRONG) : Styles.HEAD, line);
@@ -189,8 +182,7 @@ final class MessageArrows {
     }
 
     private void label(Named named, Segment line) {
-        Position at =
-                named.message().lost() ? new Position(line.endX(), line.endY()) : line.at(0.5);
+        Position at = named.message().lost() ? line.end() : line.at(0.5);
         canvas.label(
                 Styles.NOTE,
                 Anchor.MIDDLE,

@@ -10,7 +10,7 @@ import dev.anachron.explain.EventClaim;
 import dev.anachron.explain.GeneralsClaim;
 import dev.anachron.explain.Path;
 import dev.anachron.explain.ReplicationClaim;
-import dev.anachron.picture.view.chart.TitleWords;
+import dev.anachron.report.Texts;
 import dev.anachron.report.messages.Arrow;
 import dev.anachron.report.messages.MessageLog;
 import dev.anachron.spi.Fact;
@@ -34,7 +34,7 @@ record NamedMessages(KeyEvents keyEvents) {
      */
     record Named(Arrow message, String name, String fate) {
         String label() {
-            return TitleWords.joined(name, " ", fate);
+            return Texts.joined(" ", name, fate);
         }
     }
 

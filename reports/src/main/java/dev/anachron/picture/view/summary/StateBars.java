@@ -14,13 +14,13 @@ import dev.anachron.picture.model.Box;
 import dev.anachron.picture.model.Segment;
 import dev.anachron.picture.model.Style;
 import dev.anachron.picture.model.TextStyle;
-import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.picture.view.summary.FilmRecords.DrawnOperation;
 import dev.anachron.picture.view.summary.FilmRecords.Held;
 import dev.anachron.picture.view.summary.PictureSubject.Feat;
 import dev.anachron.player.Film;
 import dev.anachron.player.Recording.Stop;
 import dev.anachron.report.NodeStatus;
+import dev.anachron.report.Texts;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
 import java.util.ArrayList;
@@ -472,13 +472,13 @@ final class StateBars {
         } else if (state.standing() == Standing.HAS) {
             return value.isEmpty()
                     ? List.of(more, state.lack())
-                    : List.of(TitleWords.joined(has, "; ", more), has, value);
+                    : List.of(Texts.joined("; ", has, more), has, value);
         } else if (state.lock() && !keyEvents.key().equals(Command.Acquire.ELECTION)) {
             return leads
                     ? List.of("has the lock", "lock")
                     : List.of("believes it has the lock", "lock is over");
         }
         NodeStatus status = leads ? NodeStatus.LEADS : NodeStatus.OUTVOTED;
-        return List.of(TitleWords.joined(status.words(), ", ", has), has, value);
+        return List.of(Texts.joined(", ", status.words(), has), has, value);
     }
 }

@@ -152,11 +152,10 @@ final class Strip {
                 .filter(wording -> Styles.BIG.width(wording) < left - 4)
                 .findFirst()
                 .orElse("");
-        canvas.text(Styles.BIG, Anchor.START, 0, bottom - 4, fitting);
+        canvas.text(Styles.BIG, 0, bottom - 4, fitting);
         if (right > 500 && Styles.BIG.width(fitting + " gets") < left) {
             String told = subject.kind().ofRead() ? clients.size() == 1 ? "gets" : "get" : "";
-            canvas.text(
-                    Styles.MUTED, Anchor.START, Styles.BIG.width(fitting) + 6, bottom - 4, told);
+            canvas.text(Styles.MUTED, Styles.BIG.width(fitting) + 6, bottom - 4, told);
         }
         List<DrawnOperation> wrong = drawMarks(bottom, counted);
         if (!wrong.isEmpty()) {
@@ -178,7 +177,7 @@ final class Strip {
                 : wrong.size();
         if (count > 0 || !extent.isEmpty()) {
             String text = extent.isEmpty() ? subject.kind().count(count, adds) : extent;
-            canvas.text(Styles.BOLD.and(Styles.ERROR), Anchor.START, 0, 10.5, text);
+            canvas.text(Styles.BOLD.and(Styles.ERROR), 0, 10.5, text);
         }
     }
 

@@ -143,9 +143,8 @@ final class CurveChart {
                 String words = SweepMarks.words(estimate, single, true);
                 marks.point(estimate, role, at, single ? "" : words);
                 if (single) {
-                    Series.Label label =
-                            new Series.Label(y, Texts.joined(", ", words, stale(estimate)));
-                    marks.add(new Series.Labels("", role, List.of(label)));
+                    marks.add(Series.Labels.single(
+                            role, y, Texts.joined(", ", words, stale(estimate))));
                 }
                 // A stem that does not begin at zero would exaggerate differences.
                 if (estimate.amount().exists() && x.from() <= 0) {

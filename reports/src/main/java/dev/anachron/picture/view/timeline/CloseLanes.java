@@ -159,7 +159,6 @@ record CloseLanes(Canvas canvas, TimeScale scale, Highlights highlights) {
             String label = highlights.labels().getOrDefault(arrow.earlier(), "");
             canvas.text(
                     Styles.CALL.and(BarStyle.MISSED.classes()),
-                    Anchor.START,
                     scale.left() + 4,
                     top + 6,
                     "◀ before: " + label);

@@ -175,7 +175,7 @@ public final class OperationTimeline {
                     + highlights.moment(fault.untilNanos());
             Box window = scale.box(fault.atNanos(), fault.untilNanos(), 1.5, y, bottom - y);
             canvas.box(Styles.FAULT, window, fault.label() + ", " + span);
-            canvas.text(Styles.FAULT_LABEL, Anchor.START, placed.labelX(), y + 13, placed.label());
+            canvas.text(Styles.FAULT_LABEL, placed.labelX(), y + 13, placed.label());
         }
     }
 
@@ -224,7 +224,7 @@ public final class OperationTimeline {
             String full = name + ", token " + hold.token();
             String label = fits(full, bar.width()) ? full : name;
             if (fits(label, bar.width())) {
-                canvas.text(Styles.REIGN_LABEL, Anchor.START, bar.x() + 4, y + 14, label);
+                canvas.text(Styles.REIGN_LABEL, bar.x() + 4, y + 14, label);
             }
         }
     }
@@ -259,7 +259,7 @@ public final class OperationTimeline {
                         + SimTime.moment(leader.span().toNanos()));
         if (bar.width() > 150) {
             TextStyle look = Styles.REIGN_LABEL.and(Styles.UNAWARE);
-            canvas.text(look, Anchor.START, bar.x() + 6, y + 14, NodeStatus.OUTVOTED.words());
+            canvas.text(look, bar.x() + 6, y + 14, NodeStatus.OUTVOTED.words());
         }
     }
 }

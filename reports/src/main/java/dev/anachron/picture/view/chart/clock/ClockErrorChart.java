@@ -9,7 +9,6 @@ import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Scale;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.model.Role;
-import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.report.Grouping;
@@ -25,7 +24,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** A line for each node whose clock was wrong, with the error of the clock. */
-public final class ClockErrorChart extends AbstractChart implements Chart {
+public final class ClockErrorChart extends Chart {
     /** The error of a clock at a true instant; positive if it was ahead. */
     private record Off(long atNanos, long aheadNanos) {}
 

@@ -12,7 +12,6 @@ import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.figure.Series.Span;
 import dev.anachron.picture.model.Role;
-import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.picture.view.timeline.HoldSpan;
@@ -34,7 +33,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** A lane for each lease, with bars for the times in which its holder relied on it. */
-public final class LeasesChart extends AbstractChart implements Chart {
+public final class LeasesChart extends Chart {
     private record Name(NodeId holder, String what) implements Comparable<Name> {
         @Override
         public int compareTo(Name other) {

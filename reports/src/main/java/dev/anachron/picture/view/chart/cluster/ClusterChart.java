@@ -3,7 +3,6 @@ package dev.anachron.picture.view.chart.cluster;
 import dev.anachron.base.NodeId;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
-import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.Decisive;
 import dev.anachron.picture.view.chart.TitleWords;
@@ -15,7 +14,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Nodes, clients and links at the decisive moments, for slides. */
-public final class ClusterChart extends AbstractChart implements Chart {
+public final class ClusterChart extends Chart {
     /** More nodes would overlap. */
     private static final int NODES_AT_MOST = 12;
 

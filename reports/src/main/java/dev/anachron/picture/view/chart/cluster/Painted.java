@@ -12,10 +12,10 @@ import dev.anachron.picture.figure.Series.Point;
 import dev.anachron.picture.figure.Series.Vertex;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
-import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.player.StatesAtMoment;
 import dev.anachron.report.Judged;
 import dev.anachron.report.NodeStatus;
+import dev.anachron.report.Texts;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -139,7 +139,7 @@ final class Painted {
      */
     static String words(StatesAtMoment still, NodeId node) {
         String era = still.eras().getOrDefault(node, "");
-        String both = TitleWords.joined(still.condition(node), ", ", era);
+        String both = Texts.joined(", ", still.condition(node), era);
         return both.length() > WORDS_AT_MOST && !still.leads(node) ? era : both;
     }
 

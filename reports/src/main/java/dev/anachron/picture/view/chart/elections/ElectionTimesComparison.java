@@ -11,7 +11,6 @@ import dev.anachron.picture.figure.Scale;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
-import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Comparison;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
@@ -29,7 +28,7 @@ import java.util.stream.Stream;
  * The cumulative curves of figure 16 in the Raft paper: the share of elections that had ended by a
  * time, with a curve for each variant and the published numbers.
  */
-public final class ElectionTimesComparison extends AbstractChart implements Comparison {
+public final class ElectionTimesComparison extends Comparison {
     /** The end of the axis in the lower graph of figure 16. */
     private static final double NEAR_MILLIS = 600;
 
@@ -100,7 +99,7 @@ public final class ElectionTimesComparison extends AbstractChart implements Comp
         return Optional.of(new Figure(
                 heading(shown),
                 axis(shown),
-                new Axis.Numbers("share of elections", "%", Scale.LINEAR, 0, 102),
+                Axis.Numbers.fromZero("share of elections", "%", 102),
                 series));
     }
 
@@ -139,7 +138,7 @@ public final class ElectionTimesComparison extends AbstractChart implements Comp
 
     private Axis axis(List<Curve> curves) {
         if (near) {
-            return new Axis.Numbers("time without a leader", "ms", Scale.LINEAR, 0, NEAR_MILLIS);
+            return Axis.Numbers.fromZero("time without a leader", "ms", NEAR_MILLIS);
         }
         List<Double> millis = curves.stream().flatMap(Curve::all).toList();
         double least = Collections.min(millis);

@@ -5,11 +5,9 @@ import dev.anachron.base.Digits;
 import dev.anachron.check.invariant.Roles;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
-import dev.anachron.picture.figure.Scale;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
-import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.report.Judged;
@@ -21,7 +19,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** A mark for each candidacy and each election, at the height of its term. */
-public final class ElectionsChart extends AbstractChart implements Chart {
+public final class ElectionsChart extends Chart {
     /** The greatest number of winners that are named. */
     private static final int NAMED = 12;
 
@@ -72,8 +70,7 @@ public final class ElectionsChart extends AbstractChart implements Chart {
         return OverTime.figure(
                 judged.run(),
                 heading(judged, votes),
-                new Axis.Numbers(
-                        era, "", Scale.LINEAR, 0, Math.max(FEWEST_TERMS, highest(votes) + 1)),
+                Axis.Numbers.fromZero(era, "", Math.max(FEWEST_TERMS, highest(votes) + 1)),
                 Series.withMarks(
                         new Series.Points(
                                 "stood for election", Role.PLAIN, Shape.HOLLOW_DIAMOND, stood),

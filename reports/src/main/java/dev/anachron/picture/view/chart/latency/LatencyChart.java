@@ -4,7 +4,6 @@ import dev.anachron.check.measure.OperationLatency;
 import dev.anachron.check.requests.OperationKind;
 import dev.anachron.check.requests.RequestAccount;
 import dev.anachron.picture.figure.Figure;
-import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.ClientGroups;
 import dev.anachron.picture.view.chart.OverTime;
@@ -15,7 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /** The overview's bands of latency, enlarged. Each kind of request has a picture of its own. */
-public final class LatencyChart extends AbstractChart implements Chart {
+public final class LatencyChart extends Chart {
     public static final String NAME = "latency";
 
     public LatencyChart() {

@@ -14,7 +14,6 @@ import dev.anachron.picture.figure.Scale;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
-import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.ClientGroups;
 import dev.anachron.picture.view.chart.Durations;
@@ -29,7 +28,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** A line for each kind of request and group of clients, with the percentiles of its latency in the whole run. */
-public final class LatencyDistributionChart extends AbstractChart implements Chart {
+public final class LatencyDistributionChart extends Chart {
     private static final double LAST_PERCENTILE = 99.9;
 
     private static final int LINES_AT_MOST = 6;
@@ -82,15 +81,15 @@ public final class LatencyDistributionChart extends AbstractChart implements Cha
                         new Series.Line(name, role, true, false, PercentileLines.steps(sent, end)));
             }
             if (end < LAST_PERCENTILE) {
-                series.add(
-                        label(role, latency.to(), name + "s: " + Row.percent(end) + " answered"));
+                series.add(Series.Labels.single(
+                        role, latency.to(), name + "s: " + Row.percent(end) + " answered"));
             }
             for (Figure.Guide guide : sent.hasP99() ? List.of(MEDIAN, P99) : List.of(MEDIAN)) {
                 guides.add(guide);
                 Sample sample = sent.at(guide.at());
                 if (!sample.over()) {
                     Series.Point mark = Series.Point.emphasised(guide.at(), sample.millis());
-                    series.add(label(
+                    series.add(Series.Labels.single(
                             role,
                             sample.millis(),
                             name + " " + guide.label() + " " + sample.text()));
@@ -116,9 +115,5 @@ public final class LatencyDistributionChart extends AbstractChart implements Cha
                 series,
                 List.of(),
                 List.copyOf(guides));
-    }
-
-    private static Series label(Role role, double millis, String words) {
-        return new Series.Labels("", role, List.of(new Series.Label(millis, words)));
     }
 }

@@ -8,7 +8,6 @@ import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.figure.Series.Vertex;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
-import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Comparison;
 import dev.anachron.picture.view.chart.Durations;
 import dev.anachron.picture.view.chart.VariantRows;
@@ -22,7 +21,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** A line for each row of the table of requests, from a median to the end of its tail. */
-public final class RangeComparison extends AbstractChart implements Comparison {
+public final class RangeComparison extends Comparison {
     public static final Comparison LATENCY = new RangeComparison(
             "latency-by-variant",
             "Latency by variant",

@@ -9,10 +9,8 @@ import dev.anachron.comparison.Row;
 import dev.anachron.history.Operation;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
-import dev.anachron.picture.figure.Scale;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.model.Role;
-import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Comparison;
 import dev.anachron.picture.view.chart.Unit;
 import dev.anachron.picture.view.chart.VariantRows;
@@ -34,7 +32,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The critical paths of typical operations in each variant, or of the slowest hundredth if the scenario is about those. */
-public final class TimeSpentComparison extends AbstractChart implements Comparison {
+public final class TimeSpentComparison extends Comparison {
     /** With more lanes, the parts of a bar have no room for their numbers. */
     private static final int LABELLED_LANES = 8;
 
@@ -103,7 +101,7 @@ public final class TimeSpentComparison extends AbstractChart implements Comparis
                 tail
                         ? "Means of the slowest hundredth of the answers."
                         : "Means of typical requests.",
-                new Axis.Numbers("latency", unit.text(), Scale.LINEAR, 0, unit.of(longest)),
+                Axis.Numbers.fromZero("latency", unit.text(), unit.of(longest)),
                 series));
     }
 

@@ -11,7 +11,6 @@ import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.figure.Series.Height;
 import dev.anachron.picture.model.Role;
-import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.picture.view.timeline.LeaderSpan;
@@ -24,7 +23,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** A lane for each node and a bar for each time that it took itself for the leader. */
-public final class LeadersChart extends AbstractChart implements Chart {
+public final class LeadersChart extends Chart {
     /** More shards are only counted in the subtitle. */
     private static final int SHARDS_AT_MOST = 6;
 

@@ -9,7 +9,6 @@ import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
-import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.report.Judged;
@@ -22,7 +21,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The consistency models, each above those that it implies, with the verdicts of this run. */
-public final class ConsistencyMapChart extends AbstractChart implements Chart {
+public final class ConsistencyMapChart extends Chart {
     /** The colour and shape for a verdict. */
     private enum Standing {
         HELD("holds", Role.UPDATE, Shape.CIRCLE),

@@ -3,19 +3,17 @@ package dev.anachron.picture.view.chart.odds;
 import dev.anachron.engine.Run;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
-import dev.anachron.picture.figure.Scale;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.figure.Series.Point;
 import dev.anachron.picture.figure.Series.Vertex;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
-import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.OverTime;
-import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Odds;
 import dev.anachron.report.Odds.Turn;
+import dev.anachron.report.Texts;
 
 import java.util.List;
 
@@ -23,7 +21,7 @@ import java.util.List;
  * The probability of a violation after each moment, as a line over true time. Each jump is labelled
  * with the event that caused it.
  */
-public final class OddsChart extends AbstractChart implements Chart {
+public final class OddsChart extends Chart {
     private static final double PERCENT = 100;
     private static final int LETTERS_AT_MOST = 44;
 
@@ -57,7 +55,7 @@ public final class OddsChart extends AbstractChart implements Chart {
         return OverTime.figure(
                 run,
                 heading(judged, turns.size()),
-                new Axis.Numbers("chance that it happens", "%", Scale.LINEAR, 0, 1.1 * PERCENT),
+                Axis.Numbers.fromZero("chance that it happens", "%", 1.1 * PERCENT),
                 turns.isEmpty() ? List.of(courses) : List.of(courses, decided));
     }
 
@@ -87,9 +85,9 @@ public final class OddsChart extends AbstractChart implements Chart {
             default -> turns + " moments decided it";
         };
         return new Figure.Heading(
-                TitleWords.joined(
-                        "When " + odds.promise() + " was lost",
+                Texts.joined(
                         " · ",
+                        "When " + odds.promise() + " was lost",
                         judged.variant().name()),
                 found + "; " + odds.points().getFirst().violated().of()
                         + " futures from each moment on",

@@ -4,7 +4,6 @@ import dev.anachron.base.Counts;
 import dev.anachron.base.NodeId;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
-import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.report.Judged;
@@ -13,7 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** A lane for each node with the operations that it answered. A history shows no more of its nodes. */
-public final class NodesChart extends AbstractChart implements Chart {
+public final class NodesChart extends Chart {
     private static final int NODES_AT_MOST = 24;
 
     public NodesChart() {

@@ -12,7 +12,6 @@ import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.figure.Series.Height;
 import dev.anachron.picture.figure.Series.Span;
 import dev.anachron.picture.model.Role;
-import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.picture.view.chart.TitleWords;
@@ -31,7 +30,7 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 
 /** A lane for each client with a bar for each operation, for slides. */
-public final class OperationsChart extends AbstractChart implements Chart {
+public final class OperationsChart extends Chart {
     private static final String STALE = "stale read";
 
     /** A read that violates a promise without being stale. */

@@ -6,9 +6,7 @@ import dev.anachron.history.Operation;
 import dev.anachron.history.Overlaps;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
-import dev.anachron.picture.figure.Scale;
 import dev.anachron.picture.figure.Series.Span;
-import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.Comparison;
 import dev.anachron.picture.view.chart.Decisive;
@@ -28,7 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The operations around a violation, in every variant on a common time axis. */
-public final class SameMomentComparison extends AbstractChart implements Comparison {
+public final class SameMomentComparison extends Comparison {
     private static final int VARIANTS_AT_MOST = 6;
     private static final int CLIENTS_AT_MOST = 2;
     private static final int OPERATIONS_AT_MOST = 24;
@@ -169,7 +167,7 @@ public final class SameMomentComparison extends AbstractChart implements Compari
         // Texts without enough space are left out, so the most important ones come first.
         return new Figure(
                 new Figure.Heading(title(), broken, alt(breach, variants), ""),
-                new Axis.Numbers(Axis.Numbers.TIME, "s", Scale.LINEAR, from, to),
+                Axis.Numbers.seconds(from, to),
                 new Axis.Lanes("", lanes),
                 kinds.entrySet().stream()
                         .sorted(Comparator.comparing(

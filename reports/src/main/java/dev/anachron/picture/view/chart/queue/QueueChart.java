@@ -6,10 +6,8 @@ import dev.anachron.check.Dossier;
 import dev.anachron.check.measure.LongestQueue;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
-import dev.anachron.picture.figure.Scale;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.model.Role;
-import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.picture.view.chart.Windows;
@@ -24,7 +22,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** A line for each node with a long queue: how many requests it had not taken up. */
-public final class QueueChart extends AbstractChart implements Chart {
+public final class QueueChart extends Chart {
     /** A queue that is never longer than this is not worth a picture. */
     private static final int SHORT = 20;
 
@@ -112,7 +110,7 @@ public final class QueueChart extends AbstractChart implements Chart {
         return OverTime.figure(
                 judged.run(),
                 heading(judged, queues),
-                new Axis.Numbers("requests", "", Scale.LINEAR, 0, Math.max(1, 1.2 * most)),
+                Axis.Numbers.fromZero("requests", "", Math.max(1, 1.2 * most)),
                 series);
     }
 

@@ -6,7 +6,6 @@ import dev.anachron.check.staleness.Staleness;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.model.Role;
-import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.ClientGroups;
 import dev.anachron.picture.view.chart.OverTime;
@@ -16,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A mark for each read, at the height of the time since its value had been overwritten. */
-public final class StalenessChart extends AbstractChart implements Chart {
+public final class StalenessChart extends Chart {
     public StalenessChart() {
         super(
                 "staleness",
@@ -36,14 +35,12 @@ public final class StalenessChart extends AbstractChart implements Chart {
         StalenessMarks marks = new StalenessMarks(judged, variants, groups);
         Figure band = marks.band(groups.names(), OverTime.LONGEST_NAME);
         List<Series> series = new ArrayList<>(band.series());
-        marks.shares().forEach((group, own) -> {
-            if (own.stale().count() > 1) {
-                Sample median = own.stale().median();
-                Series.Label label = new Series.Label(
-                        median.millis(),
-                        groups.prefix(judged, group, OperationKind.READ) + "median of stale reads "
-                                + median.text());
-                series.add(new Series.Labels("", marks.colour(group), List.of(label)));
+        marks.shares().forEach((group, ofGroup) -> {
+            if (ofGroup.stale().count() > 1) {
+                Sample median = ofGroup.stale().median();
+                String words = groups.prefix(judged, group, OperationKind.READ)
+                        + "median of stale reads " + median.text();
+                series.add(Series.Labels.single(marks.colour(group), median.millis(), words));
             }
         });
         StaleShare share = StaleShare.of(judged, Staleness.measured(judged.dossier(), ""));
@@ -52,8 +49,7 @@ public final class StalenessChart extends AbstractChart implements Chart {
                 .map(read -> OverTime.seconds(read.invokedNanos()))
                 .toList();
         series.addAll(Series.withMarks(new Series.Rug("", Role.MARK, Series.Edge.TOP, unanswered)));
-        Figure labelled =
-                new Figure(band.heading(), band.x(), band.y(), series, band.bands(), List.of());
+        Figure labelled = band.withSeries(series);
         return OverTime.enlarged(labelled, share.finding(), judged, variants, share.notice());
     }
 }

@@ -6,11 +6,9 @@ import dev.anachron.check.staleness.ReadStaleness;
 import dev.anachron.check.staleness.Staleness;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
-import dev.anachron.picture.figure.Scale;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.figure.Series.Vertex;
 import dev.anachron.picture.model.Role;
-import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.ClientGroups;
 import dev.anachron.picture.view.chart.Durations;
@@ -23,7 +21,7 @@ import java.util.Map;
 import java.util.function.Function;
 
 /** A falling line with the share of reads that were staler than each length of time. */
-public final class StalenessDistributionChart extends AbstractChart implements Chart {
+public final class StalenessDistributionChart extends Chart {
     /** More steps would make no visible difference. */
     private static final int MOST_STEPS = 200;
 
@@ -89,7 +87,7 @@ public final class StalenessDistributionChart extends AbstractChart implements C
                         share.details(groups),
                         share.notice()),
                 x,
-                new Axis.Numbers("reads that were staler than this", "%", Scale.LINEAR, 0, top),
+                Axis.Numbers.fromZero("reads that were staler than this", "%", top),
                 lines,
                 List.of(),
                 stale.count() > 1 && lines.size() == 1

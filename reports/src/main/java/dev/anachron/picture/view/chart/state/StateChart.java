@@ -8,7 +8,6 @@ import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.figure.Series.Cell;
 import dev.anachron.picture.figure.Series.Vertex;
 import dev.anachron.picture.model.Role;
-import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.Decisive;
 import dev.anachron.picture.view.chart.TitleWords;
@@ -29,7 +28,7 @@ import java.util.Map;
  * The states of the nodes at the decisive moments: the ends of their logs, or their versions of
  * objects.
  */
-public final class StateChart extends AbstractChart implements Chart {
+public final class StateChart extends Chart {
     /** With more rows, texts would not fit. */
     private static final int NODES_AT_MOST = 9;
 

@@ -6,10 +6,8 @@ import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
-import dev.anachron.picture.figure.Scale;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.model.Role;
-import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Chart;
 import dev.anachron.picture.view.chart.OverTime;
 import dev.anachron.picture.view.chart.TitleWords;
@@ -21,7 +19,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 
 /** A line for each outcome, with the number of operations per second, window by window. */
-public final class ThroughputChart extends AbstractChart implements Chart {
+public final class ThroughputChart extends Chart {
     public ThroughputChart() {
         super(
                 "throughput",
@@ -56,12 +54,7 @@ public final class ThroughputChart extends AbstractChart implements Chart {
         return OverTime.figure(
                 run,
                 heading(judged, windows, series.isEmpty()),
-                new Axis.Numbers(
-                        "operations that ended",
-                        "a second",
-                        Scale.LINEAR,
-                        0,
-                        Math.max(1, 1.2 * most)),
+                Axis.Numbers.fromZero("operations that ended", "a second", Math.max(1, 1.2 * most)),
                 series);
     }
 

@@ -8,7 +8,6 @@ import dev.anachron.picture.figure.Scale;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
-import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Comparison;
 import dev.anachron.picture.view.chart.Durations;
 import dev.anachron.picture.view.chart.VariantRows;
@@ -25,7 +24,7 @@ import java.util.stream.LongStream;
  * The latency and the staleness of each variant: the trade-off of Abadi's PACELC ("else latency or
  * consistency", 2012). So it shows the first phase that has a stale read.
  */
-public final class LatencyStalenessComparison extends AbstractChart implements Comparison {
+public final class LatencyStalenessComparison extends Comparison {
     private static final int FEWEST_VARIANTS = 3;
 
     private static final int MOST_ROWS = 13;

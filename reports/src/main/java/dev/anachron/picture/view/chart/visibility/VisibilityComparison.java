@@ -9,9 +9,7 @@ import dev.anachron.picture.figure.Scale;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.model.Shape;
-import dev.anachron.picture.view.chart.AbstractChart;
 import dev.anachron.picture.view.chart.Comparison;
-import dev.anachron.picture.view.chart.TitleWords;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 import dev.anachron.report.SetUpLine;
@@ -30,7 +28,7 @@ import java.util.stream.Stream;
  * The curves of figure 6 in Bailis and others (2012): the share of reads that return a write, by
  * the time since its acknowledgement, with a curve for each variant and the published numbers.
  */
-public final class VisibilityComparison extends AbstractChart implements Comparison {
+public final class VisibilityComparison extends Comparison {
     public static final String NAME = "t-visibility";
 
     private static final double P999 = 99.9;
@@ -60,7 +58,7 @@ public final class VisibilityComparison extends AbstractChart implements Compari
             String fresh =
                     stale() ? "99.9 % after " + Texts.quantity(p999Millis(), "ms") : "never stale";
             String medians = "; median read " + median("read") + ", write " + median("write");
-            return TitleWords.joined(label, ": ", fresh) + (curves > LONG_KEYS ? "" : medians);
+            return Texts.joined(": ", label, fresh) + (curves > LONG_KEYS ? "" : medians);
         }
 
         private String median(String kind) {
@@ -146,12 +144,7 @@ public final class VisibilityComparison extends AbstractChart implements Compari
         }
         return Optional.of(new Figure(
                 heading(probed, curves),
-                new Axis.Numbers(
-                        "from the acknowledgement of a write to a read",
-                        "ms",
-                        Scale.LINEAR,
-                        0,
-                        end),
+                Axis.Numbers.fromZero("from the acknowledgement of a write to a read", "ms", end),
                 new Axis.Numbers("reads that see it", "%", Scale.NINES, 0, TOP),
                 series));
     }
