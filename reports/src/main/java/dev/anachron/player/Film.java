@@ -153,7 +153,7 @@ public record Film(
     /**
      * The faults.
      *
-     * @param splits whether it divided the parties into groups
+     * @param splits whether the fault divided the parties into groups
      * @param bit whether the fault had an effect
      * @param number the fault's number among the faults of the scenario, from 1; 0 if it has none
      */
@@ -209,7 +209,7 @@ public record Film(
         /** The kind of the moment at which a reader acts. A short film shows no other one. */
         public static final String PLAYHEAD = "playhead";
 
-        /** One at which no node begins to lead. */
+        /** A moment at which no node begins to lead. */
         public Moment(long atNanos, String kind, String text) {
             this(atNanos, kind, text, "");
         }

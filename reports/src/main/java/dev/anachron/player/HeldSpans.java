@@ -23,11 +23,11 @@ public record HeldSpans(NodeId node, String key, boolean hint, NavigableMap<Long
     /** The spans of all nodes that hold one of these objects in that time. The first step may lie before that time. */
     public static List<HeldSpans> of(Dossier dossier, Run run, List<String> keys, Interval time) {
         WordTable words = new WordTable();
+        Window window = new Window(time.fromNanos(), time.toNanos(), 0, 0);
+        Tracks tracks = new Tracks(new RecordingWindows(List.of(window)), words);
+        // A value that was reported before a gap may be long gone; the facts have no gaps.
         HoldingRows rows = new HoldingRows(
-                new RecordingWindows(List.of(new Window(time.fromNanos(), time.toNanos(), 0, 0))),
-                words,
-                // A value that was reported before a gap may be long gone; the facts have no gaps.
-                run.states().covers(time) ? run.states().values() : List.of());
+                tracks, run.states().covers(time) ? run.states().values() : List.of());
         for (Dossier part : dossier.parts()) {
             part.timeline()
                     .replay(

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 
 /** The values of an object's versions at one node. */
 public record HeldValues(List<Value> values) implements Described {
-    /** Whether one of them has this item. */
+    /** Whether one of the values has this item. */
     public boolean has(Value item) {
         return values.stream().anyMatch(value -> has(value, item));
     }

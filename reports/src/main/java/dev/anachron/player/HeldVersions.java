@@ -30,18 +30,18 @@ public record HeldVersions(List<Version> versions, int count) implements Describ
                 all.size());
     }
 
-    /** {@link Version#NONE} if there is none. */
+    /** The newest version; {@link Version#NONE} if there is none. */
     public Version newest() {
         return versions.isEmpty() ? Version.NONE : versions.getLast();
     }
 
-    /** As many as fit into a cell of a table. */
+    /** As many of the newest versions as fit into a cell of a table. */
     HeldVersions newestFew() {
         return new HeldVersions(
                 versions.subList(Math.max(0, versions.size() - NEWEST), versions.size()), count);
     }
 
-    /** For readers; {@link #text()} tells apart the versions of one moment. */
+    /** The versions for readers; {@link #text()} tells apart the versions of one moment. */
     public String text(VersionNotation notation) {
         return notation.isTime()
                 ? (count > versions.size() ? "… " : "")

@@ -46,16 +46,14 @@ final class HoldingRows {
             Maps.copyOf(new TreeMap<Version, Value>());
     private static final int UNKNOWN = -1;
 
-    private final RecordingWindows shots;
-    private final WordTable words;
+    private final Tracks tracks;
     private final Set<String> reported;
     private final SortedMap<String, SortedMap<NodeId, Held>> held = new TreeMap<>();
     private final SortedMap<String, SortedMap<NodeId, Held>> hinted = new TreeMap<>();
 
     /** @param values what nodes report themselves; it replaces the values that follow from their facts */
-    HoldingRows(RecordingWindows shots, WordTable words, List<States.LocalValue> values) {
-        this.shots = shots;
-        this.words = words;
+    HoldingRows(Tracks tracks, List<States.LocalValue> values) {
+        this.tracks = tracks;
         values.forEach(value -> at(held, value.key(), value.node()).reports.add(value));
         reported = Set.copyOf(held.keySet());
     }
@@ -67,7 +65,7 @@ final class HoldingRows {
 
     /** The versions of one object at one node, with their values. */
     private final class Held {
-        final Track track = new Track(shots, words, 2);
+        final Track track = tracks.create(2);
 
         final Deque<States.LocalValue> reports = new ArrayDeque<>();
 
@@ -204,8 +202,8 @@ final class HoldingRows {
             boolean deleted = what.command() instanceof Command.Delete && content.equals(written);
             boolean hint = stored.holding() == Fact.Stored.Holding.HINTED
                     || stored.holding() == Fact.Stored.Holding.DISCARDED;
-            Held own = at(hint ? hinted : held, content.key(), state.node());
-            own.store(
+            Held copy = at(hint ? hinted : held, content.key(), state.node());
+            copy.store(
                     atNanos,
                     stored.version(),
                     deleted ? DELETED : content.value(),
@@ -292,9 +290,9 @@ final class HoldingRows {
             NodeId node,
             Function<String, Predicate<Version>> present) {
         among.forEach((key, byNode) -> {
-            Held own = byNode.get(node);
-            if (own != null) {
-                own.keep(atNanos, present.apply(key));
+            Held copy = byNode.get(node);
+            if (copy != null) {
+                copy.keep(atNanos, present.apply(key));
             }
         });
     }
@@ -321,17 +319,17 @@ final class HoldingRows {
             ToIntFunction<NodeId> place) {
         among.entrySet().stream()
                 .limit(OBJECTS)
-                .forEach(object -> object.getValue().forEach((node, own) -> {
-                    own.takeReports(SimTime.NEVER);
-                    own.track.end();
-                    if (!own.track.isEmpty()) {
+                .forEach(object -> object.getValue().forEach((node, copy) -> {
+                    copy.takeReports(SimTime.NEVER);
+                    copy.track.end();
+                    if (!copy.track.isEmpty()) {
                         rows.add(new Holding(
                                 place.applyAsInt(node),
                                 object.getKey(),
                                 hint,
-                                own.track.differences(),
-                                own.track.numbers(0),
-                                own.track.numbers(1)));
+                                copy.track.differences(),
+                                copy.track.numbers(0),
+                                copy.track.numbers(1)));
                     }
                 }));
     }

@@ -16,16 +16,14 @@ import java.util.function.ToIntFunction;
  * Records the leases and promises that nodes and clients have, until moments of their own clocks.
  */
 final class LeaseRows {
-    private final RecordingWindows shots;
-    private final WordTable words;
+    private final Tracks tracks;
     private final Clocks clocks;
     private final Map<Name, Track> leases = new LinkedHashMap<>();
 
     private record Name(NodeId party, String name, boolean byWallClock, boolean backing) {}
 
-    LeaseRows(RecordingWindows shots, WordTable words, Clocks clocks) {
-        this.shots = shots;
-        this.words = words;
+    LeaseRows(Tracks tracks, Clocks clocks) {
+        this.tracks = tracks;
         this.clocks = clocks;
     }
 
@@ -48,7 +46,7 @@ final class LeaseRows {
     }
 
     private Track track(Name name) {
-        return leases.computeIfAbsent(name, _ -> new Track(shots, words, 2));
+        return leases.computeIfAbsent(name, _ -> tracks.create(2));
     }
 
     List<Lease> rows(ToIntFunction<NodeId> place) {

@@ -34,24 +34,22 @@ final class LogRows implements ClusterTimeline.Observer {
     static final String SNAPSHOT = "snapshot";
 
     private final OmittedFacts omitted = new OmittedFacts();
-    private final RecordingWindows shots;
-    private final WordTable words;
-    private final SortedMap<NodeId, Own> logs = new TreeMap<>();
+    private final Tracks tracks;
+    private final SortedMap<NodeId, NodeLog> logs = new TreeMap<>();
 
-    LogRows(RecordingWindows shots, WordTable words) {
-        this.shots = shots;
-        this.words = words;
+    LogRows(Tracks tracks) {
+        this.tracks = tracks;
     }
 
     /** The log of one node. */
-    private final class Own {
+    private final class NodeLog {
         /** The current entries by position. */
         final SortedMap<Long, Version> entries = new TreeMap<>();
 
         final Map<Long, Track> slots = new HashMap<>();
-        final Track commit = new Track(shots, words, 1);
-        final Track applied = new Track(shots, words, 1);
-        final Track snapshot = new Track(shots, words, 1);
+        final Track commit = tracks.create(1);
+        final Track applied = tracks.create(1);
+        final Track snapshot = tracks.create(1);
         private long committed;
         /** The positions chosen after the first gap. */
         private final SortedSet<Long> chosen = new TreeSet<>();
@@ -120,7 +118,7 @@ final class LogRows implements ClusterTimeline.Observer {
         }
 
         private Track slot(long position) {
-            return slots.computeIfAbsent(position, _ -> new Track(shots, words, 2));
+            return slots.computeIfAbsent(position, _ -> tracks.create(2));
         }
 
         private void remove(long atNanos, SortedMap<Long, Version> which) {
@@ -160,51 +158,51 @@ final class LogRows implements ClusterTimeline.Observer {
 
     @Override
     public void noted(Noted noted, ReplicaState state, boolean starting) {
-        Own own = own(noted.node());
+        NodeLog log = logOf(noted.node());
         if (noted.fact() instanceof Fact.Chosen) {
-            own.chooseAgain(noted.atNanos(), omitted.before(noted));
+            log.chooseAgain(noted.atNanos(), omitted.before(noted));
         }
-        own.take(noted.atNanos(), noted.fact());
+        log.take(noted.atNanos(), noted.fact());
     }
 
     @Override
     public void crashed(ProcessChanged crash, ReplicaState state) {
-        own(crash.node()).crash(crash.atNanos());
+        logOf(crash.node()).crash(crash.atNanos());
     }
 
     @Override
     public void recovered(ProcessChanged restart, ReplicaState state) {
-        own(restart.node()).recover(restart.atNanos(), state);
+        logOf(restart.node()).recover(restart.atNanos(), state);
     }
 
-    private Own own(NodeId node) {
-        return logs.computeIfAbsent(node, _ -> new Own());
+    private NodeLog logOf(NodeId node) {
+        return logs.computeIfAbsent(node, _ -> new NodeLog());
     }
 
     void end() {
-        logs.values().forEach(own -> {
-            new TreeMap<>(own.slots)
+        logs.values().forEach(log -> {
+            new TreeMap<>(log.slots)
                     .values()
                     .forEach(Track::end); // in order, since this numbers their texts
 
-            own.commit.end();
-            own.applied.end();
-            own.snapshot.end();
+            log.commit.end();
+            log.applied.end();
+            log.snapshot.end();
         });
-        logs.values().removeIf(own -> own.slots.isEmpty() && own.snapshot.isEmpty());
+        logs.values().removeIf(log -> log.slots.isEmpty() && log.snapshot.isEmpty());
     }
 
     List<Log> logs(ToIntFunction<NodeId> place) {
         List<Log> rows = new ArrayList<>();
-        logs.forEach((node, own) -> rows.add(log(place.applyAsInt(node), own)));
+        logs.forEach((node, log) -> rows.add(log(place.applyAsInt(node), log)));
         return rows;
     }
 
     private record Row(long atNanos, long slot, long term, long entry) {}
 
-    private static Log log(int party, Own own) {
+    private static Log log(int party, NodeLog log) {
         List<Row> rows = new ArrayList<>();
-        own.slots.forEach((slot, track) -> {
+        log.slots.forEach((slot, track) -> {
             for (int i = 0; i < track.size(); i++) {
                 rows.add(new Row(
                         track.at().get(i),
@@ -224,11 +222,11 @@ final class LogRows implements ClusterTimeline.Observer {
 
     List<Steps> marks(ToIntFunction<NodeId> place) {
         List<Steps> rows = new ArrayList<>();
-        logs.forEach((node, own) -> {
+        logs.forEach((node, log) -> {
             int party = place.applyAsInt(node);
-            add(rows, party, COMMIT, own.commit);
-            add(rows, party, APPLIED, own.applied);
-            add(rows, party, SNAPSHOT, own.snapshot);
+            add(rows, party, COMMIT, log.commit);
+            add(rows, party, APPLIED, log.applied);
+            add(rows, party, SNAPSHOT, log.snapshot);
         });
         return rows;
     }

@@ -23,12 +23,12 @@ import java.util.function.ToIntFunction;
 record NodeStateRecorder(ToIntFunction<NodeId> place) {
 
     NodeStates of(Run run, List<Window> windows, WordTable words) {
-        RecordingWindows shots = new RecordingWindows(windows);
+        Tracks tracks = new Tracks(new RecordingWindows(windows), words);
         Clocks clocks = new Clocks();
-        StateRows states = new StateRows(shots, words);
-        LogRows logs = new LogRows(shots, words);
-        HoldingRows holdings = new HoldingRows(shots, words, run.states().values());
-        LeaseRows leases = new LeaseRows(shots, words, clocks);
+        StateRows states = new StateRows(tracks);
+        LogRows logs = new LogRows(tracks);
+        HoldingRows holdings = new HoldingRows(tracks, run.states().values());
+        LeaseRows leases = new LeaseRows(tracks, clocks);
         for (TraceEvent event : run.trace().events().insights()) {
             clocks.take(event);
             states.take(event);
@@ -55,7 +55,7 @@ record NodeStateRecorder(ToIntFunction<NodeId> place) {
                 leases.rows(place),
                 ClockRows.of(clocks, place),
                 grips(run.faults()),
-                TimeoutRows.of(run.states(), shots, words, place));
+                TimeoutRows.of(run.states(), tracks, place));
     }
 
     private static NodeStates.Entries entries(List<NodeStates.Log> logs, WordTable words) {
@@ -64,9 +64,9 @@ record NodeStateRecorder(ToIntFunction<NodeId> place) {
         Column brief = new Column();
         for (long word : used(logs.stream().map(NodeStates.Log::entry).toList())) {
             EntryLabel label = words.source(word, EntryLabel.class);
-            String own = label.id();
+            String ownNumber = label.id();
             text.add(word);
-            id.add(own.isEmpty() ? WordTable.NONE : words.number(own));
+            id.add(ownNumber.isEmpty() ? WordTable.NONE : words.number(ownNumber));
             brief.add(words.number(label.brief()));
         }
         return new NodeStates.Entries(text.numbers(), id.numbers(), brief.numbers());

@@ -18,17 +18,15 @@ final class StateRows {
     /** The field with the name of the last {@link ProcessChanged.Change}. */
     static final String PROCESS = "process";
 
-    private final RecordingWindows shots;
-    private final WordTable words;
+    private final Tracks tracks;
     private final Map<Field, Row> fields = new LinkedHashMap<>();
 
     private record Field(NodeId node, String name) {}
 
     private record Row(Meaning meaning, Track track) {}
 
-    StateRows(RecordingWindows shots, WordTable words) {
-        this.shots = shots;
-        this.words = words;
+    StateRows(Tracks tracks) {
+        this.tracks = tracks;
     }
 
     void take(TraceEvent event) {
@@ -47,7 +45,7 @@ final class StateRows {
 
     private Track track(NodeId node, String name, Meaning meaning) {
         return fields.computeIfAbsent(
-                        new Field(node, name), _ -> new Row(meaning, new Track(shots, words, 1)))
+                        new Field(node, name), _ -> new Row(meaning, tracks.create(1)))
                 .track();
     }
 

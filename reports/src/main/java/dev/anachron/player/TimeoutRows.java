@@ -17,14 +17,13 @@ final class TimeoutRows {
 
     private TimeoutRows() {}
 
-    static List<NodeStates.Timeouts> of(
-            States states, RecordingWindows shots, WordTable words, ToIntFunction<NodeId> place) {
-        Map<NodeId, Track> tracks = new LinkedHashMap<>();
+    static List<NodeStates.Timeouts> of(States states, Tracks tracks, ToIntFunction<NodeId> place) {
+        Map<NodeId, Track> byNode = new LinkedHashMap<>();
         for (States.Timeout timeout : states.timeouts()) {
-            step(tracks.computeIfAbsent(timeout.node(), _ -> new Track(shots, words, 4)), timeout);
+            step(byNode.computeIfAbsent(timeout.node(), _ -> tracks.create(4)), timeout);
         }
         List<NodeStates.Timeouts> rows = new ArrayList<>();
-        tracks.forEach((node, track) -> {
+        byNode.forEach((node, track) -> {
             track.end();
             rows.add(new NodeStates.Timeouts(
                     place.applyAsInt(node),

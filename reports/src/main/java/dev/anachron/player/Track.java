@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * a number, a text, a described object or nothing. Only texts of recorded steps get into the table of words.
  */
 final class Track {
-    private final RecordingWindows shots;
+    private final RecordingWindows windows;
     private final WordTable words;
     private final Column at = new Column();
     private final Column[] values;
@@ -18,8 +18,8 @@ final class Track {
     private @Nullable Object[] last;
     private boolean pending;
 
-    Track(RecordingWindows shots, WordTable words, int columns) {
-        this.shots = shots;
+    Track(RecordingWindows windows, WordTable words, int columns) {
+        this.windows = windows;
         this.words = words;
         this.values = new Column[columns];
         this.last = new Object[columns];
@@ -35,7 +35,7 @@ final class Track {
             last = now;
             lastNanos = atNanos;
             pending = true;
-            if (shots.contain(atNanos)) {
+            if (windows.contain(atNanos)) {
                 add();
             }
         }
@@ -52,7 +52,7 @@ final class Track {
     }
 
     private void settle(long untilNanos) {
-        if (pending && shots.beginBetween(lastNanos, untilNanos)) {
+        if (pending && windows.beginBetween(lastNanos, untilNanos)) {
             add();
         }
     }

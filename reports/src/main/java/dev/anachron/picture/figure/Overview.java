@@ -13,7 +13,7 @@ import java.util.List;
  */
 public record Overview(
         String title, SetUpLine setUp, String note, List<Column> columns, boolean first) {
-    /** This value is used for a run without requests. */
+    /** The overview of a run without requests. */
     public static final Overview NONE = new Overview("", SetUpLine.NONE, "", List.of(), false);
 
     /**

@@ -10,7 +10,7 @@ import dev.anachron.picture.model.Position;
  * @param lane the height of the lane "no answer" with the gap below it; 0 if there is none
  */
 record PlotScale(Figure figure, Box plot, double lane) {
-    /** The part of that lane which its marks fill. */
+    /** The height of the marks in the lane "no answer". */
     static final double IN_LANE = 16;
 
     PlotScale(Figure figure, Box plot) {

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * Results store these records, so their names and components must stay.
  */
 public sealed interface Series {
-    /** The name in the legend; empty if it is not there. */
+    /** The name in the legend; empty if the series has no key. */
     String name();
 
     Role role();
@@ -48,8 +48,8 @@ public sealed interface Series {
     /**
      * A mark at a place.
      *
-     * @param emphasised whether it is drawn larger
-     * @param note a few words beside it; empty for none
+     * @param emphasised whether the mark is drawn larger
+     * @param note a few words beside the mark; empty for none
      */
     record Point(Vertex at, boolean emphasised, String note) {
         public static Point of(double x, double y) {
@@ -76,7 +76,7 @@ public sealed interface Series {
      * A line from left to right.
      *
      * @param stepped whether a height stays until the next point
-     * @param dashed whether it has gaps, for the less important of two lines with one colour
+     * @param dashed whether the line has gaps, for the less important of two lines with one colour
      */
     record Line(String name, Role role, boolean stepped, boolean dashed, List<Vertex> vertices)
             implements Series {
@@ -121,7 +121,7 @@ public sealed interface Series {
      *
      * @param mark the upper line, in bold
      * @param words the lower line; empty for none
-     * @param framed whether it is emphasised
+     * @param framed whether the box is emphasised
      */
     record Cell(Vertex at, String mark, String words, boolean framed) {}
 

@@ -6,8 +6,8 @@ import dev.anachron.trace.Span;
 /**
  * A stretch of virtual time.
  *
- * @param fromNanos where it begins
- * @param toNanos where it ends; not before it begins
+ * @param fromNanos the beginning
+ * @param toNanos the end, which is not before the beginning
  */
 public record TimeSpan(long fromNanos, long toNanos) {
     public TimeSpan {
@@ -30,6 +30,10 @@ public record TimeSpan(long fromNanos, long toNanos) {
     /** Whether a time from one instant to another overlaps with this span. */
     public boolean meets(long beginNanos, long endNanos) {
         return beginNanos <= toNanos && endNanos >= fromNanos;
+    }
+
+    public boolean meets(TimeSpan other) {
+        return meets(other.fromNanos, other.toNanos);
     }
 
     /** This span with a margin on both sides, within the run. */

@@ -4,7 +4,7 @@ import java.util.List;
 
 /** A rectangle; y grows downwards. */
 public record Box(double x, double y, double width, double height) {
-    /** The smallest one that holds these places. */
+    /** The smallest box that holds these places. */
     public static Box around(List<Position> places) {
         double x = places.stream().mapToDouble(Position::x).min().orElseThrow();
         double y = places.stream().mapToDouble(Position::y).min().orElseThrow();

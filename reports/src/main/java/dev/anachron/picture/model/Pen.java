@@ -9,7 +9,7 @@ public enum Pen {
     FAINT(0, 0.55, 0, 0),
     /** For areas through which lines and other areas show. */
     WASH(0, 0.18, 0, 0),
-    /** For boxes with texts. It hides the marks behind it. */
+    /** For boxes with texts, which hide the marks behind it. */
     PALE(0, 0.24, 0, 0),
     OUTLINE(2, 1, 0, 0),
     THICK(2.5, 1, 0, 0),

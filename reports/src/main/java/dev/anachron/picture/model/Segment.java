@@ -24,7 +24,7 @@ public record Segment(double x, double y, double endX, double endY) {
         return share == 1 ? end() : new Position(x + share * (endX - x), y + share * (endY - y));
     }
 
-    /** The corners of an arrow's head at its end. */
+    /** The corners of an arrow's head at the segment's end. */
     public List<Position> head() {
         double length = Math.max(0.1, Math.sqrt((endX - x) * (endX - x) + (endY - y) * (endY - y)));
         double u = (endX - x) / length;

@@ -4,7 +4,7 @@ package dev.anachron.picture.model;
  * A line of text.
  *
  * @param at the anchor's position on the base line
- * @param rest follows it in another look, wherever it ends in the reader's font
+ * @param rest follows the words in another look, wherever they end in the reader's font
  */
 public record Text(String words, Position at, Anchor anchor, TextStyle lettering, Rest rest) {
     /** The part of a text's size above its base line. */
@@ -12,7 +12,7 @@ public record Text(String words, Position at, Anchor anchor, TextStyle lettering
 
     /** The second part of a text. */
     public record Rest(String words, TextStyle lettering) {
-        /** The space before it. */
+        /** The space between both parts. */
         public static final double GAP = 8;
 
         public static final Rest NONE = new Rest("", TextStyle.muted(1));
@@ -22,7 +22,7 @@ public record Text(String words, Position at, Anchor anchor, TextStyle lettering
         this(words, at, anchor, lettering, Rest.NONE);
     }
 
-    /** The room that it takes. */
+    /** The box that the text covers, with its rest. */
     public Box box() {
         double width = lettering.width(words)
                 + (rest.words.isEmpty() ? 0 : Rest.GAP + rest.lettering.width(rest.words));

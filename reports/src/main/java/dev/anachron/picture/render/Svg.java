@@ -167,10 +167,9 @@ public final class Svg {
     }
 
     private void style(Style style) {
-        if (style instanceof Style.Paint paint) {
-            paint(paint.role(), paint.pen());
-        } else {
-            attribute("class", ((Style.Classes) style).names());
+        switch (style) {
+            case Style.Paint(Role role, Pen pen) -> paint(role, pen);
+            case Style.Classes(String names) -> attribute("class", names);
         }
     }
 
@@ -215,19 +214,13 @@ public final class Svg {
                 new ArrayList<>(List.of(Segment.level(area.x(), area.right(), area.bottom())));
         for (Plot.Tick tick : plot.xTicks()) {
             axis.add(new Segment(tick.at(), area.bottom(), tick.at(), area.bottom() + 5));
-            text(new Text(
-                    tick.label(),
-                    new Position(tick.at(), area.bottom() + 20),
-                    Anchor.MIDDLE,
-                    Plot.TICK));
+            Position below = new Position(tick.at(), area.bottom() + 20);
+            text(new Text(tick.label(), below, Anchor.MIDDLE, Plot.TICK));
         }
         for (Plot.Tick tick : plot.yTicks()) {
             grid.add(Segment.level(area.x(), area.right(), tick.at()));
-            text(new Text(
-                    tick.label(),
-                    new Position(area.x() - 9, tick.at() + 5),
-                    Anchor.END,
-                    Plot.TICK));
+            Position beside = new Position(area.x() - 9, tick.at() + 5);
+            text(new Text(tick.label(), beside, Anchor.END, Plot.TICK));
         }
         out.append("<path stroke=\"currentColor\" stroke-opacity=\".13\" d=\"" + SvgPath.of(grid)
                 + "\"/>");

@@ -38,11 +38,11 @@ public final class ValueColours {
     public static ValueColours apart(List<List<List<String>>> objects) {
         ValueColours all = new ValueColours(List.of(), List.of());
         for (int i = 0; i < objects.size(); i++) {
-            List<Role> own = new ArrayList<>();
+            List<Role> palette = new ArrayList<>();
             for (int next = i; next < Role.OF_VALUES.size(); next += objects.size()) {
-                own.add(Role.OF_VALUES.get(next));
+                palette.add(Role.OF_VALUES.get(next));
             }
-            all.colour(objects.get(i), own);
+            all.colour(objects.get(i), palette);
         }
         return all;
     }

@@ -43,10 +43,12 @@ public record Decisive(long atNanos, String words) {
      * promises were kept, the end of a fault that had an effect.
      */
     public static List<Decisive> of(Judged judged) {
-        return judged.shown().map(finding -> broken(judged, finding)).orElseGet(() -> kept(judged));
+        return judged.shown()
+                .map(finding -> ofViolation(judged, finding))
+                .orElseGet(() -> withoutViolation(judged));
     }
 
-    private static List<Decisive> broken(Judged judged, Finding finding) {
+    private static List<Decisive> ofViolation(Judged judged, Finding finding) {
         List<Evidence> proof = finding.verdict().evidence();
         Optional<ReplicationClaim.Gone> gone =
                 new Claims(judged.stories().claims(finding)).last(ReplicationClaim.Gone.class);
@@ -154,7 +156,7 @@ public record Decisive(long atNanos, String words) {
                 .toList());
     }
 
-    private static List<Decisive> kept(Judged judged) {
+    private static List<Decisive> withoutViolation(Judged judged) {
         long end = judged.run().simulatedNanos();
         return effective(judged, end)
                 .map(fault -> Stream.concat(

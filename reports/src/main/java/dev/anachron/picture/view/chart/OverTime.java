@@ -108,16 +108,16 @@ public final class OverTime {
 
     /** The bands on an axis, with one for each pause of a garbage collector. */
     private static List<Figure.Band> bands(Judged judged, Axis.Numbers x) {
-        return within(
-                bands(
-                        judged.run(),
-                        fault -> fault.type() == FaultType.GARBAGE_COLLECTION
-                                ? judged.timeline().stops().stream()
-                                        .filter(stop -> stop.began().fault() == fault.number())
-                                        .map(stop -> new Interval(stop.fromNanos(), stop.toNanos()))
-                                : Stream.of(new Interval(fault.atNanos(), fault.untilNanos()))),
-                x.from(),
-                x.to());
+        return within(bands(judged.run(), fault -> times(fault, judged)), x.from(), x.to());
+    }
+
+    private static Stream<Interval> times(FaultReport fault, Judged judged) {
+        if (fault.type() != FaultType.GARBAGE_COLLECTION) {
+            return Stream.of(new Interval(fault.atNanos(), fault.untilNanos()));
+        }
+        return judged.timeline().stops().stream()
+                .filter(stop -> stop.began().fault() == fault.number())
+                .map(stop -> new Interval(stop.fromNanos(), stop.toNanos()));
     }
 
     /** Many faults are labelled by type, so that they need few lanes. Faults of recorded histories keep their spelling. */

@@ -37,7 +37,7 @@ public enum RealBesideSimulated {
         this.unit = unit;
     }
 
-    private double of(RunSample.Window window) {
+    private double value(RunSample.Window window) {
         return switch (this) {
             case THROUGHPUT -> window.changesPerSecond();
             case STALENESS -> window.stalePercent();
@@ -45,7 +45,7 @@ public enum RealBesideSimulated {
         };
     }
 
-    /** Empty if neither side has anything to show. */
+    /** The chart of a variant; empty if neither side has anything to show. */
     public Optional<Figure> draw(RealComparison.Variant variant) {
         List<Series.Point> real = points(variant.real());
         List<Series.Point> simulated = points(variant.simulated());
@@ -81,8 +81,8 @@ public enum RealBesideSimulated {
     private List<Series.Point> points(List<RunSample> runs) {
         return runs.stream()
                 .flatMap(run -> run.windows().stream())
-                .filter(window -> !Double.isNaN(of(window)))
-                .map(window -> Series.Point.of(window.middleSeconds(), of(window)))
+                .filter(window -> !Double.isNaN(value(window)))
+                .map(window -> Series.Point.of(window.middleSeconds(), value(window)))
                 .distinct()
                 .toList();
     }

@@ -157,7 +157,7 @@ public final class DotPlot {
         return new Box(Frame.MARGIN, top + 2, Frame.ROOM, footer - Panel.AXIS - top - 2);
     }
 
-    /** Returns where the block ends. A line parts its groups. */
+    /** Draws the bands of a phase with a line between groups, and returns their lower end. */
     private double drawBlock(
             Canvas canvas, List<Band> block, List<Panel> panels, double top, double stretch) {
         panels.forEach(panel -> panel.drawBackground(canvas, top, top + height(block) * stretch));

@@ -16,14 +16,15 @@ record Frame(String title, String source) {
     private static final TextStyle SMALL = TextStyle.muted(11);
     private static final TextStyle HARM = TextStyle.of(11, true, Role.VIOLATION);
 
-    /** Returns where the title ends. It has one line if that can be read; a very long one has the size of other texts. */
+    /** Writes the title, and returns its lower end. The title has one line if that can be read; a
+     * very long title has the size of other texts. */
     double drawTitle(Canvas canvas) {
         double fitting = ROOM / TextStyle.plain(1, true).width(title);
         double size = fitting < 5.5 ? 12 : Math.clamp(Math.floor(fitting), 15, 21);
         return write(canvas, title, TextStyle.plain(size, true), MARGIN, 8, ROOM) + 8;
     }
 
-    /** Returns where the footer begins. */
+    /** Writes the footer, and returns its upper end. */
     double drawFooter(Canvas canvas, String harm, String reading, String part) {
         double top = HEIGHT - 4 - footer(new Canvas(), harm, reading, 0);
         footer(canvas, harm, reading, top);

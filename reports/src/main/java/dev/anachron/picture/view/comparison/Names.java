@@ -102,7 +102,7 @@ final class Names {
                 clients.size() <= Role.OF_GROUPS.size() ? clients.indexOf(row.clients()) : 0);
     }
 
-    /** Returns where the headings end. */
+    /** Writes the headings of the columns, and returns their lower end. */
     double drawHeadings(Canvas canvas, double top) {
         double bottom = top;
         for (int i = 0; i < columns.size(); i++) {

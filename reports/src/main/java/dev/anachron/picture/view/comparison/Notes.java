@@ -31,12 +31,12 @@ record Notes(String basis, Set<Setting> losing, Set<Setting> uncounted) {
                 + (losing.contains(row.setting()) ? LOST : "");
     }
 
-    /** Empty if none of these settings lost a write. */
+    /** The footnote on lost writes; empty if no setting of these bands lost one. */
     String harm(List<Band> bands) {
         return hasAny(bands, losing) ? LOST + " Lost acknowledged writes." : "";
     }
 
-    /** How to read these bands. */
+    /** The sentences that explain how to read these bands. */
     String reading(List<Band> bands, List<Panel> panels) {
         boolean timeouts = false;
         boolean tooFew = false;

@@ -125,7 +125,7 @@ final class DiagramGrid {
                 .forEach(order::add);
         order.place(left, width);
         diagram.exchanges()
-                .forEach(exchange -> picture.words.of(exchange).forEach(this::leaveRoom));
+                .forEach(exchange -> picture.words.labels(exchange).forEach(this::leaveRoom));
         order.place(left, width);
     }
 

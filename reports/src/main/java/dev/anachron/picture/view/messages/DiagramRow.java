@@ -38,7 +38,7 @@ public final class DiagramRow {
      * A row of these diagrams.
      *
      * @param accused the variants whose wrong requests get the colour of a violation
-     * @param numbered whether it has footnotes and a legend
+     * @param numbered whether the row has footnotes and a legend
      */
     public DiagramRow(
             List<DiagramPicture> pictures,
@@ -89,7 +89,7 @@ public final class DiagramRow {
         return several ? 18 : 0;
     }
 
-    /** The height that it needs before its type grows. */
+    /** The height that the row needs before its type grows. */
     public double leastHeight() {
         return above() + LEAST_STEP * halves.getFirst().lanes().lastRow() + below();
     }

@@ -76,12 +76,12 @@ public record LaneState(
                 .findFirst();
     }
 
-    /** The labels of its objects. */
+    /** The labels of the lane's objects. */
     public String value() {
         return joined(shown.stream().map(shown -> shown.label().form(0)));
     }
 
-    /** The texts for its bar, the fullest first: what has changed since the state before, or else what is left. */
+    /** The texts for the state's bar, the fullest first: what has changed since the state before, or else what is left. */
     public List<String> wordings(@Nullable LaneState before) {
         LaneState old = before == null ? bare(NodeStatus.RUNS, "", "") : before;
         return Stream.of(

@@ -41,7 +41,7 @@ final class LaneValues {
     private final ClusterTimeline timeline;
     private final List<String> keys;
     private final List<HeldSpans> held;
-    private final Set<String> told = new TreeSet<>();
+    private final Set<String> relevant = new TreeSet<>();
 
     LaneValues(MessageDiagram diagram, Interval time) {
         this.time = time;
@@ -61,29 +61,29 @@ final class LaneValues {
         this.held = keys.stream()
                 .flatMap(key -> all.stream().filter(spans -> spans.key().equals(key)))
                 .toList();
-        diagram.arrows().forEach(arrow -> tell(arrow.from(), arrow.sentNanos()));
-        tell(time.fromNanos());
+        diagram.arrows().forEach(arrow -> showValuesAt(arrow.from(), arrow.sentNanos()));
+        showValuesAt(time.fromNanos());
         diagram.exchanges().stream()
                 .filter(exchange -> exchange.cause() instanceof Cause.Moment)
-                .forEach(exchange -> tell(exchange.cause().fromNanos()));
+                .forEach(exchange -> showValuesAt(exchange.cause().fromNanos()));
         List<Operation> requests = diagram.requests();
         List<Operation> stale = held.isEmpty()
                 ? List.of()
                 : SimilarViolations.staleReads(judged.dossier())
                         .filter(requests::contains)
                         .toList();
-        stale.forEach(read -> tell(read.invokedNanos()));
-        told.removeAll(backlog(judged.run().history()));
-        requests.forEach(request -> told.add(whole(request)));
+        stale.forEach(read -> showValuesAt(read.invokedNanos()));
+        relevant.removeAll(backlog(judged.run().history()));
+        requests.forEach(request -> relevant.add(whole(request)));
         // Without the write that it missed, only the newer values show why a read is stale.
         stale.stream()
                 .filter(read -> requests.stream()
                         .noneMatch(request -> !request.isRead() && request.precedes(read)))
-                .forEach(read -> tell(read.invokedNanos()));
+                .forEach(read -> showValuesAt(read.invokedNanos()));
         if (!held.isEmpty()) {
             Losses.writes(judged.dossier()).stream()
                     .filter(requests::contains)
-                    .forEach(this::tellWinners);
+                    .forEach(this::showWinners);
         }
     }
 
@@ -113,22 +113,22 @@ final class LaneValues {
     }
 
     /** A write is beaten by the value that replaces it, or by one that stays. */
-    private void tellWinners(Operation lost) {
-        tell(time.toNanos());
+    private void showWinners(Operation lost) {
+        showValuesAt(time.toNanos());
         for (HeldSpans spans : held) {
             spans.values().keySet().stream()
                     .filter(nanos -> whole(spans, nanos - 1).equals(whole(lost)))
-                    .forEach(nanos -> told.add(whole(spans, nanos)));
+                    .forEach(nanos -> relevant.add(whole(spans, nanos)));
         }
     }
 
-    private void tell(long nanos) {
-        held.forEach(spans -> told.add(whole(spans, nanos)));
+    private void showValuesAt(long nanos) {
+        held.forEach(spans -> relevant.add(whole(spans, nanos)));
     }
 
     /** The values that this node had at that moment are shown wherever they occur. */
-    void tell(NodeId node, long nanos) {
-        of(node).forEach(spans -> told.add(whole(spans, nanos)));
+    void showValuesAt(NodeId node, long nanos) {
+        of(node).forEach(spans -> relevant.add(whole(spans, nanos)));
     }
 
     Stream<HeldSpans> of(NodeId lane) {
@@ -142,7 +142,7 @@ final class LaneValues {
                 : object.key() + "=" + step.getValue();
     }
 
-    /** A lane's own objects, or those that it keeps as hints. All that are not shown become one. */
+    /** A lane's own objects, or those that it keeps as hints. All values that are not shown become {@link #OTHERS}. */
     List<Shown> at(NodeId lane, long nanos, boolean hints) {
         List<Shown> shown = new ArrayList<>();
         boolean others = false;
@@ -152,12 +152,13 @@ final class LaneValues {
                 boolean had = !whole(spans, time.fromNanos()).isEmpty()
                         || spans.values().subMap(time.fromNanos(), nanos).keySet().stream()
                                 .map(at -> whole(spans, at))
-                                .anyMatch(old -> !old.isEmpty() && (!hints || told.contains(old)));
+                                .anyMatch(old ->
+                                        !old.isEmpty() && (!hints || relevant.contains(old)));
                 String gone = hints ? "hint gone" : "no " + spans.key();
                 if (had && !isStarting(spans, nanos)) {
                     shown.add(new Shown(spans.key(), "", Phrase.of(gone)));
                 }
-            } else if (told.contains(whole)) {
+            } else if (relevant.contains(whole)) {
                 Phrase label = label(whole).map(form -> hints ? "hint " + form : form);
                 shown.add(new Shown(spans.key(), whole, label));
             } else {
@@ -179,8 +180,8 @@ final class LaneValues {
     /** A text such as {@code x=value}, shortened so that it differs from the other values. The only key may be left out. */
     Phrase label(String whole) {
         int key = whole.indexOf('=') + 1;
-        String full = Shortening.among(told, whole, key + LETTERS);
-        String brief = Shortening.among(told, whole, key + FEW_LETTERS);
+        String full = Shortening.among(relevant, whole, key + LETTERS);
+        String brief = Shortening.among(relevant, whole, key + FEW_LETTERS);
         boolean alone = keys.size() == 1 && brief.startsWith(keys.getFirst() + "=");
         return Phrase.of(full, full, brief, alone ? brief.substring(key) : brief);
     }

@@ -36,7 +36,7 @@ final class LogMoments {
 
     private LogMoments() {}
 
-    /** In the order of the story; empty if it is not about logs, ballots or votes. */
+    /** The chosen steps in the order of the story; none if the story is not about logs, ballots or votes. */
     static List<Claim> of(Claims story) {
         boolean decided = story.all(Decision.class)
                 .anyMatch(decision -> !(decision.noted().fact() instanceof Fact.Served));

@@ -15,7 +15,7 @@ import dev.anachron.trace.TraceEvent.Sent;
 final class RepeatedRequests {
     private RepeatedRequests() {}
 
-    /** A sentence after a space; empty if the node got it once. A redirected attempt does not count. */
+    /** A sentence after a space; empty if the node got the step's request once. A redirected attempt does not count. */
     static String of(Operation step, Trace trace) {
         if (step.isRead()) {
             return "";

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /** The pictures of a failure and its cure that show the same event: two outages, or two schedules. */
 public sealed interface StoryPair {
-    /** The failure first. Rows are at most this high, but never lower than their texts need. */
+    /** Draws the failure, and then the cure. Rows are at most this high, but never lower than their texts need. */
     List<Drawing> draw(double width, double row);
 
     /** There is no pair for other kinds of pictures, whose cure would show another event. */
@@ -85,7 +85,7 @@ public sealed interface StoryPair {
     /** Two runs that show the same clients during the same time. */
     record Outages(Rivals two, List<OutageScene> scenes) implements StoryPair {
         private static Optional<StoryPair> of(Rivals two, List<Claim> bad, List<Claim> good) {
-            return OutageScene.told(two.failure(), bad)
+            return OutageScene.ofStory(two.failure(), bad)
                     .or(() -> Optional.of(two.failure().dossier())
                             .filter(run -> two.subject().isOfWholeRun())
                             .map(OutageScene::ofWholeRun))
@@ -99,7 +99,7 @@ public sealed interface StoryPair {
                     .flatMap(first -> of(
                             two,
                             first,
-                            OutageScene.told(two.cure(), good)
+                            OutageScene.ofStory(two.cure(), good)
                                     .filter(first::isSameEvent)
                                     .orElseGet(() -> first.in(two.cure().dossier()))));
         }

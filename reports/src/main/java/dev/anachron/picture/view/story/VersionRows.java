@@ -24,6 +24,7 @@ import dev.anachron.picture.view.story.VersionRow.Line;
 import dev.anachron.spi.Fact;
 import dev.anachron.trace.FaultType;
 import dev.anachron.trace.TraceEvent.Noted;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -63,11 +64,11 @@ final class VersionRows {
                         .map(stale -> stale.change().version()))
                 .or(() -> stamps.stream().map(Stamp::version).findFirst())
                 .or(() -> story.first(EventClaim.Acknowledged.class)
-                        .map(told -> told.operation().version()))
+                        .map(acknowledged -> acknowledged.operation().version()))
                 .orElse(Version.NONE);
     }
 
-    /** Null for a claim that adds nothing to the picture. */
+    /** The row of a claim; null if the claim adds nothing to the picture. */
     @Nullable
     VersionRow of(Claim claim) {
         return switch (claim) {
@@ -127,15 +128,11 @@ final class VersionRows {
     private @Nullable VersionRow ofVersions(ReplicationClaim.OfVersions claim) {
         return switch (claim) {
             case ReplicationClaim.Stamped stamped ->
-                told(
-                        claim,
-                        Role.MARK,
-                        List.of(stamped.stamp().node()),
-                        node -> cell(node, stamped.stamp()));
+                row(claim, Role.MARK, cell(stamped.stamp().node(), stamped.stamp()));
             case ReplicationClaim.Outnumbered lost ->
-                told(claim, Role.VIOLATION, lost.nodes(), node -> cell(node, lost.winner()));
+                row(claim, Role.VIOLATION, lost.nodes(), node -> cell(node, lost.winner()));
             case ReplicationClaim.KeptLast kept ->
-                told(claim, Role.VIOLATION, List.of(kept.node()), node -> cell(node, kept.last()));
+                row(claim, Role.VIOLATION, cell(kept.node(), kept.last()));
             case ReplicationClaim.Confirmed confirmed -> confirmed(confirmed, confirmed.write());
             case ReplicationClaim.Heard heard -> heard(heard, heard.operation());
             case ReplicationClaim.HintDiscarded hint ->
@@ -151,12 +148,12 @@ final class VersionRows {
             when made.noted().fact() instanceof Fact.Written write
                     && stamp(write.version()).isEmpty()
                     && !story.has(ReplicationClaim.Confirmed.class) ->
-                told(claim, Role.MARK, List.of(made.noted().node()), node -> cell(node, write));
+                row(claim, Role.MARK, cell(made.noted().node(), write));
             case ReplicationClaim.Replaced replaced ->
-                told(claim, Role.VIOLATION, replaced.nodes(), node -> cell(node, replaced.by()));
+                row(claim, Role.VIOLATION, replaced.nodes(), node -> cell(node, replaced.by()));
             case ReplicationClaim.Older older
             when story.has(ReplicationClaim.Gone.class) ->
-                told(claim, Role.MARK, List.of(older.node()), node -> cell(node, older.older()));
+                row(claim, Role.MARK, cell(older.node(), older.older()));
             case ReplicationClaim.Gone gone ->
                 gone(
                         claim,
@@ -176,52 +173,36 @@ final class VersionRows {
 
     private VersionRow ofRequest(ReplicationClaim.OfRequest claim, Operation operation) {
         Command command = operation.command();
+        String call = CommandWords.brief(command);
+        NodeId client = operation.client().owner();
         return switch (claim) {
-            case ReplicationClaim.Executed executed ->
-                told(
+            case ReplicationClaim.Executed executed
+            when executed.again() ->
+                row(
                         claim,
-                        executed.again() ? Role.VIOLATION : Role.MARK,
-                        List.of(executed.node()),
-                        node -> new Cell(
-                                node,
-                                FOLLOWED,
-                                Line.of(CommandWords.brief(command)),
-                                Line.of(executed.again() ? "second time" : "first time")));
-            case ReplicationClaim.Retried retried ->
-                message(claim, new Arrow(operation.client().owner(), retried.node()));
-            case ReplicationClaim.Believed believed -> {
-                List<Cell> cells = believed.nodes().stream()
-                        .map(node -> new Cell(
-                                node,
-                                Role.VIOLATION,
-                                value(command, operation.value()),
-                                Line.of("Byzantine")))
-                        .toList();
-                yield new VersionRow(
-                        claim.atNanos(),
-                        sentence(claim),
                         Role.VIOLATION,
-                        cells,
-                        believed.nodes(),
-                        null);
+                        new Cell(executed.node(), FOLLOWED, call, "second time"));
+            case ReplicationClaim.Executed executed ->
+                row(claim, Role.MARK, new Cell(executed.node(), FOLLOWED, call, "first time"));
+            case ReplicationClaim.Retried retried ->
+                message(claim, new Arrow(client, retried.node()));
+            case ReplicationClaim.Believed believed -> {
+                Line lie = value(command, operation.value());
+                yield row(
+                                claim,
+                                Role.VIOLATION,
+                                believed.nodes(),
+                                node -> new Cell(node, Role.VIOLATION, lie, "Byzantine"))
+                        .framing(believed.nodes());
             }
             case ReplicationClaim.Contradicted late ->
-                told(
+                row(
                         claim,
                         Role.MARK,
                         late.nodes(),
-                        node -> new Cell(
-                                node, FOLLOWED, value(command, late.value()), Line.of("too late")));
+                        node -> new Cell(node, FOLLOWED, value(command, late.value()), "too late"));
             case ReplicationClaim.GaveUp _ ->
-                told(
-                        claim,
-                        Role.MARK,
-                        List.of(operation.client().owner()),
-                        node -> new Cell(
-                                node,
-                                OLD,
-                                Line.of(CommandWords.brief(command)),
-                                Line.of("timed out")));
+                row(claim, Role.MARK, new Cell(client, OLD, call, "timed out"));
         };
     }
 
@@ -231,40 +212,30 @@ final class VersionRows {
                         node,
                         FOLLOWED,
                         value(write.command(), write.value()),
-                        Line.of(confirmed.hints().contains(node) ? "only a hint" : "confirmed")));
-        return new VersionRow(
-                confirmed.atNanos(),
-                write.client().owner() + "'s " + CommandWords.owned(write.command())
-                        + " was acknowledged by "
-                        + (confirmed.replicas().size() == 1
-                                ? "one replica."
-                                : "a write quorum of " + confirmed.replicas().size() + "."),
-                Role.WRITE,
-                Stream.concat(
-                                counted,
-                                confirmed.others().stream()
-                                        .map(held -> cell(held, write.command(), "")))
-                        .toList(),
-                confirmed.replicas(),
-                null);
+                        confirmed.hints().contains(node) ? "only a hint" : "confirmed"));
+        Stream<Cell> others =
+                confirmed.others().stream().map(held -> cell(held, write.command(), ""));
+        int size = confirmed.replicas().size();
+        String caption = write.client().owner() + "'s " + CommandWords.owned(write.command())
+                + " was acknowledged by "
+                + (size == 1 ? "one replica." : "a write quorum of " + size + ".");
+        List<Cell> cells = Stream.concat(counted, others).toList();
+        return new VersionRow(confirmed.atNanos(), caption, Role.WRITE, cells)
+                .framing(confirmed.replicas());
     }
 
     private VersionRow heard(ReplicationClaim.Heard heard, Operation read) {
         List<NodeId> current = HeldVersion.currentNodes(heard.replicas());
 
-        return new VersionRow(
-                heard.atNanos(),
-                result(read) + " from a read quorum of " + heard.replicas().size() + ", in which "
-                        + (current.isEmpty() ? "no replica" : NodeId.list(current))
-                        + " had the write.",
-                isWrong(read) ? Role.VIOLATION : Role.READ,
-                Stream.concat(
-                                heard.replicas().stream()
-                                        .map(held -> cell(held, read.command(), "answered")),
-                                heard.others().stream().map(held -> cell(held, read.command(), "")))
-                        .toList(),
-                HeldVersion.nodes(heard.replicas()),
-                null);
+        String caption = result(read) + " from a read quorum of "
+                + heard.replicas().size() + ", in which "
+                + (current.isEmpty() ? "no replica" : NodeId.list(current)) + " had the write.";
+        List<Cell> cells = new ArrayList<>();
+        heard.replicas().forEach(held -> cells.add(cell(held, read.command(), "answered")));
+        heard.others().forEach(held -> cells.add(cell(held, read.command(), "")));
+        Role role = isWrong(read) ? Role.VIOLATION : Role.READ;
+        return new VersionRow(heard.atNanos(), caption, role, cells)
+                .framing(HeldVersion.nodes(heard.replicas()));
     }
 
     private @Nullable VersionRow answer(Claim claim, Operation operation) {
@@ -278,28 +249,17 @@ final class VersionRows {
         if (operation.isRead()) {
             Role colour =
                     stamp(operation.version()).isPresent() ? colour(operation.version()) : OLD;
-            return new VersionRow(
-                    claim.atNanos(),
-                    result(operation) + " at " + server + ".",
-                    role,
-                    List.of(new Cell(
-                            server,
-                            colour,
-                            value(operation.command(), operation.value()),
-                            Line.of("answered"))));
+            Line value = value(operation.command(), operation.value());
+            Cell cell = new Cell(server, colour, value, "answered");
+            String caption = result(operation) + " at " + server + ".";
+            return new VersionRow(claim.atNanos(), caption, role, List.of(cell));
         }
         Line returned = operation.command().answers()
                 ? new Line("returned ", Value.brief(operation.value()))
                 : Line.of("done");
-        return told(
-                claim,
-                role,
-                List.of(server),
-                node -> new Cell(
-                        node,
-                        colour(operation.version()),
-                        Line.of(CommandWords.brief(operation.command())),
-                        returned));
+        Line call = Line.of(CommandWords.brief(operation.command()));
+        Cell cell = new Cell(server, colour(operation.version()), call, returned);
+        return row(claim, role, cell);
     }
 
     private boolean isWrong(Operation operation) {
@@ -323,11 +283,7 @@ final class VersionRows {
     }
 
     private VersionRow gone(Claim claim, List<NodeId> nodes, String how) {
-        return told(
-                claim,
-                Role.VIOLATION,
-                nodes,
-                node -> new Cell(node, Role.VIOLATION, Line.of(how), Line.of("")));
+        return row(claim, Role.VIOLATION, nodes, node -> new Cell(node, Role.VIOLATION, how, ""));
     }
 
     private VersionRow message(Claim claim, @Nullable Arrow arrow) {
@@ -342,7 +298,11 @@ final class VersionRows {
         return new VersionRow(claim.atNanos(), sentence(claim), role, List.of(), List.of(), arrow);
     }
 
-    private VersionRow told(
+    private VersionRow row(Claim claim, Role role, Cell cell) {
+        return new VersionRow(claim.atNanos(), sentence(claim), role, List.of(cell));
+    }
+
+    private VersionRow row(
             Claim claim, Role role, List<NodeId> nodes, Function<NodeId, Cell> cell) {
         return new VersionRow(
                 claim.atNanos(), sentence(claim), role, nodes.stream().map(cell).toList());
@@ -376,21 +336,18 @@ final class VersionRows {
         return stamp(write.version())
                 .map(stamp -> cell(node, stamp))
                 .orElseGet(() -> new Cell(
-                        node,
-                        colour(write.version()),
-                        value(write.command(), write.value()),
-                        Line.of("")));
+                        node, colour(write.version()), value(write.command(), write.value()), ""));
     }
 
     private Cell cell(HeldVersion held, Command command, String note) {
         Role role = held.current() ? FOLLOWED : stamp(held.version()).isPresent() ? RIVAL : OLD;
-        return new Cell(held.node(), role, value(command, held.value()), Line.of(note));
+        return new Cell(held.node(), role, value(command, held.value()), note);
     }
 
-    /** Of a larger set, only the item that the story follows. */
+    /** The text of a value. For a larger set, the text only says whether it has the story's item. */
     private Line value(Command command, Value value) {
         Command change = story.first(EventClaim.Acknowledged.class)
-                .map(told -> told.operation().command())
+                .map(acknowledged -> acknowledged.operation().command())
                 .orElse(command);
         Value item = change instanceof Command.Insert insert
                 ? insert.item()

@@ -5,6 +5,7 @@ import dev.anachron.picture.layout.TimeSpan;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * A time axis that consists of separate panels.
@@ -25,18 +26,17 @@ record BrokenTimeAxis(List<Panel> panels, List<Double> left, double width) {
 
     /** The panel that shows this moment; -1 for none. */
     int panel(long nanos) {
-        for (int i = 0; i < panels.size(); i++) {
-            if (panels.get(i).has(nanos)) {
-                return i;
-            }
-        }
-        return FilmRecords.NONE;
+        return first(panel -> panel.has(nanos));
     }
 
     /** The first panel that is not over at this moment; -1 for none. */
     int next(long nanos) {
+        return first(panel -> panel.toNanos() >= nanos);
+    }
+
+    private int first(Predicate<Panel> wanted) {
         for (int i = 0; i < panels.size(); i++) {
-            if (panels.get(i).toNanos() >= nanos) {
+            if (wanted.test(panels.get(i))) {
                 return i;
             }
         }
@@ -46,17 +46,18 @@ record BrokenTimeAxis(List<Panel> panels, List<Double> left, double width) {
     /** The position of a moment in a panel; the edge if it is outside. */
     double x(int panel, long nanos) {
         Panel shown = panels.get(panel);
-        return new TimeScale(
-                        new TimeSpan(shown.fromNanos(), shown.toNanos()),
-                        left.get(panel),
-                        left.get(panel) + width)
-                .x(nanos);
+        TimeSpan span = new TimeSpan(shown.fromNanos(), shown.toNanos());
+        return new TimeScale(span, left.get(panel), left.get(panel) + width).x(nanos);
     }
 
     /** The position of any moment; the left edge of the next panel if none shows it. */
     double x(long nanos) {
         int next = next(nanos);
         return next < 0 ? right() : x(next, nanos);
+    }
+
+    double middle(int panel) {
+        return left.get(panel) + width / 2;
     }
 
     double right() {

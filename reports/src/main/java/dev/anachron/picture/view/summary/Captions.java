@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Writes short captions for the panels. */
-record Captions(FilmRecords records, KeyEvents keyEvents) {
+record Captions(KeyEvents keyEvents) {
     private static final int LONGEST_VALUE = 14;
     private static final int LONGEST_TEXT = 40;
 
@@ -30,7 +30,7 @@ record Captions(FilmRecords records, KeyEvents keyEvents) {
 
     /** The operation of a client, and its result. */
     String of(DrawnOperation call) {
-        String who = records.name(call.client());
+        String who = client(call);
         String node = server(call);
         if (call.refused()) {
             return who + "’s " + call.command().function() + " is refused";
@@ -43,8 +43,7 @@ record Captions(FilmRecords records, KeyEvents keyEvents) {
         }
         if (keyEvents.subject().kind() == PictureSubject.Kind.RETURNED
                 && call.id() == keyEvents.subject().wrong()) {
-            return who + " reads: "
-                    + keyEvents.missed().map(DrawnOperation::argument).orElse("") + " is";
+            return who + " reads: " + keyEvents.returnedItem() + " is";
         }
         if (call.read()) {
             String value = found(call);
@@ -72,7 +71,11 @@ record Captions(FilmRecords records, KeyEvents keyEvents) {
                 .map(Arrow::from)
                 .distinct()
                 .count();
-        return call.servedBy() < 0 || senders > 1 ? "" : records.name(call.servedBy());
+        return call.servedBy() < 0 || senders > 1 ? "" : keyEvents.records().name(call.servedBy());
+    }
+
+    private String client(DrawnOperation call) {
+        return keyEvents.records().name(call.client());
     }
 
     /** The result in one node's reply to a read. */
@@ -88,7 +91,7 @@ record Captions(FilmRecords records, KeyEvents keyEvents) {
 
     /** The start of an operation. */
     String asking(DrawnOperation call) {
-        String who = records.name(call.client());
+        String who = client(call);
         if (call.isTransaction()) {
             return who + " begins a transaction";
         }
@@ -142,7 +145,7 @@ record Captions(FilmRecords records, KeyEvents keyEvents) {
         String what = call.adds()
                 ? "addition"
                 : Texts.joined(" of ", call.command().function(), brief(call.argument()));
-        return "in the end, " + records.name(call.client()) + "’s " + what + " is";
+        return "in the end, " + client(call) + "’s " + what + " is";
     }
 
     /** A change by the value that it leaves, or else by its kind. */

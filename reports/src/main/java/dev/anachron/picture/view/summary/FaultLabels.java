@@ -32,22 +32,22 @@ final class FaultLabels {
             case PAUSE -> stopped(fault) + " paused";
             case CRASH -> stopped(fault) + " down";
             case PARTITION -> link(fault).orElse(isOneWay(fault) ? "one-way cut" : "network cut");
-            case DELAY, SLOWNESS -> or(fault, "slow network");
-            case DISK -> or(fault, "disk fault");
-            case LOSS -> or(fault, "messages lost");
-            case HOLD -> or(fault, "messages held");
-            case REORDERING -> or(fault, "messages reordered");
-            case DUPLICATION -> or(fault, "messages duplicated");
-            case CORRUPTION -> or(fault, "messages altered");
-            case BANDWIDTH -> or(fault, "little bandwidth");
-            case CLOCK -> or(fault, "wrong clock");
-            case BYZANTINE -> or(fault, "traitors");
-            default -> or(fault, Spelling.of(fault.type()).replace('-', ' '));
+            case DELAY, SLOWNESS -> ownOr(fault, "slow network");
+            case DISK -> ownOr(fault, "disk fault");
+            case LOSS -> ownOr(fault, "messages lost");
+            case HOLD -> ownOr(fault, "messages held");
+            case REORDERING -> ownOr(fault, "messages reordered");
+            case DUPLICATION -> ownOr(fault, "messages duplicated");
+            case CORRUPTION -> ownOr(fault, "messages altered");
+            case BANDWIDTH -> ownOr(fault, "little bandwidth");
+            case CLOCK -> ownOr(fault, "wrong clock");
+            case BYZANTINE -> ownOr(fault, "traitors");
+            default -> ownOr(fault, Spelling.of(fault.type()).replace('-', ' '));
         };
     }
 
     /** The fault's own description if it is short. */
-    private static String or(Film.Fault fault, String shorter) {
+    private static String ownOr(Film.Fault fault, String shorter) {
         return fault.what().length() <= LONGEST_NAME ? fault.what() : shorter;
     }
 
@@ -73,7 +73,7 @@ final class FaultLabels {
                         : to + " does not hear " + from);
     }
 
-    /** Whether no party that it keeps from sending is kept from receiving. */
+    /** Whether a fault cuts only one direction: no party that it keeps from sending is kept from receiving. */
     boolean isOneWay(Film.Fault fault) {
         return grips.getOrDefault(fault, List.of()).stream()
                 .anyMatch(grip -> Collections.disjoint(
@@ -81,7 +81,7 @@ final class FaultLabels {
                         grip.to().stream().boxed().toList()));
     }
 
-    /** The name with the duration, unless it has a time of its own. */
+    /** The name of a fault with its duration, unless the name contains a time already. */
     String text(Film.Fault fault) {
         long length = fault.untilNanos() - fault.atNanos();
         return name(fault)

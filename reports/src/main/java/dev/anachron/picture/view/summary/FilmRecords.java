@@ -62,7 +62,7 @@ final class FilmRecords {
             return operation.ok();
         }
 
-        /** Whether the client was told that it had no effect. */
+        /** Whether the client was told that the operation had no effect. */
         boolean refused() {
             return operation.outcome() == Outcome.FAIL;
         }
@@ -140,6 +140,14 @@ final class FilmRecords {
 
     List<Recording.Stop> stops(int party) {
         return recording.stops().stream().filter(stop -> stop.party() == party).toList();
+    }
+
+    List<Film.Reign> reigns(int party) {
+        return film.reigns().stream().filter(reign -> reign.party() == party).toList();
+    }
+
+    List<Film.Tenure> tenures(int party) {
+        return film.tenures().stream().filter(tenure -> tenure.party() == party).toList();
     }
 
     /** The faults as pictures show them. A garbage collector becomes its pauses, unless they are too many to tell apart. */

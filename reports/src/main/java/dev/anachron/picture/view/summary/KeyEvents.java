@@ -15,6 +15,7 @@ import dev.anachron.spi.Fact;
 import dev.anachron.trace.Trace;
 import dev.anachron.trace.TraceEvent.Noted;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,6 +29,7 @@ import java.util.stream.Stream;
  * @param calls the operations, in the order of time
  */
 record KeyEvents(
+        FilmRecords records,
         PictureSubject subject,
         List<Claim> claims,
         List<DrawnOperation> calls,
@@ -47,13 +49,11 @@ record KeyEvents(
         claims.stream()
                 .flatMap(claim -> operations(records, claim))
                 .forEach(operation -> records.call(operation.id()).ifPresent(calls::add));
-        List<Noted> facts = Stream.concat(
-                        new Claims(claims)
-                                        .first(EventClaim.Taken.class)
-                                        .map(EventClaim.Taken::noted)
-                                        .stream(),
-                        claims.stream().flatMap(claim -> fact(claim).stream()))
-                .toList();
+        List<Noted> facts = new ArrayList<>();
+        new Claims(claims)
+                .first(EventClaim.Taken.class)
+                .ifPresent(taken -> facts.add(taken.noted()));
+        claims.forEach(claim -> fact(claim).ifPresent(facts::add));
         Set<DrawnOperation> named = new LinkedHashSet<>(calls);
         if (facts.isEmpty() && (calls.isEmpty() || (claims.isEmpty() && !subject.isTypical()))) {
             calls.addAll(withoutClaims(records, subject));
@@ -68,24 +68,18 @@ record KeyEvents(
         MessageCauses messages = new MessageCauses(records, trace, untilNanos + Moment.LONG_NANOS);
         facts.forEach(fact -> messages.operation(fact).ifPresent(named::add));
         calls.addAll(named);
-        KeyEvents all = new KeyEvents(
-                subject,
-                claims,
-                calls.stream()
-                        .sorted(Comparator.comparingLong(DrawnOperation::invokedNanos))
-                        .toList(),
-                messages);
-        boolean fits = calls.size() <= Panels.AT_MOST
-                || (calls.size() <= MANY && Panels.fit(records, all));
-        return fits ? all : new KeyEvents(subject, claims, all.deciding(named), messages);
+        List<DrawnOperation> inOrder = calls.stream()
+                .sorted(Comparator.comparingLong(DrawnOperation::invokedNanos))
+                .toList();
+        KeyEvents all = new KeyEvents(records, subject, claims, inOrder, messages);
+        boolean fits = calls.size() <= Panels.AT_MOST || (calls.size() <= MANY && Panels.fit(all));
+        return fits ? all : new KeyEvents(records, subject, claims, all.deciding(named), messages);
     }
 
     /** The operations of the error or the question, then those that the story's claims name, then the last ones. */
     private List<DrawnOperation> deciding(Set<DrawnOperation> named) {
         List<DrawnOperation> kept = calls.stream()
-                .sorted(Comparator.comparing(
-                                (DrawnOperation operation) -> operation.id() == subject.wrong()
-                                        || operation.id() == subject.missed())
+                .sorted(Comparator.comparing(subject::isAbout)
                         .thenComparing(named::contains)
                         .thenComparingInt(DrawnOperation::id)
                         .reversed())
@@ -159,15 +153,20 @@ record KeyEvents(
     }
 
     Optional<DrawnOperation> wrong() {
-        return calls.stream()
-                .filter(operation -> operation.id() == subject.wrong())
-                .findFirst();
+        return call(subject.wrong());
     }
 
     Optional<DrawnOperation> missed() {
-        return calls.stream()
-                .filter(operation -> operation.id() == subject.missed())
-                .findFirst();
+        return call(subject.missed());
+    }
+
+    private Optional<DrawnOperation> call(int id) {
+        return calls.stream().filter(call -> call.id() == id).findFirst();
+    }
+
+    /** The item of a deletion that had no effect. */
+    String returnedItem() {
+        return missed().map(DrawnOperation::argument).orElse("");
     }
 
     /**
@@ -176,8 +175,7 @@ record KeyEvents(
      */
     String item(FilmRecords.Held held) {
         return calls.stream()
-                .filter(operation ->
-                        operation.id() == subject.wrong() || operation.id() == subject.missed())
+                .filter(subject::isAbout)
                 // The order of a list matters, too.
                 .filter(operation -> !(operation.command() instanceof Command.Append))
                 .flatMap(operation -> StoryItem.of(operation.command()).stream())

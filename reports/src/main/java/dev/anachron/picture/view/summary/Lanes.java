@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * @param cutY the position of the cut; NaN for none
  * @param cuts the faults that cut the network there
  */
-record Lanes(Map<Integer, Double> y, double cutY, List<Film.Fault> cuts, double bottom) {
+record Lanes(Map<Integer, Double> byParty, double cutY, List<Film.Fault> cuts, double bottom) {
     /** More nodes would leave too little space for their texts. */
     private static final int NODES_AT_MOST = 5;
 
@@ -40,19 +40,17 @@ record Lanes(Map<Integer, Double> y, double cutY, List<Film.Fault> cuts, double 
     private static final double APART = 1.3;
 
     static Lanes of(
-            FilmRecords records,
             KeyEvents keyEvents,
             NodeMoments ofNodes,
             Predicate<Integer> shown,
             double top,
             double widest) {
-        List<Integer> parties = parties(records, keyEvents, ofNodes.parties).stream()
-                .filter(shown)
-                .toList();
+        List<Integer> parties =
+                parties(keyEvents, ofNodes.parties).stream().filter(shown).toList();
         double step = parties.size() > MANY
                 ? widest * CLOSE
                 : parties.size() <= FEW ? widest * APART : widest;
-        NetworkCut sides = NetworkCut.of(records, keyEvents, ofNodes, parties);
+        NetworkCut sides = NetworkCut.of(keyEvents, ofNodes, parties);
         Set<Integer> beyond = sides.beyond();
         List<Integer> near =
                 parties.stream().filter(party -> !beyond.contains(party)).toList();
@@ -75,12 +73,12 @@ record Lanes(Map<Integer, Double> y, double cutY, List<Film.Fault> cuts, double 
         return new Lanes(places, cut, sides.faults(), y - step);
     }
 
-    private static List<Integer> parties(
-            FilmRecords records, KeyEvents keyEvents, Set<Integer> named) {
+    private static List<Integer> parties(KeyEvents keyEvents, Set<Integer> named) {
+        FilmRecords records = keyEvents.records();
         Set<Integer> order = new LinkedHashSet<>();
         keyEvents.subject().feats().forEach(feat -> order.add(records.party(feat.node())));
         first(keyEvents).ifPresent(call -> add(order, call, true));
-        List<Integer> told = new ArrayList<>();
+
         Set<Integer> last = new LinkedHashSet<>();
         keyEvents.missed().ifPresent(call -> add(last, call, false));
         keyEvents.calls().forEach(call -> add(last, call, false));
@@ -93,7 +91,7 @@ record Lanes(Map<Integer, Double> y, double cutY, List<Film.Fault> cuts, double 
                         named.stream(),
                         asked,
                         IntStream.range(0, records.film().parties().size()).boxed())
-                .flatMap(parties -> parties)
+                .flatMap(some -> some)
                 .distinct()
                 .filter(party -> !records.isClient(party))
                 .filter(party -> !order.contains(party) && !last.contains(party))
@@ -102,11 +100,11 @@ record Lanes(Map<Integer, Double> y, double cutY, List<Film.Fault> cuts, double 
                 - Stream.concat(order.stream(), last.stream())
                         .filter(party -> !records.isClient(party))
                         .count();
-        told.addAll(order);
-        nodes.stream().limit(Math.max(0, room)).forEach(told::add);
-        last.stream().filter(party -> !records.isClient(party)).forEach(told::add);
-        last.stream().filter(records::isClient).forEach(told::add);
-        return told;
+        List<Integer> parties = new ArrayList<>(order);
+        nodes.stream().limit(Math.max(0, room)).forEach(parties::add);
+        last.stream().filter(party -> !records.isClient(party)).forEach(parties::add);
+        last.stream().filter(records::isClient).forEach(parties::add);
+        return parties;
     }
 
     /** The operation whose client has the top lane. */
@@ -126,7 +124,7 @@ record Lanes(Map<Integer, Double> y, double cutY, List<Film.Fault> cuts, double 
         parties.add(call.client());
     }
 
-    /** The parties from which a fault cuts this one off. */
+    /** The parties from which a fault cuts a party off. */
     static Set<Integer> cutFrom(NodeStates.Grip grip, int from) {
         Set<Integer> beyond = new LinkedHashSet<>();
         for (int row = 0; row < grip.cut().size(); row++) {
@@ -140,11 +138,11 @@ record Lanes(Map<Integer, Double> y, double cutY, List<Film.Fault> cuts, double 
     }
 
     boolean has(int party) {
-        return y.containsKey(party);
+        return byParty.containsKey(party);
     }
 
-    double of(int party) {
-        return y.getOrDefault(party, 0.0);
+    double y(int party) {
+        return byParty.getOrDefault(party, 0.0);
     }
 
     boolean isCut() {
@@ -156,6 +154,6 @@ record Lanes(Map<Integer, Double> y, double cutY, List<Film.Fault> cuts, double 
         return cuts.stream()
                         .anyMatch(cut -> cut.atNanos() <= lost.handledNanos()
                                 && lost.sentNanos() <= cut.untilNanos())
-                && (of(from) < cutY) != (of(to) < cutY);
+                && (y(from) < cutY) != (y(to) < cutY);
     }
 }

@@ -67,7 +67,7 @@ final class MessageArrows {
         Map<Arrow, DrawnOperation> ofClients = new LinkedHashMap<>();
         List<Arrow> others = new ArrayList<>(ofNodes.causes);
         for (DrawnOperation call : keyEvents.calls()) {
-            for (Arrow message : messages.of(call)) {
+            for (Arrow message : messages.belongingTo(call)) {
                 if (messages.isBetweenNodes(message)) {
                     others.add(message);
                 } else {
@@ -79,7 +79,7 @@ final class MessageArrows {
         for (Named named : ofNodes.named) {
             Arrow message = named.message();
             DrawnOperation call = ofClients.get(message);
-            if (isOpen(message)) {
+            if (isDrawable(message)) {
                 Segment line =
                         draw(message, Styles.MESSAGE, call != null && isWrong(message, call));
                 if (labels.add(List.of(
@@ -92,7 +92,7 @@ final class MessageArrows {
             }
         }
         ofClients.forEach((message, call) -> {
-            if (isOpen(message) && axis.panel(message.sentNanos()) >= 0) {
+            if (isDrawable(message) && axis.panel(message.sentNanos()) >= 0) {
                 boolean wrong = isWrong(message, call);
                 Segment line = draw(message, Styles.MESSAGE, wrong);
                 // A request that was sent again and again is named once.
@@ -107,20 +107,20 @@ final class MessageArrows {
         });
         others.stream()
                 .distinct()
-                .filter(arrow -> isOpen(arrow)
+                .filter(arrow -> isDrawable(arrow)
                         && axis.panel(arrow.sentNanos()) >= 0
                         && (arrow.lost() || axis.panel(messages.endedNanos(arrow)) >= 0))
                 .limit(BETWEEN_NODES)
                 .forEach(message -> draw(message, Styles.MINOR_MESSAGE, false));
     }
 
-    /** The senders and receivers of the messages that it has drawn. */
+    /** The senders and receivers of the drawn messages. */
     Set<Integer> parties() {
         return parties;
     }
 
     /** Whether a message has a place in the picture, and is not drawn yet. */
-    private boolean isOpen(Arrow message) {
+    private boolean isDrawable(Arrow message) {
         return lanes.has(messages.from(message))
                 && lanes.has(messages.to(message))
                 && !message.from().equals(message.to())
@@ -166,11 +166,11 @@ final class MessageArrows {
     private Segment line(Arrow message) {
         int from = messages.from(message);
         int to = messages.to(message);
-        double down = Math.signum(lanes.of(to) - lanes.of(from));
+        double down = Math.signum(lanes.y(to) - lanes.y(from));
         double x = axis.x(message.sentNanos());
-        double y = lanes.of(from) + down * bars.edge(from, x);
+        double y = lanes.y(from) + down * bars.edge(from, x);
         double endX = axis.x(message.lost() ? message.sentNanos() : messages.endedNanos(message));
-        double endY = lanes.of(to) - down * bars.edge(to, endX);
+        double endY = lanes.y(to) - down * bars.edge(to, endX);
         if (message.lost()) {
             double stop = lanes.crosses(message, from, to)
                     ? lanes.cutY() - down * 5
@@ -197,9 +197,7 @@ final class MessageArrows {
         String token =
                 narrow || call.token() <= Command.Write.NO_TOKEN ? "" : ", token " + call.token();
         boolean back = wrong && keyEvents.subject().kind() == PictureSubject.Kind.RETURNED;
-        String bare = back
-                ? keyEvents.missed().map(DrawnOperation::argument).orElse("")
-                : words(call, message);
+        String bare = back ? keyEvents.returnedItem() : words(call, message);
         boolean numbered = messages.from(message) == call.client() ? !call.locks() : call.locks();
 
         if (bare.isEmpty() || (narrow && !wrong)) {

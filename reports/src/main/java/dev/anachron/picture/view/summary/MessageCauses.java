@@ -55,7 +55,7 @@ final class MessageCauses {
         answered.remove(TraceEvent.NO_INPUT);
     }
 
-    /** The party of its sender. */
+    /** The number of the party that sent a message. */
     int from(Arrow message) {
         return records.party(message.from());
     }
@@ -64,7 +64,7 @@ final class MessageCauses {
         return records.party(message.to());
     }
 
-    /** When it was handled or lost; the end of the run if it was neither. */
+    /** When a message was handled or lost; the end of the run if it was neither. */
     long endedNanos(Arrow message) {
         return message.end() == null ? records.film().endNanos() : message.handledNanos();
     }
@@ -105,7 +105,7 @@ final class MessageCauses {
         return delivery(log.completions.getOrDefault(call.id(), TraceEvent.NO_INPUT));
     }
 
-    /** The results that its client got until it accepted one. A client of PBFT compares several. */
+    /** The results that the client of an operation got until it accepted one. A client of PBFT compares several. */
     List<Arrow> results(DrawnOperation call) {
         return answer(call).stream()
                 .flatMap(last -> log.sentBetween(call.invokedNanos(), call.returnedNanos())
@@ -118,7 +118,7 @@ final class MessageCauses {
                 .toList();
     }
 
-    /** The messages of its connection, without those about other things, such as its session. */
+    /** The messages that a client sent for an operation, without others, such as those of its session. */
     List<Arrow> requests(DrawnOperation call) {
         List<Arrow> all = log.sentBetween(call.invokedNanos(), call.returnedNanos() - 1)
                 .filter(arrow -> call.uses(arrow.sent().from()))
@@ -164,7 +164,7 @@ final class MessageCauses {
     }
 
     /** The messages that led to the end of an operation, and those that its requests led to until then. */
-    List<Arrow> of(DrawnOperation call) {
+    List<Arrow> belongingTo(DrawnOperation call) {
         long untilNanos = answer(call).map(Arrow::sentNanos).orElse(call.returnedNanos());
         List<Arrow> effects = new ArrayList<>(requests(call));
         Set<List<Object>> kinds = new HashSet<>();

@@ -18,38 +18,24 @@ import java.util.stream.Stream;
  * @param appendedNanos when the change came into its log afterwards; {@link SimTime#NEVER} if it did not
  */
 record MissingCopy(int party, Change change, long atNanos, boolean logged, long appendedNanos) {
-    static List<MissingCopy> of(FilmRecords records, KeyEvents keyEvents) {
+    static List<MissingCopy> of(KeyEvents keyEvents) {
         Stream<MissingCopy> lacked = keyEvents
                 .claims(ReplicationClaim.Lacked.class)
-                .map(claim -> of(
-                        records, keyEvents, claim.node(), claim.change(), claim.atNanos(), false));
+                .map(claim -> of(keyEvents, claim.node(), claim.change(), claim.atNanos(), false));
         Stream<MissingCopy> behind = keyEvents
                 .claims(ReplicationClaim.Behind.class)
                 .map(claim -> of(
-                        records,
-                        keyEvents,
-                        claim.node(),
-                        claim.change(),
-                        claim.atNanos(),
-                        claim.logged()));
+                        keyEvents, claim.node(), claim.change(), claim.atNanos(), claim.logged()));
         return Stream.concat(lacked, behind).toList();
     }
 
     private static MissingCopy of(
-            FilmRecords records,
-            KeyEvents keyEvents,
-            NodeId node,
-            Change change,
-            long atNanos,
-            boolean logged) {
+            KeyEvents keyEvents, NodeId node, Change change, long atNanos, boolean logged) {
+        long appendedNanos = logged
+                ? SimTime.NEVER
+                : keyEvents.messages().appendedNanos(node, change.version(), atNanos);
         return new MissingCopy(
-                records.party(node),
-                change,
-                atNanos,
-                logged,
-                logged
-                        ? SimTime.NEVER
-                        : keyEvents.messages().appendedNanos(node, change.version(), atNanos));
+                keyEvents.records().party(node), change, atNanos, logged, appendedNanos);
     }
 
     String text(long nanos) {
@@ -59,7 +45,7 @@ record MissingCopy(int party, Change change, long atNanos, boolean logged, long 
                 : (logged ? "has not applied " : "lacks ") + name;
     }
 
-    /** Whether the node lacked it at another moment, too: it had no value in between. */
+    /** Whether the node lacked the change at another moment, too: it had no value in between. */
     boolean holdsAt(FilmRecords records, String key, long nanos) {
         return records.hasValues(key)
                 ? records.held(party, key, Math.min(nanos, atNanos), Math.max(nanos, atNanos))
@@ -68,20 +54,24 @@ record MissingCopy(int party, Change change, long atNanos, boolean logged, long 
     }
 
     /** Where a cache took its answer from, or else {@code 7 comes 16 ms later}; empty if neither is known. */
-    String note(FilmRecords records, KeyEvents keyEvents) {
+    String note(KeyEvents keyEvents) {
         String name = Captions.name(change);
         return source(keyEvents)
                 .or(() -> appendedNanos == SimTime.NEVER
                         ? Optional.empty()
                         : Optional.of(name + " comes " + SimTime.length(appendedNanos - atNanos)
                                 + " later"))
-                .or(() -> records.held(party, keyEvents.key(), atNanos, Long.MAX_VALUE).stream()
-                        .filter(held -> held.version().equals(change.version()))
-                        .findFirst()
-                        .map(held -> name
-                                + (logged ? " stays unexecuted for " : " comes ")
-                                + SimTime.length(held.fromNanos() - atNanos)
-                                + (logged ? " more" : " later")))
+                .or(() ->
+                        keyEvents
+                                .records()
+                                .held(party, keyEvents.key(), atNanos, Long.MAX_VALUE)
+                                .stream()
+                                .filter(held -> held.version().equals(change.version()))
+                                .findFirst()
+                                .map(held -> name
+                                        + (logged ? " stays unexecuted for " : " comes ")
+                                        + SimTime.length(held.fromNanos() - atNanos)
+                                        + (logged ? " more" : " later")))
                 .orElse("");
     }
 

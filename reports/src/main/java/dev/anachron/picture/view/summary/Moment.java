@@ -9,7 +9,7 @@ import java.util.stream.Stream;
  * A stretch that one panel must show as a whole.
  *
  * @param place the end of the caption, such as {@code " at n1"}; often empty
- * @param cry the error in it; empty for none
+ * @param cry the words for its error; empty for none
  * @param who the clients of its transactions, which share a caption
  */
 record Moment(
@@ -25,7 +25,7 @@ record Moment(
 
     /** If there are too many moments, the least important ones are omitted. */
     enum Weight {
-        /** The strip or the label of an arrow also shows it. */
+        /** The strip or the label of an arrow also shows such a moment. */
         EXTRA,
         MESSAGE,
         STEP,
@@ -35,6 +35,15 @@ record Moment(
 
     Moment(long from, long to, Weight weight, String caption, String cry) {
         this(from, to, weight, caption, "", cry, List.of());
+    }
+
+    /** A moment without length and without an error. */
+    static Moment at(long nanos, Weight weight, String caption) {
+        return new Moment(nanos, nanos, weight, caption, "");
+    }
+
+    Moment ending(String end) {
+        return new Moment(from, to, weight, caption, end, cry, who);
     }
 
     /** The picture itself shows the values of a transaction. */
@@ -48,7 +57,7 @@ record Moment(
         return who.size() > 1 ? " at the same time" : place;
     }
 
-    /** Both in one panel, with the caption of the error, or else of the more important one. */
+    /** Joins two moments in one panel, with the caption of the error, or else of the more important one. */
     Moment with(Moment other) {
         Moment heavier = weight.compareTo(other.weight) >= 0 ? this : other;
         Moment told = cry.isEmpty() == other.cry.isEmpty() ? heavier : cry.isEmpty() ? other : this;

@@ -38,8 +38,8 @@ record NamedMessages(KeyEvents keyEvents) {
         }
     }
 
-    Stream<Named> of(Claim claim) {
-        MessageLog log = keyEvents.messages().log;
+    Stream<Named> namedBy(Claim claim) {
+
         return switch (claim) {
             case Path.Messages some ->
                 some.to().stream()
@@ -61,16 +61,20 @@ record NamedMessages(KeyEvents keyEvents) {
                         .map(arrow -> new Named(arrow, name(arrow), "is wrongly counted"));
             case EventClaim.Stated stated
             when stated.noted().fact() instanceof Fact.Voted vote ->
-                log.causedBy(stated.noted().cause()).stream()
+                log().causedBy(stated.noted().cause()).stream()
                         .filter(arrow -> arrow.sent().to().equals(vote.candidate()))
                         .map(arrow -> new Named(arrow, "its vote", ""));
             case GeneralsClaim.Passed passed ->
-                log.sentBetween(passed.atNanos(), Long.MAX_VALUE)
+                log().sentBetween(passed.atNanos(), Long.MAX_VALUE)
                         .filter(arrow -> passed.orders().contains(arrow.sent()))
                         .map(arrow -> new Named(
                                 arrow, ((OralMessage) arrow.message()).plan().text(), ""));
             default -> Stream.empty();
         };
+    }
+
+    private MessageLog log() {
+        return keyEvents.messages().log;
     }
 
     private Stream<Arrow> delivery(Delivered delivered) {
@@ -81,10 +85,7 @@ record NamedMessages(KeyEvents keyEvents) {
     private Optional<Arrow> first(Path.Messages some, NodeId receiver) {
         boolean lost = List.of(Path.End.LOST, Path.End.RECEIVER_DOWN, Path.End.QUEUE_FULL)
                 .contains(some.end());
-        return keyEvents
-                .messages()
-                .log
-                .sentBetween(some.atNanos(), some.untilNanos())
+        return log().sentBetween(some.atNanos(), some.untilNanos())
                 .filter(arrow -> arrow.sent().to().equals(receiver)
                         && some.by().contains(arrow.sent().from()))
                 .filter(arrow -> arrow.lost() == lost
@@ -128,10 +129,7 @@ record NamedMessages(KeyEvents keyEvents) {
         return made.noted().fact() instanceof Fact.Written written
                 ? DescriptionSearch.holdsItem(message.message(), written.value())
                 : message.sent().from().equals(made.noted().node())
-                        && keyEvents
-                                .messages()
-                                .log
-                                .sentBetween(0, message.sentNanos() - 1)
+                        && log().sentBetween(0, message.sentNanos() - 1)
                                 .filter(arrow -> arrow.to().equals(message.to()))
                                 .noneMatch(names);
     }
@@ -165,7 +163,7 @@ record NamedMessages(KeyEvents keyEvents) {
         return message.came() ? " for " + SimTime.length(nanos(message)) : "";
     }
 
-    /** How long a message took that came. */
+    /** The time from the sending of a delivered message until it was handled. */
     static long nanos(Arrow message) {
         return message.handledNanos() - message.sentNanos();
     }

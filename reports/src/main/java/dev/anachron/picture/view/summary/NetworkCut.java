@@ -17,18 +17,16 @@ import java.util.stream.Stream;
 /**
  * A line between lanes that a partition separates.
  *
- * @param beyond the parties below it; empty if there is no line
+ * @param beyond the parties below the line; empty if there is no line
  * @param faults all faults that cut the network there
  */
 record NetworkCut(Set<Integer> beyond, List<Film.Fault> faults) {
     /** The cut in which a message of the story was lost, or else the one at the time of its error. */
-    static NetworkCut of(
-            FilmRecords records, KeyEvents keyEvents, NodeMoments ofNodes, List<Integer> parties) {
+    static NetworkCut of(KeyEvents keyEvents, NodeMoments ofNodes, List<Integer> parties) {
+        Film film = keyEvents.records().film();
         Map<Film.Fault, Set<Integer>> sides = new LinkedHashMap<>();
-        for (NodeStates.Grip grip : records.film().interior().grips()) {
-            sides.put(
-                    records.film().faults().get(grip.fault()),
-                    beyond(records, keyEvents, grip, parties));
+        for (NodeStates.Grip grip : film.interior().grips()) {
+            sides.put(film.faults().get(grip.fault()), beyond(keyEvents, grip, parties));
         }
         return Stream.of(
                         ofNodes.named.stream()
@@ -55,7 +53,8 @@ record NetworkCut(Set<Integer> beyond, List<Film.Fault> faults) {
 
     /** Empty if a node or an unplaced client reaches both sides, since a line would then cross healthy links. */
     private static Set<Integer> beyond(
-            FilmRecords records, KeyEvents keyEvents, NodeStates.Grip grip, List<Integer> parties) {
+            KeyEvents keyEvents, NodeStates.Grip grip, List<Integer> parties) {
+        FilmRecords records = keyEvents.records();
         List<Integer> nodes =
                 parties.stream().filter(party -> !records.isClient(party)).toList();
         if (nodes.isEmpty()) {

@@ -36,8 +36,8 @@ final class NodeMoments {
     private final FilmRecords records;
     private final KeyEvents keyEvents;
 
-    NodeMoments(FilmRecords records, KeyEvents keyEvents) {
-        this.records = records;
+    NodeMoments(KeyEvents keyEvents) {
+        this.records = keyEvents.records();
         this.keyEvents = keyEvents;
         keyEvents.claims(EventClaim.Stated.class).forEach(stated -> addElection(stated.noted()));
         addLoss();
@@ -134,14 +134,10 @@ final class NodeMoments {
             loss = Optional.of(moments.removeLast());
         }
         long endNanos = records.film().endNanos();
+        String inTheEnd = new Captions(keyEvents).lost(write);
         moments.add(loss.map(moment -> new Moment(
                         moment.from(), moment.to(), Weight.PROOF, moment.caption() + ":", cry))
-                .orElse(new Moment(
-                        endNanos,
-                        endNanos,
-                        Weight.PROOF,
-                        new Captions(records, keyEvents).lost(write),
-                        cry)));
+                .orElse(new Moment(endNanos, endNanos, Weight.PROOF, inTheEnd, cry)));
     }
 
     private Moment gone(ReplicationClaim.Gone gone) {
@@ -149,8 +145,8 @@ final class NodeMoments {
         String does = gone.event() instanceof Noted
                 ? " drops "
                 : gone.down() ? "’s disk lacks " : " restarts without ";
-        return act(
-                gone.atNanos(), gone.event().cause(), node + does + Captions.name(gone.change()));
+        String caption = node + does + Captions.name(gone.change());
+        return act(gone.atNanos(), gone.event().cause(), caption);
     }
 
     private Moment replaced(ReplicationClaim.Replaced replaced) {
@@ -163,7 +159,7 @@ final class NodeMoments {
     }
 
     private void addMessages(Claim claim) {
-        List<Named> all = new NamedMessages(keyEvents).of(claim).toList();
+        List<Named> all = new NamedMessages(keyEvents).namedBy(claim).toList();
         if (all.isEmpty()) {
             return;
         }
@@ -174,30 +170,22 @@ final class NodeMoments {
         String to = names(List.of(message.sent().to()));
 
         if (claim instanceof Path.Refused) {
-            moments.add(new Moment(
-                    message.handledNanos(),
-                    message.handledNanos(),
-                    Weight.MESSAGE,
-                    to + " refuses the " + first.name(),
-                    ""));
+            String refuses = to + " refuses the " + first.name();
+            moments.add(Moment.at(message.handledNanos(), Weight.MESSAGE, refuses));
             return;
         }
         boolean slow = message.came() && NamedMessages.nanos(message) > Moment.LONG_NANOS;
         if (slow && !first.fate().isEmpty()) {
             // The arrow's label has the delay, too, so a narrow panel may leave it out.
-            add(
-                    message.sentNanos(),
-                    Weight.MESSAGE,
-                    from + "’s " + first.name(),
-                    " " + first.fate());
-            add(
-                    message.handledNanos(),
-                    claim instanceof EventClaim ? Weight.MESSAGE : Weight.EXTRA,
-                    to + " gets the " + first.name()
-                            + (new NamedMessages(keyEvents).isRepeatedCopy(message)
-                                    ? " again"
-                                    : ""),
-                    " after " + SimTime.length(NamedMessages.nanos(message)));
+            moments.add(Moment.at(message.sentNanos(), Weight.MESSAGE, from + "’s " + first.name())
+                    .ending(" " + first.fate()));
+            Weight weight = claim instanceof EventClaim ? Weight.MESSAGE : Weight.EXTRA;
+            String again = new NamedMessages(keyEvents).isRepeatedCopy(message) ? " again" : "";
+            moments.add(Moment.at(
+                            message.handledNanos(),
+                            weight,
+                            to + " gets the " + first.name() + again)
+                    .ending(" after " + SimTime.length(NamedMessages.nanos(message))));
             return;
         }
         String caption = first.fate().isEmpty()
@@ -209,10 +197,6 @@ final class NodeMoments {
         moments.add(new Moment(message.sentNanos(), endNanos, Weight.MESSAGE, caption, ""));
     }
 
-    private void add(long atNanos, Weight weight, String caption, String end) {
-        moments.add(new Moment(atNanos, atNanos, weight, caption, end, "", List.of()));
-    }
-
     private void addStop(EventClaim.Processes stop) {
         boolean single = stop.nodes().size() == 1;
         String does = switch (stop.change()) {
@@ -221,19 +205,14 @@ final class NodeMoments {
             default -> "";
         };
         if (!does.isEmpty()) {
-            moments.add(new Moment(
-                    stop.atNanos(), stop.atNanos(), Weight.EXTRA, names(stop.nodes()) + does, ""));
+            moments.add(Moment.at(stop.atNanos(), Weight.EXTRA, names(stop.nodes()) + does));
         }
     }
 
     private void addPowerCut(Film.Fault cut) {
         parties.addAll(cut.parties());
-        moments.add(new Moment(
-                cut.atNanos(),
-                cut.atNanos(),
-                Weight.MESSAGE,
-                new FaultLabels(records.film()).name(cut),
-                ""));
+        String name = new FaultLabels(records.film()).name(cut);
+        moments.add(Moment.at(cut.atNanos(), Weight.MESSAGE, name));
     }
 
     /** A party that a caption names needs a lane. */

@@ -7,7 +7,7 @@ package dev.anachron.picture.view.summary;
  * @param caption the event
  * @param title the event in fewer words, if the picture shows the rest
  * @param end the rest of the title if there is room, such as {@code " at n1"}; often empty
- * @param wrong the error in it; empty for none
+ * @param wrong the words for its error; empty for none
  */
 record Panel(
         long fromNanos,
@@ -17,6 +17,10 @@ record Panel(
         String title,
         String end,
         String wrong) {
+    boolean meets(FilmRecords.DrawnOperation call) {
+        return call.meets(fromNanos, toNanos);
+    }
+
     boolean has(long nanos) {
         return nanos >= fromNanos && nanos <= toNanos;
     }

@@ -32,8 +32,8 @@ final class Panels {
     private Panels() {}
 
     /** Whether no panel would have more operations than its width can label. */
-    static boolean fit(FilmRecords records, KeyEvents keyEvents) {
-        List<Panel> panels = of(records, keyEvents, new NodeMoments(records, keyEvents).moments);
+    static boolean fit(KeyEvents keyEvents) {
+        List<Panel> panels = of(keyEvents, new NodeMoments(keyEvents).moments);
         return panels.stream()
                 .mapToLong(panel -> keyEvents.calls().stream()
                         .filter(call ->
@@ -43,12 +43,10 @@ final class Panels {
                         calls <= Math.min(OPERATIONS_IN_ONE, OPERATIONS_ACROSS / panels.size()));
     }
 
-    static List<Panel> of(FilmRecords records, KeyEvents keyEvents, List<Moment> ofNodes) {
+    static List<Panel> of(KeyEvents keyEvents, List<Moment> ofNodes) {
         List<Moment> all = new ArrayList<>(ofNodes);
         if (keyEvents.subject().feats().isEmpty()) {
-            keyEvents
-                    .calls()
-                    .forEach(call -> all.addAll(moments(records, keyEvents, call, ofNodes)));
+            keyEvents.calls().forEach(call -> all.addAll(moments(keyEvents, call, ofNodes)));
         }
         all.sort(Comparator.comparingLong(Moment::from).thenComparingLong(Moment::to));
         List<Moment> moments = merged(all);
@@ -56,7 +54,7 @@ final class Panels {
             omitOne(moments);
         }
         return IntStream.range(0, moments.size())
-                .mapToObj(i -> panel(moments, i, records.film().endNanos()))
+                .mapToObj(i -> panel(moments, i, keyEvents.records().film().endNanos()))
                 .toList();
     }
 
@@ -115,17 +113,16 @@ final class Panels {
 
     /** An operation as a whole, or the beginning and the end of a long one. */
     private static List<Moment> moments(
-            FilmRecords records, KeyEvents keyEvents, DrawnOperation call, List<Moment> ofNodes) {
+            KeyEvents keyEvents, DrawnOperation call, List<Moment> ofNodes) {
         PictureSubject subject = keyEvents.subject();
-        Captions captions = new Captions(records, keyEvents);
-        Weight weight = call.id() == subject.wrong() || call.id() == subject.missed()
-                ? Weight.PROOF
-                : Weight.STEP;
+        Captions captions = new Captions(keyEvents);
+        Weight weight = subject.isAbout(call) ? Weight.PROOF : Weight.STEP;
         boolean wrong = call.id() == subject.wrong() && subject.kind() != PictureSubject.Kind.LOST;
         String cry = wrong && call.ok() ? subject.kind().cry() : "";
         long from = call.invokedNanos();
         long to = call.returnedNanos();
-        List<String> who = call.isTransaction() ? List.of(records.name(call.client())) : List.of();
+        List<String> who =
+                call.isTransaction() ? List.of(keyEvents.records().name(call.client())) : List.of();
         if (subject.isTypical()
                 || to - from <= Moment.LONG_NANOS
                 || isOnlyDistant(keyEvents, call, ofNodes)) {
@@ -137,11 +134,9 @@ final class Panels {
         if (call.locks()) {
             return List.of(new Moment(to - answer, to + answer, weight, captions.of(call), cry));
         }
-        Optional<Long> retry = keyEvents
-                .messages()
-                .lastAttempt(call)
-                .map(Arrow::sentNanos)
-                .filter(sent -> to - sent <= Moment.LONG_NANOS);
+        Optional<Arrow> lastAttempt = keyEvents.messages().lastAttempt(call);
+        Optional<Long> retry =
+                lastAttempt.map(Arrow::sentNanos).filter(sent -> to - sent <= Moment.LONG_NANOS);
         Moment end = new Moment(
                 retry.orElse(to - answer),
                 to,
@@ -152,37 +147,25 @@ final class Panels {
                 who);
         Optional<Arrow> first = keyEvents.messages().requests(call).stream().findFirst();
         long request = flightNanos(keyEvents, first);
-        Moment start = new Moment(
-                from,
-                from + request + NEAR,
-                wrong ? Weight.DECISION : Weight.STEP,
-                captions.asking(call),
-                "");
-        if (weight != Weight.PROOF
-                && keyEvents
-                        .wrong()
-                        .filter(operation -> operation.returnedNanos() < to)
-                        .isPresent()) {
+        Weight ofStart = wrong ? Weight.DECISION : Weight.STEP;
+        Moment start = new Moment(from, from + request + NEAR, ofStart, captions.asking(call), "");
+        boolean endsAfterError =
+                keyEvents.wrong().filter(error -> error.returnedNanos() < to).isPresent();
+        if (weight != Weight.PROOF && endsAfterError) {
             return List.of(start);
         }
         // Without the attempt that was answered, the first one would seem to get the answer.
-        Optional<Arrow> again = keyEvents
-                .messages()
-                .lastAttempt(call)
+        Optional<Arrow> again = lastAttempt
                 .filter(arrow -> retry.isEmpty() && arrow.sentNanos() > start.to())
                 .filter(arrow -> first.filter(Arrow::came)
                         .filter(earlier -> earlier.to().equals(arrow.to()))
                         .isEmpty());
         if (again.isPresent()) {
             long sent = again.get().sentNanos();
+            long arrived = sent + flightNanos(keyEvents, again);
             return List.of(
                     new Moment(start.from(), start.to(), Weight.EXTRA, start.caption(), ""),
-                    new Moment(
-                            sent,
-                            sent + flightNanos(keyEvents, again) + NEAR,
-                            start.weight(),
-                            start.caption() + " again",
-                            ""),
+                    new Moment(sent, arrived + NEAR, ofStart, start.caption() + " again", ""),
                     end);
         }
         // Earlier attempts matter only if the story tells of that time.

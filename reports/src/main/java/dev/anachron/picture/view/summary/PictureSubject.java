@@ -43,6 +43,11 @@ public record PictureSubject(
         return wrong < 0 && missed >= 0;
     }
 
+    /** Whether an operation is the wrong one or the one that it missed. */
+    boolean isAbout(FilmRecords.DrawnOperation call) {
+        return call.id() == wrong || call.id() == missed;
+    }
+
     /** Only the story knows which write the copy of a client lacked. */
     PictureSubject toldBy(List<Claim> story) {
         for (Claim claim : story) {
@@ -58,7 +63,7 @@ public record PictureSubject(
      * An action of a node.
      *
      * @param decided the value that the node decided; empty for other actions
-     * @param wrong why it is an error; empty if it is none
+     * @param wrong why the action is an error; empty if it is none
      * @param cause the input that the node was handling
      */
     public record Feat(
@@ -104,7 +109,7 @@ public record PictureSubject(
             this.plural = plural;
         }
 
-        /** What a picture calls it. */
+        /** The words with which a caption names the error. */
         public String cry() {
             return cry;
         }

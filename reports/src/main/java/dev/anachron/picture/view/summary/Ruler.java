@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Draws on an axis that has the whole run. */
+/** Draws faults, answers and ticks along the time axis of the whole run. */
 record Ruler(Canvas canvas, Film film, double left, double right) {
     /** The greatest distance of a name from its fault. */
     private static final double NAME_REACH = 320;
@@ -55,7 +55,7 @@ record Ruler(Canvas canvas, Film film, double left, double right) {
         drawStripes(canvas, Segment.level(from, to, y), fault.what());
     }
 
-    /** The sign for a fault. */
+    /** Draws the black and yellow stripes that stand for a fault. */
     static void drawStripes(Canvas canvas, Segment line, String title) {
         canvas.add(new Mark.Lines(Styles.FAULT, List.of(line)), title);
         canvas.line(Styles.FAULT_STRIPES, line);

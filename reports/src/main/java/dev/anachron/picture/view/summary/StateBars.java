@@ -63,7 +63,7 @@ final class StateBars {
     /**
      * What a bar shows.
      *
-     * @param lock whether it is a client's lock, not the reign of a node
+     * @param lock whether the bar shows a client's lock, not the reign of a node
      * @param feat the action of which the value tells; null for none
      * @param lack the change that a node lacks, or has only in its log; often empty
      */
@@ -73,33 +73,27 @@ final class StateBars {
             boolean lock,
             @Nullable Feat feat,
             String lack) {
-        State(Standing standing, String value, boolean lock) {
-            this(standing, value, lock, null, "");
+        static State of(Standing standing, String value, String lack) {
+            return new State(standing, value, /* lock= */ false, /* feat= */ null, lack);
         }
     }
 
-    StateBars(
-            FilmRecords records,
-            KeyEvents keyEvents,
-            Canvas canvas,
-            BrokenTimeAxis axis,
-            Lanes lanes,
-            double half) {
-        this.records = records;
+    StateBars(KeyEvents keyEvents, Canvas canvas, BrokenTimeAxis axis, Lanes lanes, double half) {
+        this.records = keyEvents.records();
         this.keyEvents = keyEvents;
         this.canvas = canvas;
         this.axis = axis;
         this.lanes = lanes;
         this.half = half;
-        this.missing = MissingCopy.of(records, keyEvents);
+        this.missing = MissingCopy.of(keyEvents);
     }
 
     void draw() {
         for (int panel = 0; panel < axis.panels().size(); panel++) {
             double from = axis.left().get(panel);
             drawCuts(panel);
-            for (int party : lanes.y().keySet()) {
-                canvas.line(Styles.LANE, Segment.level(from, from + axis.width(), lanes.of(party)));
+            for (int party : lanes.byParty().keySet()) {
+                canvas.line(Styles.LANE, Segment.level(from, from + axis.width(), lanes.y(party)));
                 drawBars(panel, party);
                 drawTransactions(panel, party);
                 drawStops(panel, party);
@@ -122,7 +116,7 @@ final class StateBars {
         }
     }
 
-    /** The parties on whose lanes it has drawn. */
+    /** The parties whose lanes have a bar or stripes. */
     Set<Integer> parties() {
         return covered.keySet();
     }
@@ -136,7 +130,7 @@ final class StateBars {
     }
 
     private void box(int party, Style style, double from, double to, String title) {
-        Box box = new Box(from, lanes.of(party) - half, Math.max(1, to - from), 2 * half);
+        Box box = new Box(from, lanes.y(party) - half, Math.max(1, to - from), 2 * half);
         covered.computeIfAbsent(party, _ -> new ArrayList<>()).add(box);
         canvas.box(style, box, title);
         canvas.keepClear(box);
@@ -149,12 +143,12 @@ final class StateBars {
             if (acts(stop, shown.fromNanos(), shown.toNanos())) {
                 double from = axis.x(panel, stop.fromNanos());
                 double to = axis.x(panel, stop.toNanos());
-                Ruler.drawStripes(canvas, Segment.level(from, to, lanes.of(party)), "");
+                Ruler.drawStripes(canvas, Segment.level(from, to, lanes.y(party)), "");
                 covered.computeIfAbsent(party, _ -> new ArrayList<>());
                 String word = stop.how().words();
                 if (to - from > Styles.BOLD.width(word)) {
                     canvas.text(
-                            Styles.NOTE, Anchor.MIDDLE, (from + to) / 2, lanes.of(party) - 8, word);
+                            Styles.NOTE, Anchor.MIDDLE, (from + to) / 2, lanes.y(party) - 8, word);
                 }
             }
         }
@@ -171,7 +165,7 @@ final class StateBars {
                         !isStopped(party, processes.atNanos(), processes.atNanos() + 1))
                 .forEach(processes -> {
                     double x = axis.x(panel, processes.atNanos());
-                    double y = lanes.of(party);
+                    double y = lanes.y(party);
                     Ruler.drawStripes(canvas, Segment.level(x - half, x + half, y), "");
                     Label.Reach reach = Label.Reach.NEARBY;
                     canvas.label(Styles.NOTE, Anchor.MIDDLE, x, y - half, reach, "crash", "");
@@ -181,20 +175,22 @@ final class StateBars {
     /** Writes on a client's line that it got no answer. */
     private void drawGivingUp(int panel, int party) {
         boolean waited = keyEvents.subject().kind() == PictureSubject.Kind.WAITED;
+        TextStyle look = waited ? Styles.ERROR_NOTE : Styles.NOTE;
+        double y = lanes.y(party) + 4.5;
         keyEvents.calls().stream()
                 .filter(operation -> operation.client() == party
                         && !operation.ok()
                         && !operation.isTransaction())
                 .filter(operation -> axis.panel(operation.returnedNanos()) == panel)
                 .limit(1)
-                .forEach(operation -> canvas.text(
-                        waited ? Styles.ERROR_NOTE : Styles.NOTE,
-                        operation.refused() ? Anchor.END : Anchor.MIDDLE,
-                        operation.refused()
-                                ? axis.x(panel, operation.returnedNanos()) - 8
-                                : axis.left().get(panel) + axis.width() / 2,
-                        lanes.of(party) + 4.5,
-                        operation.refused() ? "refused" : "no result"));
+                .forEach(operation -> {
+                    if (operation.refused()) {
+                        double x = axis.x(panel, operation.returnedNanos()) - 8;
+                        canvas.text(look, Anchor.END, x, y, "refused");
+                    } else {
+                        canvas.text(look, Anchor.MIDDLE, axis.middle(panel), y, "no result");
+                    }
+                });
     }
 
     private void drawBars(int panel, int party) {
@@ -219,11 +215,10 @@ final class StateBars {
     /** A transaction is a bar as long as it lasts, with what it read and wrote. */
     private void drawTransactions(int panel, int party) {
         Panel shown = axis.panels().get(panel);
-        // Of two that would cover each other, the panel has the one that ends nearer to its moment.
+        // Of two transactions that would cover each other, the panel has the one that ends nearer
+        // to its moment.
         List<Operation> drawn = Overlaps.apart(keyEvents.calls().stream()
-                .filter(call -> call.client() == party
-                        && call.isTransaction()
-                        && call.meets(shown.fromNanos(), shown.toNanos()))
+                .filter(call -> call.client() == party && call.isTransaction() && shown.meets(call))
                 .sorted(Comparator.comparingLong(
                         call -> Math.abs(call.returnedNanos() - shown.atNanos())))
                 .map(DrawnOperation::operation)
@@ -244,7 +239,7 @@ final class StateBars {
                             ? Captions.seen(call)
                             : List.of(call.refused() ? "failed" : "no result");
             TextStyle style = wrong ? Styles.BOLD.and(Styles.ERROR) : Styles.BOLD;
-            double y = lanes.of(party) + 4.5;
+            double y = lanes.y(party) + 4.5;
             String inside = Styles.fitting(words, to - from);
             if (!inside.isEmpty()) {
                 canvas.text(style.and(Styles.ON_LIGHT), Anchor.MIDDLE, (from + to) / 2, y, inside);
@@ -268,17 +263,13 @@ final class StateBars {
         missing(party)
                 .ifPresent(copy -> cuts.addAll(List.of(copy.atNanos(), copy.appendedNanos())));
         keyEvents.subject().feats().forEach(feat -> cuts.add(feat.atNanos()));
-        for (Film.Reign reign : records.film().reigns()) {
-            if (reign.party() == party) {
-                cuts.addAll(List.of(reign.fromNanos(), reign.toNanos(), reign.outvotedNanos()));
-            }
+        for (Film.Reign reign : records.reigns(party)) {
+            cuts.addAll(List.of(reign.fromNanos(), reign.toNanos(), reign.outvotedNanos()));
         }
         records.stops(party)
                 .forEach(stop -> cuts.addAll(List.of(stop.fromNanos(), stop.toNanos())));
-        for (Film.Tenure tenure : records.film().tenures()) {
-            if (tenure.party() == party) {
-                cuts.addAll(List.of(tenure.fromNanos(), tenure.toNanos()));
-            }
+        for (Film.Tenure tenure : records.tenures(party)) {
+            cuts.addAll(List.of(tenure.fromNanos(), tenure.toNanos()));
         }
 
         cuts.removeIf(at -> !panel.has(at));
@@ -308,7 +299,7 @@ final class StateBars {
                 .reduce((earlier, later) -> later)
                 .orElse(null);
         if (feat != null) {
-            return new State(Standing.HAS, feat.decided(), false, feat, "");
+            return new State(Standing.HAS, feat.decided(), /* lock= */ false, feat, "");
         }
         Optional<Held> now = held.stream()
                 .filter(holding -> holding.fromNanos() <= at && holding.toNanos() > at)
@@ -320,12 +311,11 @@ final class StateBars {
                 && keyEvents.calls().stream().allMatch(DrawnOperation::locks)
                 && keyEvents.subject().feats().stream()
                         .allMatch(decision -> records.isClient(records.party(decision.node())));
-        for (Film.Reign reign : ofLock ? List.<Film.Reign>of() : records.film().reigns()) {
-            if (reign.party() == party && reign.fromNanos() <= at && reign.toNanos() > at) {
-                return new State(
-                        reign.outvotedNanos() <= at ? Standing.BELIEVES : Standing.LEADS,
-                        isUnexplained(value) ? "" : value,
-                        false);
+        for (Film.Reign reign : ofLock ? List.<Film.Reign>of() : records.reigns(party)) {
+            if (reign.fromNanos() <= at && reign.toNanos() > at) {
+                Standing standing =
+                        reign.outvotedNanos() <= at ? Standing.BELIEVES : Standing.LEADS;
+                return State.of(standing, isUnexplained(value) ? "" : value, "");
             }
         }
         if (records.isClient(party)) {
@@ -334,30 +324,25 @@ final class StateBars {
                     .filter(old -> records.party(old.operation().client()) == party
                             && axis.panel(old.atNanos()) == axis.panel(at))
                     .findFirst()
-                    .map(old -> new State(
-                            Standing.HAS,
-                            old.operation().value().text() + " in its own copy",
-                            false))
-                    .orElse(new State(holds(party, at), "", true));
+                    .map(old -> old.operation().value().text() + " in its own copy")
+                    .map(own -> State.of(Standing.HAS, own, ""))
+                    .orElse(new State(
+                            lockStanding(party, at), "", /* lock= */ true, /* feat= */ null, ""));
         }
         if (!value.isEmpty()) {
-            return new State(
-                    missing(party).isPresent() || asked(party, at) ? Standing.HAS : Standing.NONE,
-                    value,
-                    false,
-                    null,
-                    missing(party)
-                            .filter(copy -> at >= copy.appendedNanos()
-                                    && now.orElseThrow()
-                                            .version()
-                                            .precedes(copy.change().version()))
-                            .map(copy -> copy.text(at))
-                            .orElse(""));
+            String lack = missing(party)
+                    .filter(copy -> at >= copy.appendedNanos())
+                    .filter(copy ->
+                            now.orElseThrow().version().precedes(copy.change().version()))
+                    .map(copy -> copy.text(at))
+                    .orElse("");
+            boolean shown = missing(party).isPresent() || wasAsked(party, at);
+            return State.of(shown ? Standing.HAS : Standing.NONE, value, lack);
         }
         return missing(party)
                 .filter(copy -> copy.holdsAt(records, keyEvents.key(), at))
-                .map(copy -> new State(Standing.HAS, "", false, null, copy.text(at)))
-                .orElse(new State(Standing.NONE, "", false));
+                .map(copy -> State.of(Standing.HAS, "", copy.text(at)))
+                .orElse(State.of(Standing.NONE, "", ""));
     }
 
     private Optional<MissingCopy> missing(int party) {
@@ -368,7 +353,7 @@ final class StateBars {
      * Whether a node without the newest value was asked. Followers always lag behind a leader, so
      * their values matter only then.
      */
-    private boolean asked(int party, long atNanos) {
+    private boolean wasAsked(int party, long atNanos) {
         int panel = axis.panel(atNanos);
         return records.film().reigns().isEmpty()
                 || keyEvents
@@ -378,16 +363,14 @@ final class StateBars {
                         .isPresent()
                 || keyEvents.calls().stream()
                         .filter(operation -> operation.servedBy() == party)
-                        .anyMatch(operation -> panel >= 0
-                                && operation.meets(
-                                        axis.panels().get(panel).fromNanos(),
-                                        axis.panels().get(panel).toNanos()));
+                        .anyMatch(operation ->
+                                panel >= 0 && axis.panels().get(panel).meets(operation));
     }
 
     /** Whether a client has a lock, or goes on as if it had. */
-    private Standing holds(int party, long atNanos) {
-        List<Film.Tenure> past = records.film().tenures().stream()
-                .filter(tenure -> tenure.party() == party && tenure.fromNanos() <= atNanos)
+    private Standing lockStanding(int party, long atNanos) {
+        List<Film.Tenure> past = records.tenures(party).stream()
+                .filter(tenure -> tenure.fromNanos() <= atNanos)
                 .toList();
         if (past.isEmpty()) {
             return Standing.NONE;
@@ -398,8 +381,7 @@ final class StateBars {
                 .filter(operation ->
                         operation.client() == party && operation.returnedNanos() >= atNanos)
                 .filter(operation -> keyEvents.subject().kind() == PictureSubject.Kind.LATE)
-                .filter(operation -> records.film().tenures().stream()
-                        .filter(other -> other.party() == party)
+                .filter(operation -> records.tenures(party).stream()
                         .noneMatch(other -> other.fromNanos() > last.fromNanos()
                                 && other.fromNanos() < operation.invokedNanos()))
                 .isPresent();
@@ -415,10 +397,10 @@ final class StateBars {
     }
 
     /** Why a node could not give the newer value; empty except for the bar from which it answered. */
-    private String late(int party, long fromNanos, long toNanos) {
+    private String whyMissing(int party, long fromNanos, long toNanos) {
         return missing(party)
                 .filter(copy -> fromNanos < copy.atNanos() && copy.atNanos() <= toNanos)
-                .map(copy -> copy.note(records, keyEvents))
+                .map(copy -> copy.note(keyEvents))
                 .orElse("");
     }
 
@@ -451,8 +433,8 @@ final class StateBars {
             String has = value.isEmpty() ? "" : ", has " + value;
             texts.addAll(List.of("trusts its lease" + has, "trusts its lease", "lease"));
         }
-        texts.addAll(texts(state, value, late(party, fromNanos, toNanos)));
-        double y = lanes.of(party) + 4.5;
+        texts.addAll(texts(state, value, whyMissing(party, fromNanos, toNanos)));
+        double y = lanes.y(party) + 4.5;
         for (String text : texts) {
             double spare = to - from - lettering.width(text) - 8;
             if (spare > 0 && !text.isEmpty()) {

@@ -7,6 +7,7 @@ import dev.anachron.picture.layout.Canvas;
 import dev.anachron.picture.layout.Label;
 import dev.anachron.picture.model.Anchor;
 import dev.anachron.picture.model.Box;
+import dev.anachron.picture.model.TextStyle;
 import dev.anachron.picture.view.summary.FilmRecords.DrawnOperation;
 import dev.anachron.player.Film;
 import dev.anachron.player.Highlights;
@@ -116,14 +117,10 @@ final class Strip {
                 .toList());
         drawAnswers(bottom(), counted);
         ruler.drawAxis(bottom() + 14);
-        canvas.label(
-                Styles.MUTED,
-                Anchor.END,
-                right,
-                10.5,
-                Label.Reach.sideways(right - left),
-                right > 500 ? key : "",
-                "");
+        if (right > 500) {
+            Label.Reach reach = Label.Reach.sideways(right - left);
+            canvas.label(Styles.MUTED, Anchor.END, right, 10.5, reach, key, "");
+        }
     }
 
     /** Draws a small picture without text: faults above answers. */
@@ -153,9 +150,12 @@ final class Strip {
                 .findFirst()
                 .orElse("");
         canvas.text(Styles.BIG, 0, bottom - 4, fitting);
-        if (right > 500 && Styles.BIG.width(fitting + " gets") < left) {
-            String told = subject.kind().ofRead() ? clients.size() == 1 ? "gets" : "get" : "";
-            canvas.text(Styles.MUTED, Styles.BIG.width(fitting) + 6, bottom - 4, told);
+        if (right > 500
+                && Styles.BIG.width(fitting + " gets") < left
+                && subject.kind().ofRead()) {
+            String verb = clients.size() == 1 ? "gets" : "get";
+            double x = Styles.BIG.width(fitting) + 6;
+            canvas.text(Styles.MUTED, x, bottom - 4, verb);
         }
         List<DrawnOperation> wrong = drawMarks(bottom, counted);
         if (!wrong.isEmpty()) {
@@ -204,11 +204,7 @@ final class Strip {
         boolean inside = to - from > 2 * half;
         canvas.box(Styles.WRONG, new Box(from, bottom - TALL, to - from, TALL), "");
         double middle = inside ? (from + to) / 2 : to + half > right ? from - half : to + half;
-        canvas.text(
-                inside ? Styles.INVERSE : Styles.BOLD.and(Styles.ERROR),
-                Anchor.MIDDLE,
-                middle,
-                bottom - 4.5,
-                text);
+        TextStyle look = inside ? Styles.INVERSE : Styles.BOLD.and(Styles.ERROR);
+        canvas.text(look, Anchor.MIDDLE, middle, bottom - 4.5, text);
     }
 }

@@ -6,6 +6,7 @@ import dev.anachron.picture.figure.Axis;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.model.Drawing;
 import dev.anachron.picture.view.comparison.DotPlot;
+import dev.anachron.report.Grouping;
 import dev.anachron.report.Texts;
 import dev.anachron.report.UnmeasuredTime;
 import dev.anachron.report.Warning;
@@ -23,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Chooses the charts of a sweep. */
@@ -83,13 +83,13 @@ public final class SweepCharts {
         if (hasCurve()) {
             draw(CURVE, question, List.of(curves.answer()));
         }
-        curves.asked().stream()
+        Stream<Curve> further = curves.asked().stream()
                 .filter(curve -> !curve.equals(curves.answer())
                         || curves.asked().stream()
                                 .skip(1)
-                                .anyMatch(other -> whole(other).equals(whole(curve))))
-                .collect(Collectors.groupingBy(
-                        SweepCharts::whole, LinkedHashMap::new, Collectors.toList()))
+                                .anyMatch(
+                                        other -> wholeMeasure(other).equals(wholeMeasure(curve))));
+        Grouping.by(further, SweepCharts::wholeMeasure)
                 .forEach((measure, ofClients) -> draw("curve-" + measure, "", ofClients));
     }
 
@@ -132,15 +132,16 @@ public final class SweepCharts {
         return String.join(" ", Warning.sentences(byName));
     }
 
-    private static String whole(Curve curve) {
+    private static String wholeMeasure(Curve curve) {
         return SelectedMeasure.wholeOf(curve.quantity().name());
     }
 
     /** One measure of several clients or regions shares a chart. */
     private void draw(String name, String question, List<Curve> curves) {
         Curve first = curves.getFirst();
-        Quantity quantity =
-                curves.size() == 1 ? first.quantity() : summary.variables().quantity(whole(first));
+        Quantity quantity = curves.size() == 1
+                ? first.quantity()
+                : summary.variables().quantity(wholeMeasure(first));
         String title = question.isEmpty()
                 ? "The " + quantity.label() + (curves.size() == 1 ? "" : ", by client")
                 : question;
@@ -153,12 +154,8 @@ public final class SweepCharts {
             return;
         }
         if (axis.isPresent()) {
-            add(
-                    name,
-                    title,
-                    drawn,
-                    lines(curves),
-                    chart -> chart.against(axis.get(), quantity, drawn));
+            Factor factor = axis.get();
+            add(name, title, drawn, lines(curves), chart -> chart.against(factor, quantity, drawn));
         } else {
             Axis.Numbers x = SweepAxes.of(quantity, drawn, compared(first));
             add(name, title, drawn, first.lines(), chart -> chart.rows(curves, x));
@@ -184,7 +181,7 @@ public final class SweepCharts {
         return estimates(summary.curves().asked().stream()
                 .filter(curve -> drawn.quantity().latency().isPresent()
                         ? curve.quantity().latency().isPresent()
-                        : whole(curve).equals(whole(drawn))));
+                        : wholeMeasure(curve).equals(wholeMeasure(drawn))));
     }
 
     private void latencyAgainst(Curve throughput) {

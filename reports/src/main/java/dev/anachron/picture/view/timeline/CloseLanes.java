@@ -113,12 +113,9 @@ record CloseLanes(Canvas canvas, TimeScale scale, Highlights highlights) {
             drawBar(operation, place, colour);
             Pointer.draw(
                     canvas, highlights, operation, new Position(middle, place.y() - BAR / 2 - 4));
+            double below = place.y() + BAR / 2 + 13;
             canvas.optionalText(
-                    Styles.VALUE.and(colour),
-                    Anchor.MIDDLE,
-                    middle,
-                    place.y() + BAR / 2 + 13,
-                    value(operation));
+                    Styles.VALUE.and(colour), Anchor.MIDDLE, middle, below, value(operation));
         }
     }
 
@@ -147,11 +144,8 @@ record CloseLanes(Canvas canvas, TimeScale scale, Highlights highlights) {
      */
     private void drawArrow(Map<Integer, BarPosition> places, double top) {
         Highlights.Arrow arrow = highlights.missed();
-        if (arrow == null) {
-            return;
-        }
-        BarPosition later = places.get(arrow.later());
-        if (later == null) {
+        BarPosition later = arrow == null ? null : places.get(arrow.later());
+        if (arrow == null || later == null) {
             return;
         }
         BarPosition earlier = places.get(arrow.earlier());
@@ -168,10 +162,9 @@ record CloseLanes(Canvas canvas, TimeScale scale, Highlights highlights) {
         double down = later.y() > earlier.y() ? 1 : later.y() < earlier.y() ? -1 : 0;
         double startY = earlier.y() + down * BAR / 2;
         double endY = later.y() - down * BAR / 2;
+        Segment line = new Segment(earlier.to(), startY, later.from(), endY);
         canvas.add(
-                new Mark.Lines(
-                        Styles.ORDER,
-                        List.of(new Segment(earlier.to(), startY, later.from(), endY))),
+                new Mark.Lines(Styles.ORDER, List.of(line)),
                 "This had returned before that was invoked");
     }
 

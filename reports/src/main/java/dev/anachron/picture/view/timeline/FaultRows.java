@@ -46,8 +46,8 @@ record FaultRows(List<Placed> placed) {
         return new FaultRows(List.copyOf(placed));
     }
 
-    /** How many rows there are. */
+    /** The number of rows that the names need. */
     int count() {
-        return placed.stream().mapToInt(p -> p.row() + 1).max().orElse(0);
+        return placed.stream().mapToInt(name -> name.row() + 1).max().orElse(0);
     }
 }

@@ -18,10 +18,10 @@ import java.util.List;
  * @param client the client
  * @param token the fencing token of the grant
  * @param span from the grant until the release, the end of the lease or the end of the run
- * @param expired whether the lease ended it
+ * @param expired whether the hold ended because its lease was over
  */
 public record HoldSpan(String lock, NodeId client, long token, TimeSpan span, boolean expired) {
-    /** All of these times in the run, in the order of their beginnings. */
+    /** All holds of locks in a run, in the order of their beginnings. */
     public static List<HoldSpan> of(Trace trace, long endNanos) {
         Holds holds = new Holds();
         List<Hold> given = new ArrayList<>();

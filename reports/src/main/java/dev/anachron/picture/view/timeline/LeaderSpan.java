@@ -16,7 +16,7 @@ import java.util.List;
  * @param outvotedNanos as by {@link ClusterTimeline#outvotedNanos}
  */
 public record LeaderSpan(NodeId node, long epoch, TimeSpan span, long outvotedNanos) {
-    /** All of these times in the run, in the order of their beginnings. */
+    /** All leaderships of a run, in the order of their beginnings. */
     public static List<LeaderSpan> of(ClusterTimeline timeline, long endNanos) {
         return timeline.leaderships().stream()
                 .map(role -> new LeaderSpan(

@@ -62,15 +62,13 @@ public final class OperationTimeline {
         this.faults = FaultRows.of(run.faults(), scale);
         this.era = Roles.era(run.trace());
         this.leaders = LeaderSpan.of(judged.dossier().timeline(), run.simulatedNanos()).stream()
-                .filter(l -> span.meets(l.span().fromNanos(), l.span().toNanos()))
+                .filter(leader -> span.meets(leader.span()))
                 .toList();
         this.leading =
                 leaders.stream().map(LeaderSpan::node).distinct().sorted().toList();
         List<HoldSpan> held = HoldSpan.of(run.trace(), run.simulatedNanos());
         this.locks = held.stream().map(HoldSpan::lock).distinct().sorted().toList();
-        this.holds = held.stream()
-                .filter(hold -> span.meets(hold.span().fromNanos(), hold.span().toNanos()))
-                .toList();
+        this.holds = held.stream().filter(hold -> span.meets(hold.span())).toList();
         SortedMap<NodeId, List<Operation>> all = highlights.recorded()
                 ? RecordedLanes.of(run.history(), span, highlights)
                 : lanes(run, span);
@@ -155,7 +153,7 @@ public final class OperationTimeline {
         }
         long stale = lanes.values().stream()
                 .flatMap(List::stream)
-                .filter(o -> highlights.stale().contains(o.id()))
+                .filter(operation -> highlights.stale().contains(operation.id()))
                 .count();
         return String.format(
                 Locale.ROOT,
@@ -251,12 +249,9 @@ public final class OperationTimeline {
             return;
         }
         Box bar = bar(new TimeSpan(since, leader.span().toNanos()), 1.5, y);
-        canvas.box(
-                Styles.OUTVOTED,
-                bar,
-                leader.node() + " was voted out at " + SimTime.moment(since)
-                        + " and did not know it until "
-                        + SimTime.moment(leader.span().toNanos()));
+        String title = leader.node() + " was voted out at " + SimTime.moment(since)
+                + " and did not know it until " + SimTime.moment(leader.span().toNanos());
+        canvas.box(Styles.OUTVOTED, bar, title);
         if (bar.width() > 150) {
             TextStyle look = Styles.REIGN_LABEL.and(Styles.UNAWARE);
             canvas.text(look, bar.x() + 6, y + 14, NodeStatus.OUTVOTED.words());

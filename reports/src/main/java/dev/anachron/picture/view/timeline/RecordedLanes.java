@@ -4,15 +4,16 @@ import dev.anachron.base.NodeId;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.picture.layout.TimeSpan;
+import dev.anachron.report.Grouping;
 
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The lanes of a recorded history. Jepsen starts a new process after each timeout, so there may be hundreds. Then
@@ -25,21 +26,19 @@ final class RecordedLanes {
 
     static SortedMap<NodeId, List<Operation>> of(
             History history, TimeSpan span, Highlights highlights) {
-        Map<NodeId, List<Operation>> byClient = new LinkedHashMap<>();
-        for (Operation operation : history.operations()) {
-            if (span.meets(operation.invokedNanos(), operation.returnedNanos())) {
-                byClient.computeIfAbsent(operation.client().owner(), _ -> new ArrayList<>())
-                        .add(operation);
-            }
-        }
+        Stream<Operation> within = history.operations().stream()
+                .filter(operation ->
+                        span.meets(operation.invokedNanos(), operation.returnedNanos()));
+        Map<NodeId, List<Operation>> byClient =
+                Grouping.by(within, operation -> operation.client().owner());
         SortedMap<NodeId, List<Operation>> lanes = new TreeMap<>();
         List<List<Operation>> others = new ArrayList<>();
-        byClient.values().forEach(own -> {
-            if (own.stream()
+        byClient.values().forEach(ofClient -> {
+            if (ofClient.stream()
                     .anyMatch(operation -> highlights.labels().containsKey(operation.id()))) {
-                add(lanes, own);
+                add(lanes, ofClient);
             } else {
-                others.add(own);
+                others.add(ofClient);
             }
         });
         shared(others, Math.max(1, LANES - lanes.size())).forEach(lane -> add(lanes, lane));
@@ -49,14 +48,14 @@ final class RecordedLanes {
     /** Each client beyond the last lane continues the lane that has been idle for the longest time. */
     private static List<List<Operation>> shared(List<List<Operation>> clients, int most) {
         List<List<Operation>> lanes = new ArrayList<>();
-        for (List<Operation> own : clients) {
+        for (List<Operation> ofClient : clients) {
             if (lanes.size() < most) {
-                lanes.add(own);
+                lanes.add(ofClient);
             } else {
                 Collections.min(
                                 lanes,
                                 Comparator.comparingLong(lane -> lane.getLast().invokedNanos()))
-                        .addAll(own);
+                        .addAll(ofClient);
             }
         }
         return lanes;

@@ -33,20 +33,14 @@ record WholeLanes(Canvas canvas, TimeScale scale, Highlights highlights) {
         OperationTimeline.drawName(canvas, client.name(), top + 36);
         Map<BarStyle, List<Segment>> bars = new EnumMap<>(BarStyle.class);
         for (Operation operation : operations) {
-            addBar(
-                    bars.computeIfAbsent(
-                            BarStyle.of(operation, highlights), style -> new ArrayList<>()),
-                    operation,
-                    top);
+            BarStyle style = BarStyle.of(operation, highlights);
+            addBar(bars.computeIfAbsent(style, _ -> new ArrayList<>()), operation, top);
         }
         bars.forEach((style, lines) ->
                 canvas.add(new Mark.Lines(Styles.BARS.and(style.classes()), lines)));
         for (Operation operation : operations) {
-            Pointer.draw(
-                    canvas,
-                    highlights,
-                    operation,
-                    new Position(scale.x(operation.invokedNanos()), top + 18));
+            Position tip = new Position(scale.x(operation.invokedNanos()), top + 18);
+            Pointer.draw(canvas, highlights, operation, tip);
         }
     }
 

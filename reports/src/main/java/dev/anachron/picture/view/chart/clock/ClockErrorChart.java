@@ -26,17 +26,17 @@ import java.util.stream.Stream;
 /** A line for each node whose clock was wrong, with the error of the clock. */
 public final class ClockErrorChart extends Chart {
     /** The error of a clock at a true instant; positive if it was ahead. */
-    private record Off(long atNanos, long aheadNanos) {}
+    private record Offset(long atNanos, long aheadNanos) {}
 
     /** The errors of a node's clocks, from the start of the run to its end. */
-    private record Clocks(NodeId node, List<Off> wall, List<Off> monotonic) {
-        Stream<Off> all() {
+    private record Clocks(NodeId node, List<Offset> wall, List<Offset> monotonic) {
+        Stream<Offset> all() {
             return Stream.concat(wall.stream(), monotonic.stream());
         }
 
         /** The greatest error. */
         long worst() {
-            return all().map(Off::aheadNanos)
+            return all().map(Offset::aheadNanos)
                     .max(Comparator.comparingLong(Math::abs))
                     .orElseThrow();
         }
@@ -61,8 +61,10 @@ public final class ClockErrorChart extends Chart {
     @Override
     public Figure draw(Judged judged) {
         List<Clocks> wrong = wrong(judged.run());
-        LongSummaryStatistics ahead =
-                wrong.stream().flatMap(Clocks::all).mapToLong(Off::aheadNanos).summaryStatistics();
+        LongSummaryStatistics ahead = wrong.stream()
+                .flatMap(Clocks::all)
+                .mapToLong(Offset::aheadNanos)
+                .summaryStatistics();
         long least = Math.min(0, ahead.getMin());
         long most = Math.max(0, ahead.getMax());
         double room = Math.max(SimTime.toMillis(most - least) * 0.12, 0.001);
@@ -82,17 +84,17 @@ public final class ClockErrorChart extends Chart {
         var changes =
                 new TreeMap<>(Grouping.by(run.trace().of(ClockChanged.class), ClockChanged::node));
         List<Clocks> wrong = new ArrayList<>();
-        changes.forEach((node, of) -> wrong.add(new Clocks(
+        changes.forEach((node, ofNode) -> wrong.add(new Clocks(
                 node,
-                offs(of, ClockChanged::wall, run.simulatedNanos()),
-                offs(of, ClockChanged::monotonic, run.simulatedNanos()))));
+                corners(ofNode, ClockChanged::wall, run.simulatedNanos()),
+                corners(ofNode, ClockChanged::monotonic, run.simulatedNanos()))));
         return wrong;
     }
 
     /** The corners of the line. The error is 0 before the first change. */
-    private static List<Off> offs(
+    private static List<Offset> corners(
             List<ClockChanged> changes, Function<ClockChanged, ClockLine> clock, long endNanos) {
-        List<Off> corners = new ArrayList<>();
+        List<Offset> corners = new ArrayList<>();
         ClockLine shown = ClockLine.TRUE;
         add(corners, 0, shown);
         for (ClockChanged changed : changes) {
@@ -104,8 +106,8 @@ public final class ClockErrorChart extends Chart {
         return corners;
     }
 
-    private static void add(List<Off> corners, long atNanos, ClockLine shown) {
-        Off next = new Off(atNanos, shown.errorAt(atNanos));
+    private static void add(List<Offset> corners, long atNanos, ClockLine shown) {
+        Offset next = new Offset(atNanos, shown.errorAt(atNanos));
         if (corners.isEmpty() || !corners.getLast().equals(next)) {
             corners.add(next);
         }
@@ -118,16 +120,16 @@ public final class ClockErrorChart extends Chart {
             String name = clocks.node().name();
             series.add(new Series.Line(name, role, false, false, line(clocks.wall())));
             if (!clocks.monotonic().equals(clocks.wall())) {
-                List<Series.Vertex> own = line(clocks.monotonic());
-                series.add(new Series.Line(name + ", timers", role, false, true, own));
+                List<Series.Vertex> timers = line(clocks.monotonic());
+                series.add(new Series.Line(name + ", timers", role, false, true, timers));
             }
         }
         return series;
     }
 
-    private static List<Series.Vertex> line(List<Off> corners) {
+    private static List<Series.Vertex> line(List<Offset> corners) {
         return corners.stream()
-                .map(off -> OverTime.at(off.atNanos(), SimTime.toMillis(off.aheadNanos())))
+                .map(offset -> OverTime.at(offset.atNanos(), SimTime.toMillis(offset.aheadNanos())))
                 .toList();
     }
 

@@ -171,16 +171,16 @@ final class Painted {
     }
 
     private void link(double middle, NodeId node, NodeId other, SortedMap<Gripped, Boolean> grips) {
-        Boolean there = grips.get(new Gripped(node, other, true));
+        Boolean forth = grips.get(new Gripped(node, other, true));
         Boolean back = grips.get(new Gripped(other, node, true));
         Link link = new Link(at(middle, node), at(middle, other));
-        if (there == null && back == null) {
+        if (forth == null && back == null) {
             plain.add(link);
-        } else if (Boolean.TRUE.equals(there) || Boolean.TRUE.equals(back)) {
+        } else if (Boolean.TRUE.equals(forth) || Boolean.TRUE.equals(back)) {
             cut.add(link);
-            boolean both = Boolean.TRUE.equals(there) && Boolean.TRUE.equals(back);
+            boolean both = Boolean.TRUE.equals(forth) && Boolean.TRUE.equals(back);
             // If only one direction is cut, the cross is nearer to the party that receives nothing.
-            double share = both ? 0.5 : Boolean.TRUE.equals(there) ? 0.64 : 0.36;
+            double share = both ? 0.5 : Boolean.TRUE.equals(forth) ? 0.64 : 0.36;
             crosses.add(new Point(part(link.from(), link.to(), share), true, ""));
         } else {
             worse.add(link);

@@ -2,6 +2,7 @@ package dev.anachron.picture.view.chart.cluster;
 
 import dev.anachron.base.NodeId;
 import dev.anachron.engine.Run;
+import dev.anachron.report.Grouping;
 import dev.anachron.trace.TraceEvent;
 import dev.anachron.trace.TraceEvent.Delivered;
 import dev.anachron.trace.TraceEvent.Dropped;
@@ -9,9 +10,7 @@ import dev.anachron.trace.TraceEvent.Sent;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -48,15 +47,16 @@ record UnderWay(NodeId from, NodeId to, String type, int count) {
     }
 
     private static List<UnderWay> counted(Collection<Sent> open) {
-        Map<Way, Integer> counts = new LinkedHashMap<>();
-        open.forEach(sent -> counts.merge(
-                new Way(sent.from().owner(), sent.to().owner(), sent.message().type()),
-                1,
-                Integer::sum));
-        return counts.entrySet().stream()
-                .map(way -> new UnderWay(
-                        way.getKey().from, way.getKey().to, way.getKey().type, way.getValue()))
-                .toList();
+        List<UnderWay> counted = new ArrayList<>();
+        Grouping.by(
+                        open.stream(),
+                        sent -> new Way(
+                                sent.from().owner(),
+                                sent.to().owner(),
+                                sent.message().type()))
+                .forEach((way, all) ->
+                        counted.add(new UnderWay(way.from, way.to, way.type, all.size())));
+        return counted;
     }
 
     String text() {

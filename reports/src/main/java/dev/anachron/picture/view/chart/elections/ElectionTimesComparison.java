@@ -89,7 +89,7 @@ public final class ElectionTimesComparison extends Comparison {
         List<Curve> shown = curves.stream()
                 .filter(curve -> !near || curve.millis().getFirst() < NEAR_MILLIS)
                 .toList();
-        boolean sameAgain = near && curves.stream().allMatch(c -> c.last() < NEAR_MILLIS);
+        boolean sameAgain = near && curves.stream().allMatch(curve -> curve.last() < NEAR_MILLIS);
         if (shown.isEmpty() || sameAgain) {
             return Optional.empty();
         }
@@ -188,7 +188,7 @@ public final class ElectionTimesComparison extends Comparison {
     }
 
     private Figure.Heading heading(List<Curve> curves) {
-        boolean published = curves.stream().anyMatch(c -> !c.published().isEmpty());
+        boolean published = curves.stream().anyMatch(curve -> !curve.published().isEmpty());
         String subtitle = "Curves: measured here, " + elections(curves)
                 + (published ? "; diamonds: published quantiles" : "");
         return new Figure.Heading(
@@ -200,8 +200,10 @@ public final class ElectionTimesComparison extends Comparison {
     }
 
     private static String elections(List<Curve> curves) {
-        int least = curves.stream().mapToInt(c -> c.millis().size()).min().orElse(0);
-        int most = curves.stream().mapToInt(c -> c.millis().size()).max().orElse(0);
+        int least =
+                curves.stream().mapToInt(curve -> curve.millis().size()).min().orElse(0);
+        int most =
+                curves.stream().mapToInt(curve -> curve.millis().size()).max().orElse(0);
         return least == most ? most + " elections each" : least + " to " + most + " elections each";
     }
 

@@ -41,9 +41,9 @@ public record LatencyMarks(
     private static final int WAITS_AT_MOST = 80;
 
     /** With so few requests, their values say more than their latencies. */
-    private static final int TOLD_AT_MOST = 8;
+    private static final int WITH_TEXTS_AT_MOST = 8;
 
-    private static final int TOLD_LETTERS = 30;
+    private static final int TEXT_LETTERS = 30;
 
     /** The kinds of requests that any variant has sent, reads first. */
     public static List<OperationKind> kinds(List<Judged> variants) {
@@ -87,15 +87,16 @@ public record LatencyMarks(
         Axis y = axis();
         String caption = groups.caption(
                 names,
-                name -> ofGroups(List.of(name)).anyMatch(own -> !missing(own).isEmpty()),
-                own -> counts(own) + pending(own),
+                name -> ofGroups(List.of(name))
+                        .anyMatch(account -> !missing(account).isEmpty()),
+                some -> counts(some) + pending(some),
                 letters);
-        boolean told = letters >= 2 * TOLD_LETTERS
-                && variants.stream().allMatch(any -> any.operations().size() <= TOLD_AT_MOST);
-        return OverTime.band(caption, judged, x, y, series(names, x, y, told));
+        boolean withTexts = letters >= 2 * TEXT_LETTERS
+                && variants.stream().allMatch(any -> any.operations().size() <= WITH_TEXTS_AT_MOST);
+        return OverTime.band(caption, judged, x, y, series(names, x, y, withTexts));
     }
 
-    private List<Series> series(List<String> names, Axis.Numbers x, Axis y, boolean told) {
+    private List<Series> series(List<String> names, Axis.Numbers x, Axis y, boolean withTexts) {
         Set<Integer> lost = Stream.concat(lostWrites(names).stream(), lostUpdates(names).stream())
                 .map(Operation::id)
                 .collect(Collectors.toSet());
@@ -103,7 +104,7 @@ public record LatencyMarks(
         proofs.removeAll(lost);
         Function<Stream<Operation>, List<Series.Point>> marks = requests -> Thinning.visible(
                 requests.map(request ->
-                                point(request, x, true, told && proofs.contains(request.id())))
+                                point(request, x, true, withTexts && proofs.contains(request.id())))
                         .toList(),
                 x,
                 y);
@@ -116,31 +117,26 @@ public record LatencyMarks(
             Role role = groups.colour(group, Role.READ);
             List<Series.Point> points = answered(List.of(group))
                     .filter(answer -> !proofs.contains(answer.id()))
-                    .map(request -> point(request, x, large, told))
+                    .map(request -> point(request, x, large, withTexts))
                     .toList();
             dots.add(new Series.Points(name, role, Shape.CIRCLE, Thinning.visible(points, x, y)));
             List<Double> sent = ofGroups(List.of(group))
-                    .flatMap(own -> missing(own).stream())
+                    .flatMap(account -> missing(account).stream())
                     .map(request -> OverTime.inside(x, request.invokedNanos()))
                     .toList();
             lane.addAll(Series.withMarks(new Series.Rug(name, role, Series.Edge.TOP, sent)));
         }
-        Series[] harm = {
-            new Series.Points(
-                    OverTime.VIOLATING,
-                    Role.VIOLATION,
-                    Shape.DIAMOND,
-                    marks.apply(answered(names).filter(answer -> proofs.contains(answer.id())))),
-            new Series.Points(
-                    "acknowledged, then lost",
-                    Role.VIOLATION,
-                    Shape.CROSS,
-                    marks.apply(answered(names).filter(answer -> lost.contains(answer.id()))))
-        };
+        List<Series.Point> violating =
+                marks.apply(answered(names).filter(answer -> proofs.contains(answer.id())));
+        List<Series.Point> gone =
+                marks.apply(answered(names).filter(answer -> lost.contains(answer.id())));
+        List<Series> harm = Series.withMarks(
+                new Series.Points(OverTime.VIOLATING, Role.VIOLATION, Shape.DIAMOND, violating),
+                new Series.Points("acknowledged, then lost", Role.VIOLATION, Shape.CROSS, gone));
         return Stream.of(
                         Series.withMarks(waits(names, x)),
                         Thinning.interleaved(dots, x),
-                        Series.withMarks(harm),
+                        harm,
                         lane)
                 .flatMap(List::stream)
                 .toList();
@@ -161,7 +157,7 @@ public record LatencyMarks(
     }
 
     private Stream<Operation> answered(List<String> names) {
-        return ofGroups(names).flatMap(own -> own.answered().stream());
+        return ofGroups(names).flatMap(account -> account.answered().stream());
     }
 
     /** The time until a refusal or a timeout is no latency. */
@@ -169,22 +165,26 @@ public record LatencyMarks(
         return account.requests().filter(request -> !request.ok()).toList();
     }
 
-    /** @param told whether a short text beside the dot says what the request returned */
+    /** @param withTexts whether a short text beside the dot says what the request returned */
     private static Series.Point point(
-            Operation request, Axis.Numbers x, boolean large, boolean told) {
+            Operation request, Axis.Numbers x, boolean large, boolean withTexts) {
         Vertex at = new Vertex(
                 OverTime.inside(x, request.invokedNanos()),
                 SimTime.toMillis(request.latencyNanos()));
         return new Series.Point(
-                at, large, told && request.text().length() <= TOLD_LETTERS ? request.text() : "");
+                at,
+                large,
+                withTexts && request.text().length() <= TEXT_LETTERS ? request.text() : "");
     }
 
     /** {@code 516 of 4,416 unanswered, 3 refused}. */
     private String counts(List<String> names) {
-        long sent = ofGroups(names).mapToLong(own -> own.sent().count()).sum();
-        long unanswered =
-                ofGroups(names).mapToLong(own -> own.unanswered().size()).sum();
-        long refused = ofGroups(names).mapToLong(own -> own.refused().size()).sum();
+        long sent = ofGroups(names).mapToLong(account -> account.sent().count()).sum();
+        long unanswered = ofGroups(names)
+                .mapToLong(account -> account.unanswered().size())
+                .sum();
+        long refused =
+                ofGroups(names).mapToLong(account -> account.refused().size()).sum();
         String verb = kind == OperationKind.TRANSACTION ? " aborted" : " refused";
         if (unanswered + refused == 0) {
             return sent == 0
@@ -199,7 +199,7 @@ public record LatencyMarks(
 
     /** Many requests that the end of the run cut off leave a gap in the plot. */
     private String pending(List<String> names) {
-        long sent = ofGroups(names).mapToLong(own -> own.sent().count()).sum();
+        long sent = ofGroups(names).mapToLong(account -> account.sent().count()).sum();
         long pending = ofGroups(names).mapToLong(RequestAccount::pending).sum();
         return 10 * pending > sent ? ", and " + Digits.grouped(pending) + " still waiting" : "";
     }

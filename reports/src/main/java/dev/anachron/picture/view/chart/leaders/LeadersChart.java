@@ -57,15 +57,12 @@ public final class LeadersChart extends Chart {
         List<NodeId> nodes = judged.setup().cluster().nodes().stream()
                 .filter(node -> !run.trace().shards().routers().contains(node))
                 .toList();
-        Facts facts = new Facts(
-                nodes,
-                LeaderSpan.of(judged.timeline(), run.simulatedNanos()).stream()
-                        .sorted(Comparator.comparingLong(
-                                        (LeaderSpan span) -> span.span().toNanos())
-                                .thenComparing(LeaderSpan::node))
-                        .toList(),
-                run.trace().shards(),
-                Roles.era(run.trace()));
+        List<LeaderSpan> leaders =
+                new ArrayList<>(LeaderSpan.of(judged.timeline(), run.simulatedNanos()));
+        leaders.sort(
+                Comparator.comparingLong((LeaderSpan leader) -> leader.span().toNanos())
+                        .thenComparing(LeaderSpan::node));
+        Facts facts = new Facts(nodes, leaders, run.trace().shards(), Roles.era(run.trace()));
         return OverTime.figure(
                 run,
                 heading(judged, facts),

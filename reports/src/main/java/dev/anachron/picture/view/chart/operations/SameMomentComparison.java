@@ -68,7 +68,7 @@ public final class SameMomentComparison extends Comparison {
         /**
          * Whether the last two operations of the proof are far enough apart for texts above both.
          */
-        boolean tells() {
+        boolean hasRoomForTexts() {
             int last = proof.size() - 1;
             if (last < 1 || clients().size() > 1) {
                 return true;
@@ -79,12 +79,13 @@ public final class SameMomentComparison extends Comparison {
 
         long operations(List<Operation> history) {
             return clients().stream()
-                    .mapToLong(client -> of(client, history).size())
+                    .mapToLong(client -> apart(client, history).size())
                     .sum();
         }
 
-        /** Of operations that would cover each other, it has the one of the proof, or else the one nearest to the violation. */
-        List<Operation> of(NodeId client, List<Operation> history) {
+        /** The operations of a client that get a bar. Where they overlap, the one of the proof stays,
+         * or else the one nearest to the violation. */
+        List<Operation> apart(NodeId client, List<Operation> history) {
             List<Operation> seen = history.stream()
                     .filter(operation ->
                             sees(operation) && operation.client().owner().equals(client))
@@ -133,7 +134,7 @@ public final class SameMomentComparison extends Comparison {
                 .filter(breach -> breach.operations(history) <= OPERATIONS_AT_MOST)
                 .toList();
         return fitting.stream()
-                .filter(Breach::tells)
+                .filter(Breach::hasRoomForTexts)
                 .findFirst()
                 .or(() -> fitting.stream().findFirst());
     }
@@ -145,19 +146,17 @@ public final class SameMomentComparison extends Comparison {
             SortedSet<Integer> stale = OperationsChart.stale(judged);
             Optional<Operation> wrong = judged.shown().map(judged::proof).flatMap(Proof::wrong);
             for (NodeId client : breach.clients()) {
-                List<Operation> own = judged.dossier().byClient().getOrDefault(client, List.of());
-                List<Operation> apart = breach.of(client, own);
+                List<Operation> ofClient =
+                        judged.dossier().byClient().getOrDefault(client, List.of());
+                List<Operation> apart = breach.apart(client, ofClient);
                 // The thin bars of a backlog cover nothing, and show that the client kept asking.
-                own.stream()
-                        .filter(operation -> breach.sees(operation)
-                                && (!operation.ok() || apart.contains(operation)))
-                        .forEach(operation -> kinds.computeIfAbsent(
-                                        kind(operation, stale, wrong), kind -> new ArrayList<>())
-                                .add(span(
-                                        operation,
-                                        lanes.size(),
-                                        breach,
-                                        apart.contains(operation))));
+                for (Operation operation : ofClient) {
+                    boolean labelled = apart.contains(operation);
+                    if (breach.sees(operation) && (!operation.ok() || labelled)) {
+                        kinds.computeIfAbsent(kind(operation, stale, wrong), _ -> new ArrayList<>())
+                                .add(span(operation, lanes.size(), breach, labelled));
+                    }
+                }
                 lanes.add(judged.variant().name() + " · " + client);
             }
         }
@@ -191,7 +190,7 @@ public final class SameMomentComparison extends Comparison {
     }
 
     /**
-     * The bar of an operation. It has a text if it belongs to the proof or was under way at the
+     * The bar of an operation, with a text if the operation belongs to the proof or was under way at the
      * violation.
      */
     private static Span span(Operation operation, int lane, Breach breach, boolean labelled) {

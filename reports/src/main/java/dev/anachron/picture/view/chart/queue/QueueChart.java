@@ -73,7 +73,7 @@ public final class QueueChart extends Chart {
         }
     }
 
-    /** The long ones, the longest first. */
+    /** The long queues, the longest first. */
     private static List<Queue> queues(Dossier run, Windows windows) {
         Map<NodeId, Queue> queues = new TreeMap<>();
         WaitingRequests.follow(

@@ -75,20 +75,14 @@ public final class StateChart extends Chart {
                     judged, shared.subList(from, from + momentsNanos.size()), shared, prefix));
         }
         Rows first = all.getFirst();
+        boolean tooManyNodes = variants.stream()
+                .anyMatch(judged -> judged.setup().cluster().nodes().size() > NODES_AT_MOST);
         String legend = first.board.legend()
                 + (first.board.key().isEmpty() ? "" : "; " + first.board.key())
-                + (all.stream().anyMatch(rows -> rows.cut(most(all)))
+                + (all.stream().anyMatch(rows -> rows.needsMoreThan(mostColumns(all)))
                         ? "; only a part of each node's data fits"
                         : "")
-                + (variants.stream()
-                                .anyMatch(variant -> variant.variant()
-                                                .setup()
-                                                .cluster()
-                                                .nodes()
-                                                .size()
-                                        > NODES_AT_MOST)
-                        ? "; only " + NODES_AT_MOST + " nodes fit"
-                        : "");
+                + (tooManyNodes ? "; only " + NODES_AT_MOST + " nodes fit" : "");
         StatesAtMoment last = first.stills.getLast();
         return figure(
                 new Figure.Heading("", legend, described(first.board, last, first.nodes), ""),
@@ -120,11 +114,11 @@ public final class StateChart extends Chart {
 
         boolean hasConditions() {
             return stills.stream()
-                    .anyMatch(still -> nodes.stream().anyMatch(node -> isTold(still, node)));
+                    .anyMatch(still -> nodes.stream().anyMatch(node -> hasCondition(still, node)));
         }
 
         /** Each node of a store without a leader calls itself a replica, even of objects that others keep. */
-        private static boolean isTold(StatesAtMoment still, NodeId node) {
+        private static boolean hasCondition(StatesAtMoment still, NodeId node) {
             return !List.of("", "replica").contains(still.condition(node));
         }
 
@@ -134,14 +128,14 @@ public final class StateChart extends Chart {
             if (tiles.isEmpty()) {
                 tiles.add(new Tile(0, Role.FAINT, "", "no data", "", false));
             }
-            if (conditions && isTold(still, node)) {
+            if (conditions && hasCondition(still, node)) {
                 String era = still.leads(node) ? still.eras().getOrDefault(node, "") : "";
                 tiles.add(new Tile(-1, Role.FAINT, "", still.condition(node), era, false));
             }
             return tiles;
         }
 
-        boolean cut(int most) {
+        boolean needsMoreThan(int most) {
             return stills.stream()
                     .anyMatch(still -> nodes.stream()
                             .anyMatch(node -> board.tiles(still, node, most + 1).size()
@@ -152,7 +146,7 @@ public final class StateChart extends Chart {
     private static Figure figure(
             Figure.Heading heading, List<Rows> all, List<String> moments, boolean conditions) {
         int before = conditions ? 1 : 0;
-        int most = most(all);
+        int most = mostColumns(all);
         List<Tile> shown = all.stream()
                 .flatMap(rows -> rows.stills.stream()
                         .flatMap(still -> rows.nodes.stream()
@@ -175,8 +169,7 @@ public final class StateChart extends Chart {
                     for (Tile tile : rows.tiles(rows.stills.get(i), node, most, conditions)) {
                         Vertex at = new Vertex(left + before + tile.column() + 0.5, row);
                         cells.computeIfAbsent(
-                                        new Look(tile.role(), tile.group()),
-                                        look -> new ArrayList<>())
+                                        new Look(tile.role(), tile.group()), _ -> new ArrayList<>())
                                 .add(new Cell(at, tile.mark(), tile.words(), tile.framed()));
                     }
                     row++;
@@ -184,33 +177,22 @@ public final class StateChart extends Chart {
             }
             bands.add(new Figure.Band(left, left + columns, moments.get(i)));
         }
-        return new Figure(
-                heading,
-                new Axis.Bare(0, columns * moments.size() + GAP * (moments.size() - 1)),
-                new Axis.Lanes(
-                        "",
-                        all.stream()
-                                .flatMap(rows ->
-                                        rows.nodes.stream().map(node -> rows.prefix + node.name()))
-                                .toList()),
-                cells.entrySet().stream()
-                        .map(entry -> (Series) new Series.Cells(
-                                entry.getKey().group,
-                                entry.getKey().role,
-                                0.94,
-                                0.86,
-                                entry.getValue()))
-                        .toList(),
-                bands,
-                List.of());
+        List<String> lanes = all.stream()
+                .flatMap(rows -> rows.nodes.stream().map(node -> rows.prefix + node.name()))
+                .toList();
+        List<Series> series = new ArrayList<>();
+        cells.forEach((look, alike) ->
+                series.add(new Series.Cells(look.group, look.role, 0.94, 0.86, alike)));
+        Axis x = new Axis.Bare(0, columns * moments.size() + GAP * (moments.size() - 1));
+        return new Figure(heading, x, new Axis.Lanes("", lanes), series, bands, List.of());
     }
 
     /** The limit of columns with data, for each moment. */
-    private static int most(List<Rows> all) {
+    private static int mostColumns(List<Rows> all) {
         int moments = all.getFirst().stills.size();
         boolean whole = all.stream()
-                .allMatch(
-                        rows -> rows.board instanceof LogBoard && !rows.cut(WHOLE_LOGS / moments));
+                .allMatch(rows -> rows.board instanceof LogBoard
+                        && !rows.needsMoreThan(WHOLE_LOGS / moments));
         return (whole ? WHOLE_LOGS : COLUMNS) / moments;
     }
 
@@ -241,13 +223,13 @@ public final class StateChart extends Chart {
     }
 
     private static String described(Board board, StatesAtMoment still, List<NodeId> nodes) {
-        StringBuilder told = new StringBuilder();
+        StringBuilder text = new StringBuilder();
         for (NodeId node : nodes) {
-            told.append("; ").append(node);
+            text.append("; ").append(node);
             board.tiles(still, node, COLUMNS / 2)
-                    .forEach(tile -> told.append(", " + tile.mark() + " " + tile.words()));
+                    .forEach(tile -> text.append(", " + tile.mark() + " " + tile.words()));
         }
-        return "What the nodes had in the end" + told + ".";
+        return "What the nodes had in the end" + text + ".";
     }
 
     private Figure.Heading heading(
