@@ -6,6 +6,7 @@ import dev.anachron.check.lattice.Lattice;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.FigureText;
 import dev.anachron.picture.figure.Series;
+import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -399,7 +400,7 @@ class ChartsTest {
     private static boolean is(Class<?> kind, String name) {
         try {
             Class<?> type = Class.forName(name);
-            return kind.isAssignableFrom(type) && !type.isInterface();
+            return kind.isAssignableFrom(type) && !Modifier.isAbstract(type.getModifiers());
         } catch (ClassNotFoundException e) {
             throw new AssertionError(e);
         }
