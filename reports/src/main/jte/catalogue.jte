@@ -11,7 +11,7 @@
 <strong>${entry.question()}</strong></a>
 <p class="story">${entry.brief()}</p>
 <ul class="verdictlist">
-@for(var verdict : entry.shown())<li><span>${verdict.row().name()}</span> @template.outcome(row = verdict.row())</li>
+@for(var verdict : entry.shown())<li><span>${verdict.name()}</span> @template.outcome(row = verdict)</li>
 @endfor
 @if(entry.shown().size() < entry.verdicts().size())<li><a href="${entry.file()}">and ${entry.verdicts().size() - entry.shown().size()} more</a></li>@endif
 </ul>

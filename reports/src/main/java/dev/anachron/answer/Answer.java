@@ -68,7 +68,9 @@ public record Answer(String word, List<Part> parts, String more) {
             return new Answer("", List.of(new Part("Nothing ran.", "")), "");
         }
         List<Part> spoken = AuthorTemplates.of(report);
-        Answer reply = spoken.isEmpty() ? derived(report) : apart(withResult(spoken, report));
+        Answer reply = spoken.isEmpty()
+                ? derivedAnswer(report)
+                : withWordApart(withResult(spoken, report));
         return new Answer(
                 reply.word,
                 reply.parts,
@@ -90,7 +92,7 @@ public record Answer(String word, List<Part> parts, String more) {
     }
 
     /** Separates {@code Yes.} or another short answer from the rest. */
-    private static Answer apart(List<Part> spoken) {
+    private static Answer withWordApart(List<Part> spoken) {
         String first = spoken.getFirst().text();
         int end = first.indexOf(". ") + 1;
         if (end == 0 || end > LONGEST_WORD) {
@@ -101,7 +103,7 @@ public record Answer(String word, List<Part> parts, String more) {
         return new Answer(first.substring(0, end), rest, "");
     }
 
-    private static Answer derived(Report report) {
+    private static Answer derivedAnswer(Report report) {
         VariantHeadline written =
                 VariantHeadline.of(report.variants().getFirst(), report.summary());
         String word = word(report, written);
@@ -116,8 +118,7 @@ public record Answer(String word, List<Part> parts, String more) {
     }
 
     /**
-     * The author's own Yes, if this run errs like the one that the author knew. Without an author, a question may be about
-     * something good. One run in which something happens answers only the question whether it can happen.
+     * The word that opens a derived answer; usually empty. It is "Yes." only if the author claims that an error can happen and this run has that error, since one run proves no more than that.
      */
     private static String word(Report report, VariantHeadline written) {
 

@@ -60,19 +60,19 @@ record AnswerCauses(Judged judged, VariantSummary shown) {
         // A rule, such as the period of gossip, would seem to explain an age that the fault caused.
         boolean withRules =
                 !(stale && hasFault && !narrator.causesNameFault(story, reruns::mayBlame));
-        return new AnswerReasons(judged, story, narrator)
+        Optional<String> cause = new AnswerReasons(judged, story, narrator)
                 .sentence()
                 .or(() -> narrator.causes(story, reruns::mayBlame, withRules)
                         .findFirst()
-                        .map(Cause::text))
-                .map(cause -> scope(finding, reruns) + cause)
-                .or(() -> Optional.of((decisive.size() == 1
-                                        ? "The decisive fault was "
-                                        : "The decisive faults were ")
-                                + Enumerations.all(decisive) + ".")
-                        .filter(_ -> hasFault && !stale))
-                .map(ControlCharacters::escaped)
-                .orElse("");
+                        .map(Cause::text));
+        if (cause.isPresent()) {
+            return ControlCharacters.escaped(scope(finding, reruns) + cause.get());
+        }
+        String opening =
+                decisive.size() == 1 ? "The decisive fault was " : "The decisive faults were ";
+        return hasFault && !stale
+                ? ControlCharacters.escaped(opening + Enumerations.all(decisive) + ".")
+                : "";
     }
 
     /** If stale reads may have several causes, the sentence says which read it explains. */

@@ -38,7 +38,7 @@ import java.util.stream.Stream;
 /** The reason for a wait in one sentence: a bottleneck, failing elections or a failover. */
 record AnswerReasons(Judged judged, Claims story, Narrator narrator) {
 
-    /** There is no sentence if the story is about no wait, or none of the usual reasons explains it. */
+    /** The reason; empty if the story is about no wait, or none of the usual reasons explains it. */
     Optional<String> sentence() {
         if (!(ShortAnswer.outcome(story.list()).orElse(null) instanceof Outage outage)
                 || new Claims(ShortAnswer.reasons(story.list())).has(CoordinationClaim.class)) {
@@ -50,14 +50,14 @@ record AnswerReasons(Judged judged, Claims story, Narrator narrator) {
                 .findFirst()
                 .or(() -> Optional.ofNullable(outage.slow())
                         .filter(slow -> !story.has(OutageClaim.Candidacies.class))
-                        .flatMap(this::amongNodes))
+                        .flatMap(this::timeAmongNodes))
                 .flatMap(this::bottleneck)
                 .or(() -> overload(time))
                 .or(this::shortTimeOut)
                 .or(() -> failover(outage));
     }
 
-    /** No request of the wait may have been answered, so none has a critical path. */
+    /** Blames a growing queue. This needs no critical path, which is missing if no request of the wait was answered. */
     private Optional<String> overload(Interval time) {
         if (!(isQueueGrowing() && judged.faults().isEmpty())) {
             return Optional.empty();
@@ -88,8 +88,8 @@ record AnswerReasons(Judged judged, Claims story, Narrator narrator) {
                 .anyMatch(part -> part.kind() == Kind.TIMER && 2 * part.nanos() > time.nanos());
     }
 
-    /** A story omits a critical path that leads through other requests, as with batches. Its parts among nodes still count. */
-    private Optional<TimeSpent> amongNodes(Operation slow) {
+    /** The time that a slow operation spent among the nodes, if that was most of it. A story omits a critical path that leads through other requests, as with batches. */
+    private Optional<TimeSpent> timeAmongNodes(Operation slow) {
         Dossier run = judged.dossier().part(slow);
         List<Part> parts = new ArrayList<>();
         CriticalPaths.of(
@@ -163,7 +163,7 @@ record AnswerReasons(Judged judged, Claims story, Narrator narrator) {
                         fault.type() == FaultType.DISK && fault.parties().contains(node));
     }
 
-    /** Candidates stood again before the replies could arrive. A granted vote shows that better than a refusal. */
+    /** Blames an election timeout so short that candidates stood again before the replies could arrive. A granted vote shows that better than a refusal. */
     private Optional<String> shortTimeOut() {
         return lateReply(true).or(() -> lateReply(false));
     }

@@ -27,9 +27,9 @@ import java.util.stream.Stream;
 /**
  * A failure that a page can count over seeds, and whether one run had it.
  *
- * @param name is the same for each seed
+ * @param name a key that is the same for each seed
  * @param noun the thing that a run tests
- * @param clause is said of a variant that has the failure: {@code has stale reads}
+ * @param clause what is said of a variant that has the failure: {@code has stale reads}
  */
 public record CountedFailure(String name, String noun, String clause, State state) {
     private static final String OUTAGE = "long-outage";
@@ -42,7 +42,7 @@ public record CountedFailure(String name, String noun, String clause, State stat
         UNDECIDED
     }
 
-    /** The promise whose violation explains it. Failures with the same promise are not listed twice. */
+    /** The promise whose violation explains this failure. Failures with the same promise are not listed twice. */
     public String promise() {
         return MeasureWords.toldBy(name);
     }
@@ -58,7 +58,7 @@ public record CountedFailure(String name, String noun, String clause, State stat
                 OUTAGE,
                 "availability",
                 "has a long outage",
-                LongestOutage.isLong(judged) ? State.FAILED : absent(judged, true)));
+                LongestOutage.isLong(judged) ? State.FAILED : stateIfAbsent(judged, true)));
         ofCost(judged, subject).ifPresent(all::add);
         return all;
     }
@@ -66,17 +66,13 @@ public record CountedFailure(String name, String noun, String clause, State stat
     /** The names of the failures that a variant's card shows, the main one first. */
     public static List<String> shown(Judged judged, RunSummary summary) {
         VariantSummary shown = summary.variant(judged);
-        return Stream.concat(
-                        Stream.of(shown.subject())
-                                .filter(subject -> shown.wrong())
-                                .map(subject -> nameIn(judged, subject)),
-                        VariantWords.otherHarm(
-                                Harm.named(judged), shown.subject(), shown.status(), Prices.NONE)
-                                .filter(harm -> !harm.is(Known.OUTAGE))
-                                .map(Subject::key)
-                                .stream())
-                .distinct()
-                .toList();
+        Optional<String> asked =
+                shown.wrong() ? Optional.of(nameIn(judged, shown.subject())) : Optional.empty();
+        Optional<String> other = VariantWords.otherHarm(
+                        Harm.named(judged), shown.subject(), shown.status(), Prices.NONE)
+                .filter(harm -> !harm.is(Known.OUTAGE))
+                .map(Subject::key);
+        return Stream.concat(asked.stream(), other.stream()).distinct().toList();
     }
 
     /** The names of the failures to count: the variant's own, and the one that the page is about. */
@@ -104,7 +100,7 @@ public record CountedFailure(String name, String noun, String clause, State stat
         return names.stream().distinct().toList();
     }
 
-    /** A promise can be broken without any of the errors that its measure counts. */
+    /** The name of a subject's failure: its promise if that broke without any counted error, and otherwise the subject's key. */
     private static String nameIn(Judged judged, Subject subject) {
         return ResultSentences.promise(judged, subject).map(Finding::checker).orElse(subject.key());
     }
@@ -113,7 +109,7 @@ public record CountedFailure(String name, String noun, String clause, State stat
         State state = switch (finding.status()) {
             case INVALID -> State.FAILED;
             case UNKNOWN -> State.UNDECIDED;
-            case VALID -> absent(judged, finding.verdict().tested());
+            case VALID -> stateIfAbsent(judged, finding.verdict().tested());
         };
         return new CountedFailure(
                 finding.checker(), finding.checker(), "violates " + finding.checker(), state);
@@ -131,7 +127,7 @@ public record CountedFailure(String name, String noun, String clause, State stat
                 name,
                 MeasureWords.label(name),
                 "has " + MeasureWords.label(name),
-                Math.abs(errors.value()) > 0 ? State.FAILED : absent(judged, tested));
+                Math.abs(errors.value()) > 0 ? State.FAILED : stateIfAbsent(judged, tested));
     }
 
     /** The worse side of an expected bound is the failure, whichever side the variant should be on. */
@@ -168,8 +164,8 @@ public record CountedFailure(String name, String noun, String clause, State stat
         return new CountedFailure(name, noun, clause, state);
     }
 
-    /** A run whose faults are known to have had no effect tests nothing. */
-    private static State absent(Judged judged, boolean tested) {
+    /** The state of a failure that did not happen. A run whose faults are known to have had no effect tests nothing. */
+    private static State stateIfAbsent(Judged judged, boolean tested) {
         return tested
                         && (!judged.vacuity().undisturbed()
                                 || judged.vacuity().reasons().isEmpty())

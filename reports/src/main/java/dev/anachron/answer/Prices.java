@@ -18,6 +18,7 @@ import dev.anachron.report.Steps;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What a setting pays beside another: the cell of the table with the most missing answers, and that with the greatest ratio
@@ -74,24 +75,21 @@ record Prices(String answers, String latency) {
                         || theirs.size() > 1
                         || !compared.column.shows(tables.subject()))
                 .toList();
+        Optional<Compared> answers = all.stream()
+                .filter(compared -> compared.column.statistic() == Statistic.ANSWERED
+                        && compared.missing() > RequestColumn.CLEAR_POINTS)
+                .max(Comparator.comparingDouble(Compared::missing));
+        // Of similar ratios the first is named, since a price of the healthy time is always paid.
+        Optional<Compared> latency = all.stream()
+                .filter(compared -> compared.column.statistic() == Statistic.MEDIAN
+                        || (compared.column.statistic() == Statistic.P99
+                                && compared.column.shows(tables.subject())))
+                .filter(compared -> compared.ratio() > Findings.CLEARLY_WORSE)
+                .min(Comparator.comparingLong(
+                        compared -> -Math.round(PureMath.log(compared.ratio()) / PureMath.log(2))));
         return new Prices(
-                all.stream()
-                        .filter(compared -> compared.column.statistic() == Statistic.ANSWERED
-                                && compared.missing() > RequestColumn.CLEAR_POINTS)
-                        .max(Comparator.comparingDouble(Compared::missing))
-                        .map(compared -> compared.clause(table))
-                        .orElse(""),
-                all.stream()
-                        .filter(compared -> compared.column.statistic() == Statistic.MEDIAN
-                                || (compared.column.statistic() == Statistic.P99
-                                        && compared.column.shows(tables.subject())))
-                        .filter(compared -> compared.ratio() > Findings.CLEARLY_WORSE)
-                        // Of similar ratios the first is named, since a price of the healthy time
-                        // is paid all the time.
-                        .min(Comparator.comparingLong(compared ->
-                                -Math.round(PureMath.log(compared.ratio()) / PureMath.log(2))))
-                        .map(compared -> compared.clause(table))
-                        .orElse(""));
+                answers.map(compared -> compared.clause(table)).orElse(""),
+                latency.map(compared -> compared.clause(table)).orElse(""));
     }
 
     /** Settings that share no fault compare the times of their own, and the only row of a control stands for each time. */

@@ -24,6 +24,7 @@ import dev.anachron.report.VariantSummary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -97,7 +98,7 @@ final class RunAnswer {
                 isGood(outcome, shown));
     }
 
-    /** An error that is only smaller, and a promise that nothing tested, are no contrast to a harm or a price. */
+    /** Whether the result is good, so that a harm or a price follows with "but". An error that is only smaller is not good, nor is an untested promise. */
     private boolean isGood(Outcome outcome, VariantSummary shown) {
         Subject subject = shown.subject();
         if (shown.status() != Status.UNKNOWN) {
@@ -110,7 +111,7 @@ final class RunAnswer {
                 : outcome.cost(subject) < first.cost(subject);
     }
 
-    /** Elections and scripts have a first part of their own. */
+    /** The clauses on a variant's result. Those on staged elections and on a script's steps come first. */
     private List<String> value(Judged judged, VariantSummary shown, boolean ofStory) {
         List<String> clauses = new ArrayList<>();
         boolean staged = shown.lead() == Lead.ATTEMPTS || shown.lead() == Lead.LAST_STEP;
@@ -129,7 +130,7 @@ final class RunAnswer {
         return clauses;
     }
 
-    /** A question without {@code about} may be about any harm. */
+    /** Says that no read was stale or no write was lost, since a question without {@code about} may be about any harm. */
     private Optional<String> absentHarms() {
         return Stream.of(Known.STALE_READS, Known.LOST_WRITES)
                 .filter(harm -> report.variants().stream()
@@ -146,34 +147,27 @@ final class RunAnswer {
         String others = ElectionWinners.ofEach(report.variants().stream()
                 .filter(variant -> !variant.equals(judged))
                 .toList());
+        String where = report.variants().size() == 2 ? "variant, " : "variants, ";
         return others.isEmpty()
                 ? winners.withAttempts(ATTEMPTS_AT_MOST)
-                : List.of(
-                        winners.withVotes(),
-                        "in the other "
-                                + (report.variants().size() == 2 ? "variant, " : "variants, ")
-                                + others);
+                : List.of(winners.withVotes(), "in the other " + where + others);
     }
 
-    /** A cause, or a clause on an election, may begin with a node's name, which a capital would change. */
+    /** A variant's words as sentences. A cause, or a clause on an election, may begin with a node's name, which a capital would change. */
     private List<String> sentences(Outcome outcome, VariantWords words) {
         Judged judged = judged(outcome);
         // An author's name for a variant, such as 'read-committed', may no longer describe it.
         String change = SetUpLine.change(report, judged);
         String opening = SettingNames.opening(tables, outcome.setting());
-        return words
-                .sentences(
-                        opening.isEmpty() || change.isEmpty()
-                                ? opening
-                                : opening + " with your change ("
-                                        + ControlCharacters.escaped(change) + ")")
-                .stream()
-                .map(text -> text.equals(words.cause())
-                                || ElectionAttempt.of(judged).stream()
-                                        .anyMatch(attempt -> text.startsWith(
-                                                attempt.candidate().name() + " "))
-                        ? Texts.closed(text)
-                        : Texts.sentence(text))
+        if (!opening.isEmpty() && !change.isEmpty()) {
+            opening += " with your change (" + ControlCharacters.escaped(change) + ")";
+        }
+        List<ElectionAttempt> attempts = ElectionAttempt.of(judged);
+        Predicate<String> keepsCase = text -> text.equals(words.cause())
+                || attempts.stream()
+                        .anyMatch(attempt -> text.startsWith(attempt.candidate().name() + " "));
+        return words.sentences(opening).stream()
+                .map(text -> keepsCase.test(text) ? Texts.closed(text) : Texts.sentence(text))
                 .toList();
     }
 }

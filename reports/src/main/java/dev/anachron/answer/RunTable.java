@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param notes sentences on how to read them
  */
 public record RunTable(List<Table> parts, List<String> notes, Common common) {
-    /** This value is used for a recorded history. */
+    /** A recorded history has no tables. */
     public static final RunTable NONE = new RunTable(List.of(), List.of(), Common.NONE);
 
     private static final int ATTEMPTS_AT_MOST = 20;
@@ -38,12 +38,10 @@ public record RunTable(List<Table> parts, List<String> notes, Common common) {
     /** Staged elections and short scripts have tables of their own, before the two of every result. */
     public static RunTable of(Report report, Room room) {
         List<String> notes = new ArrayList<>();
+        int attempts = room.brief() ? ATTEMPTS_AT_MOST : room.rows();
         List<Table> own = List.of(
                 new StepTable(report).table(room.brief(), notes),
-                new AttemptTable(report)
-                        .table(
-                                room.brief() ? ATTEMPTS_AT_MOST : room.rows(),
-                                room.brief() ? new ArrayList<>() : notes),
+                new AttemptTable(report).table(attempts, room.brief() ? new ArrayList<>() : notes),
                 new LeaderTable(report).table());
         notes.addAll(
                 room.brief()

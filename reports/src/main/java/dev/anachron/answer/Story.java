@@ -2,6 +2,7 @@ package dev.anachron.answer;
 
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.measure.Waits;
+import dev.anachron.report.Focus;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 import dev.anachron.report.RunSummary;
@@ -25,20 +26,21 @@ public record Story(String title, String heading, List<Evidence> steps) {
     public static Optional<Story> ofFinding(Judged judged, RunSummary summary) {
         return summary.focus(judged)
                 .map(focus -> new Story(
-                        Waits.isAbout(focus.finding().checker())
-                                ? "What was waited for"
-                                : focus.isError(judged)
-                                                || tellsBrokenPromise(judged, summary)
-                                                || summary.variant(judged).wrong()
-                                        ? "Why it was violated"
-                                        : "What happened",
+                        title(focus, judged, summary.variant(judged)),
                         focus.heading(judged),
                         focus.steps(judged)));
     }
 
-    /** The story of the stalest read is that of a number, but it proves a violation. An expected number of aborts does not. */
-    private static boolean tellsBrokenPromise(Judged judged, RunSummary summary) {
-        return summary.variant(judged).violated() && !judged.brokenPromises().isEmpty();
+    private static String title(Focus focus, Judged judged, VariantSummary shown) {
+        if (Waits.isAbout(focus.finding().checker())) {
+            return "What was waited for";
+        }
+        // The story of the stalest read is about a number, but it proves a violation. The story of
+        // an expected number of aborts does not.
+        boolean broke = shown.violated() && !judged.brokenPromises().isEmpty();
+        return focus.isError(judged) || broke || shown.wrong()
+                ? "Why it was violated"
+                : "What happened";
     }
 
     /** The story of the variant's finding, or else why a promise held. */

@@ -31,7 +31,7 @@ record SweepFacts(Summary summary) {
     /** A setting that beats another by a smaller share may owe that to its seeds. */
     private static final double CLEAR_GAIN = 0.1;
 
-    /** The text is empty if no run finished, or if nothing was asked or measured. */
+    /** The answer; empty if no run finished, or if nothing was asked or measured. */
     String text() {
         ResultTables tables = summary.tables();
         List<Outcome> ran =
@@ -129,23 +129,16 @@ record SweepFacts(Summary summary) {
     private VariantWords words(Outcome outcome, Outcome before, Outcome cheaper) {
         Subject subject = summary.tables().subject();
         Prices prices = Prices.of(summary.tables(), outcome.setting(), cheaper.setting());
-        return new VariantWords(
-                value(outcome, subject),
-                "",
-                VariantWords.otherHarm(
-                                outcome.harmsBeyond(before),
-                                subject,
-                                outcome.status(subject),
-                                prices)
-                        .map(harm -> clause(outcome, harm))
-                        .orElse(""),
-                prices,
-                !isOverloaded(outcome)
-                        && (outcome.status(subject) == Status.VALID
-                                || outcome.cost(subject) < before.cost(subject)));
+        Status status = outcome.status(subject);
+        String harm = VariantWords.otherHarm(outcome.harmsBeyond(before), subject, status, prices)
+                .map(other -> clause(outcome, other))
+                .orElse("");
+        boolean good = !isOverloaded(outcome)
+                && (status == Status.VALID || outcome.cost(subject) < before.cost(subject));
+        return new VariantWords(value(outcome, subject), "", harm, prices, good);
     }
 
-    /** The winners take the place of the number of elections, which also counts those before the first fault. */
+    /** The clauses on a setting's result. The winners take the place of the number of elections, which also counts those before the first fault. */
     private List<String> value(Outcome outcome, Subject subject) {
         Tally tally = tally(outcome);
         String value = clause(outcome, subject)

@@ -37,7 +37,7 @@ public record Table(List<String> headings, List<List<String>> rows, int texts, M
         }
     }
 
-    /** @param harm whether it shows stale reads, lost writes or a broken promise, and so should catch the eye */
+    /** @param harm whether the cell shows stale reads, lost writes or a broken promise, and so should catch the eye */
     public record Cell(String text, boolean harm) {
         public static final Cell EMPTY = of("");
 

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param crashed whether a crash ended its leadership; otherwise it stepped down
  */
 record UnreplacedLeader(NodeId node, boolean crashed, boolean ledAgain) {
-    /** Of several, one that never led again. */
+    /** Such a leader of the run; of several, one that never led again. */
     static Optional<UnreplacedLeader> of(Judged judged) {
         return Findings.number(judged, LeaderChanges.NAME) == 0
                 ? judged.dossier().parts().stream()

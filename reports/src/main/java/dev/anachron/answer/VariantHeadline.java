@@ -101,16 +101,11 @@ public record VariantHeadline(String value, String what, String but, String styl
         boolean unharmed = shown.subject().is(Known.OUTCOME) && !shown.wrong();
         Subject subject =
                 unharmed && LongestOutage.of(judged).isPresent() ? Known.OUTAGE : shown.subject();
-        VariantHeadline result =
-                unharmed && (shown.lead() == Lead.LAST_STEP || shown.lead() == Lead.ATTEMPTS)
-                        ? new VariantHeadline(
-                                "",
-                                shown.lead() == Lead.LAST_STEP
-                                        ? Steps.outcomes(judged).getFirst()
-                                        : new ElectionWinners(judged).withVotes(),
-                                "",
-                                "")
-                        : result(judged, subject);
+        VariantHeadline result = switch (unharmed ? shown.lead() : Lead.SUBJECT) {
+            case LAST_STEP -> ofClause(Steps.outcomes(judged).getFirst());
+            case ATTEMPTS -> ofClause(new ElectionWinners(judged).withVotes());
+            case SUBJECT, OUTAGE -> result(judged, subject);
+        };
         Optional<Subject> harm =
                 VariantWords.otherHarm(Harm.named(judged), subject, shown.status(), Prices.NONE);
         String but = Texts.joined(
@@ -127,6 +122,10 @@ public record VariantHeadline(String value, String what, String but, String styl
                         ? WARNING
                         : style(judged, shown);
         return new VariantHeadline(result.value, result.what, but, style);
+    }
+
+    private static VariantHeadline ofClause(String clause) {
+        return new VariantHeadline("", clause, "", "");
     }
 
     /** The style of a variant without the error that the question is about. */
@@ -156,7 +155,7 @@ public record VariantHeadline(String value, String what, String but, String styl
                 || promise.isPresent()) {
             // A card must not begin with a count of zero if its promise broke.
             Subject told = promise.map(Judged.Finding::subject).orElse(subject);
-            return new VariantHeadline("", ResultSentences.clause(judged, told), "", "");
+            return ofClause(ResultSentences.clause(judged, told));
         }
         Measured measured = judged.measured(subject.key());
         Optional<String> hidden = ShownLatency.of(subject.key(), judged.dossier())

@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -33,7 +32,7 @@ final class VariantTable {
     private final List<Outcome> outcomes;
     private final Map<Column, List<Cell>> differing = new LinkedHashMap<>();
 
-    /** By words such as "Violated", the promises with that verdict in every row. */
+    /** The promises that have the same verdict in every row, by the verdict's words, such as "Violated". */
     private final Map<Cell, List<String>> equalPromises = new LinkedHashMap<>();
 
     private final List<Cell> equalNumbers = new ArrayList<>();
@@ -66,10 +65,7 @@ final class VariantTable {
                 .filter(name -> !asked.contains(name) && !isColumnAbove(name))
                 .filter(name -> tables.asked().contains(name)
                         || name.is(Known.LOST_WRITES)
-                        || ((leaderChanges || !name.is(Known.LEADER_CHANGES))
-                                && outcomes.stream()
-                                        .anyMatch(outcome ->
-                                                Math.abs(outcome.number(name).value()) > 0)))
+                        || ((leaderChanges || !name.is(Known.LEADER_CHANGES)) && occurs(name)))
                 .forEach(this::addNumber);
         if (outcomes.stream().allMatch(outcome -> outcome.number(Known.OUTAGE).value() == 0)) {
             equalNumbers.add(Cell.of("no outage"));
@@ -78,7 +74,12 @@ final class VariantTable {
         }
     }
 
-    /** The latency of a whole run is in no row above if phases or clients divide it. */
+    private boolean occurs(Subject measure) {
+        return outcomes.stream()
+                .anyMatch(outcome -> Math.abs(outcome.number(measure).value()) > 0);
+    }
+
+    /** Whether the table of requests already shows the measure. It lacks the latency of a whole run if phases or clients divide its rows. */
     private boolean isColumnAbove(Subject measure) {
         List<Row> rows = tables.requests().rows();
         // Without a question, the phases say more about the median than the whole run does.
@@ -151,14 +152,13 @@ final class VariantTable {
             }
         }
         add(Column.words("also violated"), outcome -> {
-            List<String> own = further.stream()
-                    .filter(name -> isViolated(outcome, name))
-                    .map(name -> PromiseNouns.of(name)
-                            + outcome.inRuns(
-                                    Objects.requireNonNull(outcome.promises().get(name))
-                                            .violated(),
-                                    ""))
-                    .toList();
+            List<String> own = new ArrayList<>();
+            for (String name : further) {
+                Verdicts verdicts = outcome.promises().get(name);
+                if (verdicts != null && isViolated(outcome, name)) {
+                    own.add(PromiseNouns.of(name) + outcome.inRuns(verdicts.violated(), ""));
+                }
+            }
             return new Cell(String.join(", ", own), !own.isEmpty());
         });
     }
@@ -180,16 +180,11 @@ final class VariantTable {
     }
 
     private Cell opening(Verdicts verdicts) {
+        String held = tables.requests().seeds() > 1 ? "Held in these runs" : "Held in this run";
         return switch (verdicts.status()) {
             case INVALID -> new Cell("Violated", true);
             case UNKNOWN -> Cell.of("Undecided");
-            case VALID ->
-                Cell.of(
-                        !verdicts.tested()
-                                ? "Untested"
-                                : tables.requests().seeds() > 1
-                                        ? "Held in these runs"
-                                        : "Held in this run");
+            case VALID -> Cell.of(verdicts.tested() ? held : "Untested");
         };
     }
 

@@ -94,14 +94,14 @@ public final class WhyItHeld {
         }
         if (reference != null) {
             Safeguards.firstDifference(judged.trace(), report.main().trace())
-                    .ifPresent(path -> tell("Unlike in ‘" + report.main().name() + "’, ", path));
+                    .ifPresent(path -> addStep("Unlike in ‘" + report.main().name() + "’, ", path));
         }
-        ShownRequests.counterparts(judged, reference).forEach(this::tell);
+        ShownRequests.counterparts(judged, reference).forEach(this::addStep);
         if (reference == null) {
-            QuorumSets.overlap(judged.dossier()).forEach(claim -> tell("", claim));
+            QuorumSets.overlap(judged.dossier()).forEach(claim -> addStep("", claim));
         }
         if (steps.isEmpty()) {
-            Safeguards.commonestRefusal(judged.trace()).ifPresent(path -> tell("", path));
+            Safeguards.commonestRefusal(judged.trace()).ifPresent(path -> addStep("", path));
         }
         steps.sort(Comparator.comparingLong(Evidence::atNanos));
         Set<String> said = new TreeSet<>();
@@ -139,12 +139,12 @@ public final class WhyItHeld {
                 + (MeasureWords.countsErrors(kept) ? "had such errors." : "violated this promise.");
     }
 
-    private void tell(String beginning, Claim path) {
+    private void addStep(String beginning, Claim path) {
         steps.add(new Evidence(
                 -1, path.atNanos(), beginning + narrator.sentence(path).text(), List.of()));
     }
 
-    private void tell(Operation operation) {
+    private void addStep(Operation operation) {
         String after = SimTime.span(operation.latencyNanos());
         String end;
         if (operation.ok()) {
@@ -156,14 +156,13 @@ public final class WhyItHeld {
             end = ", which was refused after " + after + ".";
         } else {
             Replies replies = Replies.to(operation, judged.dossier());
+            String withheld = replies == Replies.NONE ? "answer" : "value";
             end = (replies == Replies.ONLY_REFUSALS ? " and was refused " : " and waited in vain ")
                     + (operation.returnedNanos() == SimTime.NEVER
                             ? "until the run ended"
                             : "for " + after + ", then it gave up")
                     + (operation.isRead()
-                            ? replies == Replies.NONE
-                                    ? ": rather no answer than one that may be wrong."
-                                    : ": rather no value than one that may be wrong."
+                            ? ": rather no " + withheld + " than one that may be wrong."
                             : ". It received no acknowledgement.");
         }
         // The sentence tells how the operation ended, so the player must go that far.
@@ -179,16 +178,14 @@ public final class WhyItHeld {
                         .filter(RollCall.class::isInstance)
                         .limit(1)
                         .toList();
-        steps.add(new Evidence(
-                operation.id(),
-                endNanos,
-                Steps.asked(operation)
-                        + end
-                        + (waits.isEmpty() ? "" : " " + narrator.paragraph(waits)),
-                Stream.concat(
-                                Stream.of(operation.client().owner()),
-                                Stream.ofNullable(operation.servedBy()).map(NodeId::owner))
-                        .toList()));
+        String text = Steps.asked(operation)
+                + end
+                + (waits.isEmpty() ? "" : " " + narrator.paragraph(waits));
+        List<NodeId> parties = Stream.concat(
+                        Stream.of(operation.client()), Stream.ofNullable(operation.servedBy()))
+                .map(NodeId::owner)
+                .toList();
+        steps.add(new Evidence(operation.id(), endNanos, text, parties));
     }
 
     /** The node's own account of its answer, unless that is a list of the replicas' versions. */

@@ -2,6 +2,9 @@ package dev.anachron.export;
 
 import dev.anachron.engine.Run;
 import dev.anachron.result.Content;
+import dev.anachron.result.HistoryEdn;
+
+import java.util.List;
 
 /**
  * A format for runs.
@@ -11,6 +14,15 @@ import dev.anachron.result.Content;
  * @param writer creates the file
  */
 public record Export(String name, String beginning, Writer writer) {
+    /** The formats that can be written, in order of name. */
+    public static final List<Export> ALL = List.of(
+            new Export("csv", "id,client,", OperationsCsv::of),
+            new Export("jepsen", "{:", HistoryEdn::of),
+            new Export("perfetto", "{\"displayTimeUnit\"", TraceEvents::of),
+            new Export("plume", "", PlumeText::of),
+            new Export("porcupine", "{\"Partitions\"", PorcupineJson::of),
+            new Export("shiviz", "(?<simtime>", ShivizLog::of));
+
     /** Creates the file for a run. */
     @FunctionalInterface
     public interface Writer {

@@ -5,7 +5,7 @@ import dev.anachron.picture.view.chart.Chart;
 
 import java.util.List;
 
-/** Which charts of a variant are open, and which are folded. It goes by their names, which stored pages have, too. */
+/** Which charts of a variant are open, and which are folded. The choice goes by the charts' names, which stored pages have, too. */
 public final class ChartOrder {
     private static final List<String> MAIN = List.of("latency", "staleness", "nodes");
     private static final List<String> IN_OVERVIEW = List.of("latency", "staleness");

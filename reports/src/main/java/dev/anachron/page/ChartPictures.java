@@ -12,8 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Draws the charts of the catalogues for a variant or for a whole report. Those that only files
- * show are left out if there will be no files.
+ * Draws the charts of the catalogues for a variant or for a whole report. Charts that exist only as files are left out if there will be no files.
  */
 final class ChartPictures {
     private ChartPictures() {}

@@ -84,7 +84,7 @@ public final class DiagramSlide {
         return lines;
     }
 
-    /** The name of its first variant. */
+    /** The name of the slide's first variant. */
     String variant() {
         return variants.getFirst().name();
     }
@@ -178,7 +178,7 @@ public final class DiagramSlide {
                         MessageSlides.source(report, whole ? variants : List.of()));
     }
 
-    /** Returns the lower end. A step has only the settings. */
+    /** Writes the headings of the halves, and returns their lower edge. A step of a reveal shows only the settings. */
     private double writeHeadings(Canvas canvas, double each, boolean whole) {
         double bottom = 0;
         for (int i = 0; i < headings.size(); i++) {

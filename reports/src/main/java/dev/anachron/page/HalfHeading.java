@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  *
  * @param lead the bold line: the author's words, else short settings, else the variant's name
  * @param settings the settings in which this half's variant differs from the other
- * @param wrong whether it had the error that the question is about, or did grave harm
+ * @param wrong whether the variant had the error that the question is about, or did grave harm
  */
 record HalfHeading(Part lead, String outcome, String settings, boolean wrong) {
     private static final TextStyle BOLD = TextStyle.plain(19, true);
@@ -62,9 +62,9 @@ record HalfHeading(Part lead, String outcome, String settings, boolean wrong) {
     }
 
     /**
-     * Returns the lower end.
+     * Writes the heading, and returns its lower edge.
      *
-     * @param answers gets all but the settings, since even a name may give the answer away
+     * @param answers the canvas for all but the settings, since even a name may give the answer away
      * @param flows whether a part follows in the same line if it fits
      */
     double write(Canvas canvas, Canvas answers, Box from, boolean flows) {

@@ -191,19 +191,16 @@ public final class HistoryView {
                 .distinct()
                 .limit(3)
                 .toList();
+        String text = (line > 0 ? "Line " + line + ": " : "") + Texts.closed(piece.text());
+        if (operation.servedBy() != null) {
+            text += (operation.ok() ? " Answered by " : " Sent to ") + operation.servedBy() + ".";
+        }
+        if (!faults.isEmpty()) {
+            text += " Meanwhile: " + String.join("; ", faults) + ".";
+        }
+        long atNanos = operation.invokedNanos();
         return new VariantView.Step(
-                timeline.moment(Math.max(0, operation.invokedNanos())),
-                operation.invokedNanos(),
-                operation.id(),
-                (line > 0 ? "Line " + line + ": " : "")
-                        + Texts.closed(piece.text())
-                        + (operation.servedBy() == null
-                                ? ""
-                                : (operation.ok() ? " Answered by " : " Sent to ")
-                                        + operation.servedBy() + ".")
-                        + (faults.isEmpty()
-                                ? ""
-                                : " Meanwhile: " + String.join("; ", faults) + "."));
+                timeline.moment(Math.max(0, atNanos)), atNanos, operation.id(), text);
     }
 
     private FaultView fault(FaultReport fault) {

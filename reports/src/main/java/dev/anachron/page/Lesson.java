@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * There is at least one about the decisive moment.
  */
 public record Lesson(List<Question> questions) {
-    /** This value is used for a recorded history. */
+    /** A recorded history has no questions. */
     public static final Lesson NONE = new Lesson(List.of());
 
     private static final String YES = "Yes";
@@ -44,9 +44,9 @@ public record Lesson(List<Question> questions) {
     /**
      * A question with its answer.
      *
-     * @param stopNanos the time at which it is asked; later events are still hidden
+     * @param stopNanos the time at which the question is asked; later events are still hidden
      * @param atNanos the time at which the answer is visible
-     * @param operation the operation that it is about; -1 for none
+     * @param operation the operation that the question is about; -1 for none
      * @param reveal the reason for the answer
      */
     public record Question(
@@ -90,11 +90,13 @@ public record Lesson(List<Question> questions) {
                 .toList();
         return own.isEmpty()
                 ? new Lesson(decisive.stream().toList())
-                : new Lesson(own.stream().map(question -> before(question, own)).toList());
+                : new Lesson(own.stream()
+                        .map(question -> revealedInTime(question, own))
+                        .toList());
     }
 
     /** The question with its answer shown in time for the next one, which would otherwise be given away. */
-    private static Question before(Question question, List<Question> all) {
+    private static Question revealedInTime(Question question, List<Question> all) {
         long next = all.stream()
                 .mapToLong(Question::stopNanos)
                 .filter(stop -> stop > question.stopNanos())
@@ -122,7 +124,7 @@ public record Lesson(List<Question> questions) {
                 .or(() -> judged.operations().stream()
                         .filter(operation -> operation.invokedNanos() >= stop)
                         .findFirst()
-                        .map(operation -> answered(judged, operation, "")));
+                        .map(operation -> aboutOperation(judged, operation, "")));
         boolean given = question.decidedNanos() >= 0;
         long at = given
                 ? Math.min(question.decidedNanos(), judged.simulatedNanos())
@@ -155,24 +157,24 @@ public record Lesson(List<Question> questions) {
             // A number is no promise, and a slow answer is no wrong one.
             Operation wrong = focus.wrong();
             if (focus.isNumber(judged) && wrong == null) {
-                return quiet(judged).or(() -> Optional.of(broken(judged, focus, why)));
+                return withoutStory(judged)
+                        .or(() -> Optional.of(aboutViolation(judged, focus, why)));
             }
+            boolean ofWait = Waits.isAbout(focus.finding().checker());
             return Optional.of(
-                    wrong != null
-                                    && wrong.ok()
-                                    && wrong.isRead()
-                                    && Waits.isAbout(focus.finding().checker())
-                            ? answered(judged, wrong, focus.finding().verdict().reason())
-                            : broken(judged, focus, why));
+                    ofWait && wrong != null && wrong.ok() && wrong.isRead()
+                            ? aboutOperation(
+                                    judged, wrong, focus.finding().verdict().reason())
+                            : aboutViolation(judged, focus, why));
         }
         return why.steps().stream()
                 .min(Comparator.comparing(step -> step.operation() < 0))
-                .map(step -> held(judged, step, why, kept))
-                .or(() -> quiet(judged));
+                .map(step -> aboutKeptRun(judged, step, why, kept))
+                .or(() -> withoutStory(judged));
     }
 
     /** For a run without a story, asks about an operation in its midst, or else about a promise. */
-    private static Optional<Question> quiet(Judged judged) {
+    private static Optional<Question> withoutStory(Judged judged) {
         List<Operation> operations = judged.operations();
         long from =
                 judged.faults().stream().mapToLong(FaultReport::atNanos).min().orElse(0);
@@ -180,23 +182,28 @@ public record Lesson(List<Question> questions) {
                 .filter(operation -> operation.invokedNanos() >= from)
                 .findFirst()
                 .or(() -> operations.stream().findFirst())
-                .map(operation -> answered(judged, operation, Texts.sentence(operation.text())))
-                .or(() -> judged.expectations().stream()
-                        .flatMap(
-                                met -> Findings.named(judged, met.expectation().subject()).stream())
-                        .filter(finding -> finding.verdict().status() == Status.VALID)
-                        .findFirst()
-                        .map(finding -> Question.derived(
-                                0,
-                                Math.max(1, judged.simulatedNanos()),
-                                -1,
-                                promise(finding),
-                                YES,
-                                Texts.sentence(finding.verdict().reason()))));
+                .map(operation ->
+                        aboutOperation(judged, operation, Texts.sentence(operation.text())))
+                .or(() -> keptPromise(judged));
+    }
+
+    private static Optional<Question> keptPromise(Judged judged) {
+        long endNanos = Math.max(1, judged.simulatedNanos());
+        return judged.expectations().stream()
+                .flatMap(met -> Findings.named(judged, met.expectation().subject()).stream())
+                .filter(kept -> kept.verdict().status() == Status.VALID)
+                .findFirst()
+                .map(kept -> Question.derived(
+                        0,
+                        endNanos,
+                        -1,
+                        promise(kept),
+                        YES,
+                        Texts.sentence(kept.verdict().reason())));
     }
 
     /** The end of the story of a broken promise, or this moment if it is later. */
-    private static long violated(Judged judged, Finding finding, long atNanos) {
+    private static long endOfViolation(Judged judged, Finding finding, long atNanos) {
         long told = judged.stories().claims(finding).stream()
                 .filter(claim -> !claim.isBesideStory())
                 .mapToLong(Claim::atNanos)
@@ -206,7 +213,7 @@ public record Lesson(List<Question> questions) {
         return Math.min(last, Math.max(atNanos, judged.simulatedNanos()));
     }
 
-    private static Question broken(Judged judged, Focus focus, Why why) {
+    private static Question aboutViolation(Judged judged, Focus focus, Why why) {
         Finding finding = focus.finding();
         String reason = Texts.closed(finding.verdict().reason());
         Operation wrong = focus.wrong();
@@ -214,7 +221,7 @@ public record Lesson(List<Question> questions) {
             long at = Math.max(focus.atNanos(), 1);
             return Question.derived(
                     Math.max(0, at - BEFORE_NANOS),
-                    violated(judged, finding, at),
+                    endOfViolation(judged, finding, at),
                     -1,
                     promise(finding),
                     NO,
@@ -226,7 +233,7 @@ public record Lesson(List<Question> questions) {
             long stop = wrong.returnedNanos();
             return Question.derived(
                     stop,
-                    violated(judged, finding, end(judged, stop)),
+                    endOfViolation(judged, finding, end(judged, stop)),
                     wrong.id(),
                     wrong.client().owner() + " receives the acknowledgement of its "
                             + CommandWords.owned(wrong.command()) + ". Will it last?",
@@ -236,22 +243,16 @@ public record Lesson(List<Question> questions) {
         boolean late = !wrong.isRead() && wrong.ok();
         long at = Math.max(
                 wrong.invokedNanos() + 1, Math.min(wrong.returnedNanos(), judged.simulatedNanos()));
+        String ofWrite = late ? "Does it take effect?" : "Is it acknowledged?";
+        String ask = asks(wrong) + (wrong.isRead() ? "Does it get a right answer?" : ofWrite);
+        long shownNanos = endOfViolation(judged, finding, at);
         return Question.derived(
-                wrong.invokedNanos(),
-                violated(judged, finding, at),
-                wrong.id(),
-                asks(wrong)
-                        + (late
-                                ? "Does it take effect?"
-                                : wrong.isRead()
-                                        ? "Does it get a right answer?"
-                                        : "Is it acknowledged?"),
-                late ? YES : NO,
-                reason);
+                wrong.invokedNanos(), shownNanos, wrong.id(), ask, late ? YES : NO, reason);
     }
 
     /** A question about a run without an error. */
-    private static Question held(Judged judged, Step step, Why why, @Nullable Finding kept) {
+    private static Question aboutKeptRun(
+            Judged judged, Step step, Why why, @Nullable Finding kept) {
         if (step.operation() < 0) {
             return Question.derived(
                     step.atNanos(),
@@ -266,10 +267,10 @@ public record Lesson(List<Question> questions) {
                 .filter(candidate ->
                         judged.hasTransactions() && candidate.operation() == step.operation())
                 .reduce(step, (_, later) -> later);
-        return answered(judged, judged.history().operation(step.operation()), end.text());
+        return aboutOperation(judged, judged.history().operation(step.operation()), end.text());
     }
 
-    private static Question answered(Judged judged, Operation operation, String reveal) {
+    private static Question aboutOperation(Judged judged, Operation operation, String reveal) {
         long at = Math.min(operation.returnedNanos(), end(judged, operation.invokedNanos()));
         return Question.derived(
                 operation.invokedNanos(),

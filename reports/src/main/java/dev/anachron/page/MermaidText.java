@@ -19,7 +19,7 @@ final class MermaidText {
 
     private MermaidText() {}
 
-    /** Parties get identifiers of their own, since a name may be a keyword such as {@code end}. */
+    /** The diagram's text. Parties get identifiers of their own, since a name may be a keyword such as {@code end}. */
     static String of(SlideContent slide) {
         List<MessageDiagram> diagrams = slide.diagrams();
         List<NodeId> parties = diagrams.stream()
@@ -50,12 +50,9 @@ final class MermaidText {
                         && waiting.getFirst().invokedNanos() <= arrow.sentNanos()) {
                     text.append(note(waiting.removeFirst(), words, parties));
                 }
+                String label = arrow.message() instanceof Response.Done ? "answer" : arrow.label();
                 text.append("    p" + parties.indexOf(arrow.from()) + head(arrow) + "p"
-                        + parties.indexOf(arrow.to()) + ": "
-                        + escaped((arrow.message() instanceof Response.Done
-                                        ? "answer"
-                                        : arrow.label())
-                                + late(arrow, arrows))
+                        + parties.indexOf(arrow.to()) + ": " + escaped(label + late(arrow, arrows))
                         + "\n");
             }
             waiting.forEach(request -> text.append(note(request, words, parties)));
@@ -70,7 +67,7 @@ final class MermaidText {
                 + escaped(words.of(request).getFirst()) + "\n";
     }
 
-    /** Mermaid's arrows cannot cross, so one that is overtaken says when it was received. */
+    /** Mermaid's arrows cannot cross, so an arrow that is overtaken says when it was received. */
     private static String late(Arrow arrow, List<Arrow> all) {
         boolean overtaken = all.stream()
                 .anyMatch(other -> other.id() > arrow.id()

@@ -46,17 +46,17 @@ public final class RealView {
                 comparison,
                 variant -> Stream.concat(variant.real().stream(), variant.simulated().stream())
                         .anyMatch(RunSample::faultMissed));
-        return ((unserved.size() == comparison.variants().size() ? "" : agreement(comparison))
-                        + (unserved.isEmpty()
-                                ? ""
-                                : " No real operation succeeded in " + Texts.names(unserved)
-                                        + ", so no verdict can be compared.")
-                        + (missed.isEmpty()
-                                ? ""
-                                : " In " + Texts.names(missed)
-                                        + " a fault found no target or event in some runs; only simulated nodes need time"
-                                        + " to elect their first leader."))
-                .strip();
+        String text = unserved.size() == comparison.variants().size() ? "" : agreement(comparison);
+        if (!unserved.isEmpty()) {
+            text += " No real operation succeeded in " + Texts.names(unserved)
+                    + ", so no verdict can be compared.";
+        }
+        if (!missed.isEmpty()) {
+            text += " In " + Texts.names(missed)
+                    + " a fault found no target or event in some runs; only simulated nodes need time"
+                    + " to elect their first leader.";
+        }
+        return text.strip();
     }
 
     private static List<String> names(RealComparison comparison, Predicate<Variant> which) {
@@ -66,7 +66,7 @@ public final class RealView {
     private static String agreement(RealComparison comparison) {
         List<String> where = comparison.variants().stream()
                 .filter(variant -> !variant.disagreements().isEmpty())
-                .map(variant -> some(variant.disagreements()) + " in "
+                .map(variant -> firstNames(variant.disagreements()) + " in "
                         + Texts.names(List.of(variant.name())))
                 .toList();
         boolean latencies = comparison.variants().stream()
@@ -77,10 +77,10 @@ public final class RealView {
                 + servers(comparison)
                 + (where.isEmpty() ? "." : " on " + String.join("; on ", where) + ".")
                 + (latencies ? " Latencies differ; the real ones depend on this machine." : "")
-                + busy(comparison);
+                + busyNotice(comparison);
     }
 
-    private static String busy(RealComparison comparison) {
+    private static String busyNotice(RealComparison comparison) {
         long lateNanos = comparison.variants().stream()
                 .flatMap(variant -> variant.runs().stream())
                 .mapToLong(RealComparison.RealRun::lateNanos)
@@ -92,7 +92,7 @@ public final class RealView {
                         + ".";
     }
 
-    private static String some(List<String> names) {
+    private static String firstNames(List<String> names) {
         return names.size() <= NAMED + 1
                 ? Enumerations.all(names)
                 : Enumerations.first(NAMED, names);

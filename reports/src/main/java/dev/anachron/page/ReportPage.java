@@ -98,14 +98,8 @@ public final class ReportPage {
         scripts.put(Inlined.SCRIPT_FILE, Inlined.load().script());
         if (runs()) {
             boolean both = EngineFile.JAVASCRIPT.isThere();
-            scripts.put(
-                    ENGINE,
-                    holder(
-                            EngineFile.WEBASSEMBLY,
-                            "wasm",
-                            both
-                                    ? "  holder.dataset.instead = '" + ENGINE_IN_JAVASCRIPT + "';\n"
-                                    : ""));
+            String instead = "  holder.dataset.instead = '" + ENGINE_IN_JAVASCRIPT + "';\n";
+            scripts.put(ENGINE, holder(EngineFile.WEBASSEMBLY, "wasm", both ? instead : ""));
             if (both) {
                 scripts.put(ENGINE_IN_JAVASCRIPT, holder(EngineFile.JAVASCRIPT, "javascript", ""));
             }

@@ -52,7 +52,7 @@ public record SideBySideView(
     /**
      * The chart of a column.
      *
-     * @param place makes its ids differ from those of other columns
+     * @param place makes the chart's ids differ from the ids in other columns
      */
     public record Cell(String place, String column, Picture picture) {}
 

@@ -47,7 +47,7 @@ public record SiteView(
     /** The file of the index. */
     public static final String INDEX = "index.html";
 
-    /** Is replaced by a count such as "12 lessons" in the name of a course, since a site may have only some of them. */
+    /** This placeholder is replaced by a count such as "12 lessons" in the name of a course, since a site may have only some of them. */
     private static final String LESSONS = "{lessons}";
 
     /** How much scenarios ask of their readers, the least first. */
@@ -131,7 +131,7 @@ public record SiteView(
      *
      * @param file the scenario's page
      * @param family the family that it belongs to
-     * @param level how much it asks of its readers, in a word
+     * @param level how much the scenario asks of its readers, in a word
      * @param story the stories of the scenario and of its variants
      */
     public record Entry(
@@ -144,7 +144,7 @@ public record SiteView(
             String story,
             String seed,
             List<String> tags,
-            List<Verdict> verdicts,
+            List<VariantRow> verdicts,
             Thumbnail thumbnail) {
         private static final int VERDICTS_AT_MOST = 6;
         private static final int ANSWER_AT_MOST = 170;
@@ -158,7 +158,7 @@ public record SiteView(
             return Stream.of(
                             Stream.of(name, family, question, answer, story),
                             tags.stream(),
-                            verdicts.stream().map(verdict -> verdict.row().name()))
+                            verdicts.stream().map(VariantRow::name))
                     .flatMap(texts -> texts)
                     .collect(Collectors.joining(" "));
         }
@@ -166,7 +166,7 @@ public record SiteView(
         /**
          * The verdicts for which a card has space. The card also shows the number of the others.
          */
-        public List<Verdict> shown() {
+        public List<VariantRow> shown() {
             boolean all = verdicts.size() <= VERDICTS_AT_MOST;
             return all ? verdicts : verdicts.subList(0, VERDICTS_AT_MOST - 1);
         }
@@ -174,7 +174,6 @@ public record SiteView(
         /** The place of a variant on the scenario's page; the page itself if there is no such variant. */
         public Link link(String variant) {
             return verdicts.stream()
-                    .map(Verdict::row)
                     .filter(row -> row.name().equals(variant))
                     .findFirst()
                     .map(row -> new Link(name + ", " + variant, file + "#" + row.anchor()))
@@ -183,6 +182,11 @@ public record SiteView(
 
         /** The scenario of that page. */
         public static Entry of(String family, String level, List<String> tags, PageView page) {
+            List<VariantRow> rows =
+                    page.variants().stream().map(VariantView::row).toList();
+            String stories = Stream.concat(
+                            Stream.of(page.story()), rows.stream().map(VariantRow::story))
+                    .collect(Collectors.joining(" "));
             return new Entry(
                     page.imprint().scenario() + ".html",
                     family,
@@ -190,23 +194,13 @@ public record SiteView(
                     page.imprint().scenario(),
                     page.question(),
                     page.answer(),
-                    Stream.concat(
-                                    Stream.of(page.story()),
-                                    page.variants().stream()
-                                            .map(variant -> variant.row().story()))
-                            .collect(Collectors.joining(" ")),
+                    stories,
                     page.imprint().seed(),
                     tags,
-                    page.variants().stream()
-                            .map(VariantView::row)
-                            .map(Verdict::new)
-                            .toList(),
+                    rows,
                     Thumbnail.of(page));
         }
     }
-
-    /** The verdict on a variant. */
-    public record Verdict(VariantRow row) {}
 
     /**
      * A small picture.
@@ -306,7 +300,7 @@ public record SiteView(
         return families.stream().mapToInt(family -> family.entries().size()).sum();
     }
 
-    /** The levels of its scenarios, if they differ. */
+    /** The levels of the site's scenarios, if they differ. */
     public List<String> levels() {
         List<String> levels = LEVELS.stream()
                 .filter(level -> families.stream()

@@ -45,7 +45,7 @@ record StackedSlide(StoryPair pair, List<HalfHeading> headings) {
         });
     }
 
-    /** If no question names the leader changes, cards give another measure than the pictures show. */
+    /** The heading of a half. It has the outcome on the variant's card, unless the pictures show another measure, such as leader changes. */
     private static HalfHeading heading(
             Report report, Judged judged, Judged other, Subject subject) {
         HalfHeading card = HalfHeading.of(report, judged, other);

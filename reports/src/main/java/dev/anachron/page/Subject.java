@@ -9,7 +9,7 @@ import dev.anachron.report.Known;
  * @param words the subject in plain words
  */
 public record Subject(String name, String words) {
-    /** This value is used for a recorded history. */
+    /** A recorded history has no subject. */
     public static final Subject NONE = new Subject("", "");
 
     static Subject of(dev.anachron.report.Subject subject) {

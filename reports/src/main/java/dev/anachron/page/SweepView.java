@@ -25,7 +25,6 @@ import dev.anachron.sweep.Tally.Seeds;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -129,7 +128,8 @@ public record SweepView(
 
     /** Draws the dot plot and the curves, the main picture first. */
     public List<Drawn> charts() {
-        List<Drawn> all = new ArrayList<>(drawn(SweepCharts.curves(summary, "")));
+        List<Drawn> all = new ArrayList<>();
+        SweepCharts.curves(summary, "").forEach((name, chart) -> all.add(drawn(name, chart)));
         List<Drawn> parts = SweepCharts.overview(summary, "").entrySet().stream()
                 .map(part -> new Drawn(
                         part.getKey(),
@@ -153,17 +153,10 @@ public record SweepView(
      */
     public record Drawn(String name, String title, String wide, String narrow, boolean scrolls) {}
 
-    private List<Drawn> drawn(Map<String, Figure> charts) {
-        return charts.entrySet().stream()
-                .map(chart -> new Drawn(
-                        chart.getKey(),
-                        chart.getValue().title(),
-                        Svg.render(
-                                chart.getValue().drawing(SweepCharts.source(summary)),
-                                chart.getKey()),
-                        Svg.render(chart.getValue().compact(), "narrow-" + chart.getKey()),
-                        false))
-                .toList();
+    private Drawn drawn(String name, Figure chart) {
+        String wide = Svg.render(chart.drawing(SweepCharts.source(summary)), name);
+        return new Drawn(
+                name, chart.title(), wide, Svg.render(chart.compact(), "narrow-" + name), false);
     }
 
     public String title() {
@@ -194,7 +187,7 @@ public record SweepView(
         Share share = tally.violated(promise);
         return new Row(
                 tally.cell().title(),
-                said(tally, promise),
+                frequency(tally, promise),
                 place(share.value()),
                 place(share.low()),
                 place(share.high() - share.low()),
@@ -202,7 +195,7 @@ public record SweepView(
     }
 
     /** The number of runs that broke a promise, with the share and its interval. */
-    private static String said(Tally tally, String promise) {
+    private static String frequency(Tally tally, String promise) {
         Share share = tally.violated(promise);
         if (share.of() == 0) {
             return "no run";
@@ -239,13 +232,12 @@ public record SweepView(
 
     private static Beside beside(Paired paired, Curve curve) {
         List<String> promises = new ArrayList<>();
+        String other = curve.name(paired.other());
+        String base = curve.name(paired.base());
         paired.promises()
-                .forEach(
-                        (promise, split) -> promises.add(PromiseNouns.of(promise) + ": violated by "
-                                + curve.name(paired.other()) + " alone with "
-                                + split.otherAlone() + " seeds, by "
-                                + curve.name(paired.base()) + " alone with "
-                                + split.baseAlone()));
+                .forEach((promise, split) -> promises.add(PromiseNouns.of(promise)
+                        + ": violated by " + other + " alone with " + split.otherAlone()
+                        + " seeds, by " + base + " alone with " + split.baseAlone()));
         List<Differs> rows = new ArrayList<>();
         paired.measures().forEach((name, difference) -> {
             boolean clear = Math.abs(difference.mean()) > difference.half();
@@ -261,8 +253,7 @@ public record SweepView(
                 rows.add(new Differs(name, text, Long.toString(difference.count()), clear));
             }
         });
-        return new Beside(
-                curve.name(paired.other()) + " minus " + curve.name(paired.base()), promises, rows);
+        return new Beside(other + " minus " + base, promises, rows);
     }
 
     private static String unitOfDifference(String measure) {

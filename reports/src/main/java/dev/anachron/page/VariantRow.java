@@ -26,7 +26,7 @@ public record VariantRow(
     /**
      * An expectation and its result.
      *
-     * @param idle whether it was met only because nothing tested it
+     * @param idle whether the expectation was met only because nothing tested it
      */
     public record Expected(
             boolean met, Badge badge, Written written, String measured, boolean idle) {

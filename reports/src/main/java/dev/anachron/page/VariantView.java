@@ -115,7 +115,7 @@ public record VariantView(
     /**
      * A sentence of an explanation.
      *
-     * @param operation the operation that it is about; -1 for none
+     * @param operation the operation that the sentence is about; -1 for none
      * @param caption the author's note
      * @param text the rest of the sentence; may be empty if there is a caption
      */
@@ -137,7 +137,7 @@ public record VariantView(
                     Parties.of(parties));
         }
 
-        /** Empty for the results of other runs, which happened at no time of this one. */
+        /** The time of a step; empty for the results of other runs, which happened at no time of this one. */
         static String time(long atNanos, int operation) {
             return operation == Verdict.Evidence.OTHER_RUNS ? "" : SimTime.moment(atNanos);
         }
@@ -236,7 +236,7 @@ public record VariantView(
      * @param at the time
      * @param place the party
      * @param text the event
-     * @param key whether it was decisive
+     * @param key whether the event was decisive
      * @param left the number of lines left out before it
      */
     public record Line(String at, String place, String text, boolean key, long left) {}
@@ -385,7 +385,7 @@ public record VariantView(
     }
 
     /**
-     * A moment that changed the probability: the event itself, or the last examined one before it.
+     * A step for a change of the violation's probability, at its event or at the last examined moment before it.
      */
     private static Step turn(Turn turn) {
         return Step.of(turn.before().atNanos(), -1, turn.text(), List.of());

@@ -13,15 +13,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param promise the broken promise, by the name of its checker
  * @param suspects the faults that struck
- * @param enough the smallest sets of faults that alone cause the violation; an empty set if it
- *     needs no fault
- * @param without the smallest sets of faults without which it does not happen; if it needs no fault,
+ * @param enough the smallest sets of faults that alone cause the violation; an empty set if the violation needs no fault
+ * @param without the smallest sets of faults without which the violation does not happen; if it needs no fault,
  *     the single faults without which the others prevent it
- * @param otherwise whether the promise still breaks without one of those, with another kind of
+ * @param otherwise whether the promise still breaks without one of the sets in {@code without}, with another kind of
  *     proof
  * @param runs the number of runs that this took
  * @param complete whether all such sets are known
- * @param missed the messages that would have prevented it; null if this was not examined
+ * @param missed the messages that would have prevented the violation; null if this was not examined
  */
 public record Blame(
         String promise,

@@ -25,8 +25,8 @@ public final class BlameText {
     /**
      * A piece of the text.
      *
-     * @param fault the index of the fault that it names, among the run's faults; -1 for none
-     * @param message the number of the message that it names; -1 for none
+     * @param fault the index of the fault that the piece names, among the run's faults; -1 for none
+     * @param message the number of the message that the piece names; -1 for none
      * @param atNanos when the fault struck or the message was sent
      */
     public record Piece(String text, int fault, long message, long atNanos) {}
@@ -34,7 +34,7 @@ public final class BlameText {
     /** The text in pieces. */
     public static List<Piece> pieces(Blame blame) {
         BlameText text = new BlameText(blame);
-        text.tell();
+        text.sayAll();
         return List.copyOf(text.pieces);
     }
 
@@ -43,15 +43,15 @@ public final class BlameText {
         return pieces(blame).stream().map(Piece::text).collect(Collectors.joining());
     }
 
-    private void tell() {
+    private void sayAll() {
         if (blame.needsNone()) {
-            happensAnyway();
+            sayHappensAnyway();
         } else if (blame.enough().size() == 1) {
-            together(blame.enough().getFirst());
+            sayTogether(blame.enough().getFirst());
         } else if (blame.enough().stream().allMatch(set -> set.size() == 1)) {
-            eachAlone();
+            sayEachAlone();
         } else {
-            severalWays();
+            saySeveralWays();
         }
         if (!blame.needsNone()) {
             innocent(blame.innocent());
@@ -64,11 +64,11 @@ public final class BlameText {
                     + " runs.");
         }
         if (blame.missed() != null) {
-            missed(blame.missed());
+            sayMissed(blame.missed());
         }
     }
 
-    private void missed(Missed missed) {
+    private void sayMissed(Missed missed) {
         int count = missed.messages().size();
         if (missed.candidates() == 0) {
             say(" Until then no message was lost or late.");
@@ -85,7 +85,7 @@ public final class BlameText {
             say(" It would not have happened if "
                     + (count == 1 ? "this message" : "these " + count + " messages")
                     + " had come through in time: ");
-            messages(missed.messages());
+            sayMessages(missed.messages());
             say(".");
         }
         if (missed.others() > 0) {
@@ -97,7 +97,7 @@ public final class BlameText {
         }
     }
 
-    private void messages(List<Missed.Message> messages) {
+    private void sayMessages(List<Missed.Message> messages) {
         for (int i = 0; i < messages.size(); i++) {
             Missed.Message message = messages.get(i);
             say(i == 0 ? "" : i == messages.size() - 1 ? "; and " : "; ");
@@ -106,59 +106,59 @@ public final class BlameText {
         }
     }
 
-    private void happensAnyway() {
+    private void sayHappensAnyway() {
         if (blame.suspects().isEmpty()) {
             say("There was no fault: the violation comes without any.");
             return;
         }
         if (!blame.without().isEmpty()) {
             say("The violation happens without any fault, too. Yet it disappears if only ");
-            names(blame.without().stream().flatMap(List::stream).toList(), "or");
+            sayFaults(blame.without().stream().flatMap(List::stream).toList(), "or");
             say(" is left out.");
             return;
         }
         say("The violation happens without any fault, too: ");
         if (blame.suspects().size() == 1) {
-            names(blame.innocent(), "and");
+            sayFaults(blame.innocent(), "and");
             say(" is not needed for it.");
         } else {
             say("none of the " + blame.suspects().size() + " is needed for it.");
         }
     }
 
-    private void together(List<Integer> needed) {
+    private void sayTogether(List<Integer> needed) {
         if (needed.size() == 1) {
             say("Without ");
-            names(needed, "and");
+            sayFaults(needed, "and");
             say(" the violation does not happen.");
             return;
         }
         say("It takes ");
-        names(needed, "and");
+        sayFaults(needed, "and");
         say(" together: without " + (needed.size() == 2 ? "either" : "any one")
                 + " of them the violation does not happen.");
     }
 
-    private void eachAlone() {
+    private void sayEachAlone() {
         List<Integer> each = blame.enough().stream().map(set -> set.getFirst()).toList();
         say(each.size() == 2 ? "Either " : "Any one of ");
-        names(each, each.size() == 2 ? "or" : "and");
+        sayFaults(each, each.size() == 2 ? "or" : "and");
         say(" is enough: the violation disappears only without "
                 + (each.size() == 2 ? "both." : "all of them."));
     }
 
-    private void severalWays() {
+    private void saySeveralWays() {
         say("There are " + blame.enough().size() + " ways to the violation, and each is enough: ");
-        sets(blame.enough(), "; ", "; and ");
+        saySets(blame.enough(), "; ", "; and ");
         say(". It disappears without ");
-        sets(blame.without(), ", or without ", ", or without ");
+        saySets(blame.without(), ", or without ", ", or without ");
         say(".");
     }
 
-    private void sets(List<List<Integer>> sets, String between, String last) {
+    private void saySets(List<List<Integer>> sets, String between, String last) {
         for (int i = 0; i < sets.size(); i++) {
             say(i == 0 ? "" : i == sets.size() - 1 ? last : between);
-            names(sets.get(i), "and");
+            sayFaults(sets.get(i), "and");
         }
     }
 
@@ -167,16 +167,16 @@ public final class BlameText {
             say(" The other " + innocent.size() + " faults are not needed for it.");
         } else if (!innocent.isEmpty()) {
             say(" ");
-            names("The ", innocent, "and");
+            sayFaults("The ", innocent, "and");
             say((innocent.size() == 1 ? " is" : " are") + " not needed for it.");
         }
     }
 
-    private void names(List<Integer> suspects, String last) {
-        names("the ", suspects, last);
+    private void sayFaults(List<Integer> suspects, String last) {
+        sayFaults("the ", suspects, last);
     }
 
-    private void names(String first, List<Integer> suspects, String last) {
+    private void sayFaults(String first, List<Integer> suspects, String last) {
         for (int i = 0; i < suspects.size(); i++) {
             say(i == 0 ? "" : i == suspects.size() - 1 ? " " + last + " " : ", ");
             Suspect suspect = blame.suspects().get(suspects.get(i));
@@ -188,7 +188,7 @@ public final class BlameText {
         }
     }
 
-    /** {@code partition}; with its time if there are several. */
+    /** The noun of a fault, such as {@code partition}, with its time if several faults share the noun. */
     private String name(Suspect suspect) {
         if (suspect.report() == Suspect.NO_REPORT) {
             return suspect.fault().what();

@@ -17,7 +17,7 @@ public final class BrokenPromises {
     private static final List<Subject> ALWAYS_NAMED =
             List.of(Known.LINEARIZABLE, Known.SERIALIZABLE, Known.CLOCK_CONDITION);
 
-    /** Both forbid the stale reads of a register, for which a table names linearizability. */
+    /** These promises forbid the stale reads of a register, for which a table names linearizability. */
     private static final List<String> OF_REGISTERS = List.of("regular", "safe");
 
     private BrokenPromises() {}
@@ -44,7 +44,7 @@ public final class BrokenPromises {
                         .anyMatch(read -> read.equals(focus.wrong()));
     }
 
-    /** Leaves out each violated promise that a named one explains, since it includes that one. The gravest comes first. */
+    /** Leaves out each violated promise that a named one explains, since the named promise is part of it. The gravest comes first. */
     public static List<String> named(Collection<String> violated) {
         List<String> all = violated.stream()
                 .filter(name -> !OF_REGISTERS.contains(name)
@@ -63,16 +63,12 @@ public final class BrokenPromises {
     /** The promises that a run broke, beginning with the violation that matters most for this subject. */
     public static List<String> ofRunAbout(Subject subject, Judged judged) {
         List<String> violated = judged.brokenPromises();
-        return violated.isEmpty()
-                ? List.of()
-                : Stream.concat(
-                                ViolationRanking.ofPromises(judged, Subjects.in(judged, subject))
-                                        .stream()
-                                        .limit(1)
-                                        .map(Finding::checker),
-                                named(violated).stream())
-                        .distinct()
-                        .toList();
+        if (violated.isEmpty()) {
+            return List.of();
+        }
+        List<Finding> ranked = ViolationRanking.ofPromises(judged, Subjects.in(judged, subject));
+        Stream<String> first = ranked.stream().limit(1).map(Finding::checker);
+        return Stream.concat(first, named(violated).stream()).distinct().toList();
     }
 
     /** Orders the main promises of different runs, the gravest first. */

@@ -67,7 +67,7 @@ public final class DescriptionParts implements Description {
         this.keepsData = keepsData;
     }
 
-    /** The parts in order. Those of a nested object take its place. */
+    /** The parts in order. A nested object is replaced by its own parts. */
     public static List<Described> of(Described described) {
         return of(described, false);
     }
@@ -79,7 +79,7 @@ public final class DescriptionParts implements Description {
         return List.copyOf(description.parts);
     }
 
-    /** The requests that it names, also within lists such as the entries of a log. */
+    /** The requests that a description names, also within lists such as the entries of a log. */
     public static List<Request> requests(Described described) {
         List<Request> requests = new ArrayList<>();
         for (Described part : of(described)) {

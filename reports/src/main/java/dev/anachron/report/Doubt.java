@@ -6,7 +6,7 @@ import java.util.List;
 
 /** A reason for which a search without a failure is undecided. */
 public sealed interface Doubt {
-    /** As a clause. */
+    /** The reason as a clause, such as "no run was a real test". */
     default String text() {
         return switch (this) {
             case FewDecided few ->

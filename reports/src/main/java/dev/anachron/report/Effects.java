@@ -48,7 +48,7 @@ public final class Effects {
         return ": it " + Enumerations.all(parts) + ".";
     }
 
-    /** The condition that was not met: nothing after it was done. Null if there is none. */
+    /** The condition that was not met: no later statement was done. Null if all conditions were met. */
     private static @Nullable Statement stoppedAt(List<Statement> asked, List<Action> done) {
         Statement condition = null;
         int next = 0;

@@ -10,7 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Who won each term of a variant with forced elections. The last attempt does not tell, since it usually loses a race. */
+/** Who won each term of a variant with forced elections. The last attempt does not show the winner, since it usually loses a race. */
 public final class ElectionWinners {
     private static final int CLAUSES_AT_MOST = 6;
 
@@ -42,7 +42,10 @@ public final class ElectionWinners {
             if (!isLostElection(term)
                     || i + 1 == terms.size()
                     || !isLostElection(terms.get(i + 1))) {
-                clauses.add(isLostElection(term) ? ofLost(terms.get(first), term) : ofTerm(term));
+                clauses.add(
+                        isLostElection(term)
+                                ? lostTermsClause(terms.get(first), term)
+                                : termClause(term));
                 first = i + 1;
             }
         }
@@ -65,7 +68,7 @@ public final class ElectionWinners {
                 : text();
     }
 
-    /** A clause for each of the last attempts, after the result if they would hide it. */
+    /** A clause for each of the last attempts, preceded by the overall result unless the attempts make it evident. */
     public List<String> withAttempts(int most) {
         boolean evident = attempts.size() == 1
                 || (attempts.size() <= most && attempts.stream().anyMatch(ElectionAttempt::won));
@@ -108,12 +111,12 @@ public final class ElectionWinners {
         return String.join(longer.isEmpty() ? ", and " : "; ", clauses);
     }
 
-    private String ofTerm(long term) {
-        List<NodeId> won = winners(in(term));
+    private String termClause(long term) {
+        List<NodeId> won = winners(attemptsIn(term));
         if (!hasBegun(term)) {
             return isLost(term)
-                    ? NodeId.list(candidates(in(term).stream())) + " lost the pre-vote for term "
-                            + term
+                    ? NodeId.list(candidates(attemptsIn(term).stream()))
+                            + " lost the pre-vote for term " + term
                     : "the pre-vote for term " + term + " was still open when the run ended";
         }
         return won.isEmpty()
@@ -121,8 +124,8 @@ public final class ElectionWinners {
                 : NodeId.list(won) + " won term " + term;
     }
 
-    /** Names a candidate that had no rival in these terms. */
-    private String ofLost(long first, long last) {
+    /** A clause on terms that nobody won. It names the candidate if there was only one. */
+    private String lostTermsClause(long first, long last) {
         List<NodeId> candidates = candidates(attempts.stream()
                 .filter(attempt ->
                         !attempt.preVote() && attempt.term() >= first && attempt.term() <= last));
@@ -135,7 +138,7 @@ public final class ElectionWinners {
 
     /** A pre-vote asks about a term without beginning it. */
     private boolean hasBegun(long term) {
-        return in(term).stream().anyMatch(attempt -> !attempt.preVote());
+        return attemptsIn(term).stream().anyMatch(attempt -> !attempt.preVote());
     }
 
     private boolean isLostElection(long term) {
@@ -143,10 +146,10 @@ public final class ElectionWinners {
     }
 
     private boolean isLost(long term) {
-        return in(term).stream().allMatch(attempt -> attempt.result() == Result.LOST);
+        return attemptsIn(term).stream().allMatch(attempt -> attempt.result() == Result.LOST);
     }
 
-    private List<ElectionAttempt> in(long term) {
+    private List<ElectionAttempt> attemptsIn(long term) {
         return byTerm.getOrDefault(term, List.of());
     }
 

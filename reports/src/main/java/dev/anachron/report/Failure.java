@@ -40,7 +40,7 @@ public record Failure(Judged judged, Subject broken, RunSummary summary) {
                         summary));
     }
 
-    /** No single register explains such a read, but the store did what it was designed for. */
+    /** Whether the wrong read only returned concurrent values. No single register explains that, but the store did what it was designed for. */
     private static boolean onlyKeptSiblings(Focus focus) {
         Operation wrong = focus.wrong();
         return focus.finding().subject().is(Known.LINEARIZABLE)
@@ -49,7 +49,7 @@ public record Failure(Judged judged, Subject broken, RunSummary summary) {
                 && focus.missed() == null;
     }
 
-    /** Whether the variant avoids this failure, and neither by a further fault nor by dropping values. */
+    /** Whether the other variant avoids this failure. Adding a fault or dropping concurrent values is no cure. */
     public boolean isCuredBy(Judged other) {
         return Subjects.status(other, broken) == Status.VALID
                 && !breaksOwnPromise(other)

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * The decisive moment of a run that broke a promise.
  *
  * @param finding the verdict to show
- * @param wrong the operation that proves it, usually a read; null for none
- * @param missed the operation that it should have seen; null for none
+ * @param wrong the operation that proves the violation, usually a read; null for none
+ * @param missed the operation that the wrong operation should have seen; null for none
  * @param atNanos the moment
  */
 public record Focus(
@@ -40,16 +40,10 @@ public record Focus(
 
     public static Focus of(Finding finding, Judged judged) {
         Operation wrong = judged.proof(finding).wrong().orElse(null);
-        return new Focus(
-                finding,
-                wrong,
-                judged.proof(finding).violation().counterpart().orElse(null),
-                wrong == null
-                        ? finding.verdict().evidence().stream()
-                                .mapToLong(piece -> piece.atNanos())
-                                .findFirst()
-                                .orElse(0)
-                        : wrong.invokedNanos());
+        Operation missed = judged.proof(finding).violation().counterpart().orElse(null);
+        List<Evidence> evidence = finding.verdict().evidence();
+        long firstNanos = evidence.isEmpty() ? 0 : evidence.getFirst().atNanos();
+        return new Focus(finding, wrong, missed, wrong == null ? firstNanos : wrong.invokedNanos());
     }
 
     /**
@@ -66,7 +60,7 @@ public record Focus(
         return steps.isEmpty() ? finding.verdict().evidence() : steps;
     }
 
-    /** The verdict in one line. That of a number names its subject itself. */
+    /** The verdict in one line. A promise is named first; the verdict on a number already names its measure. */
     public String heading(Judged judged) {
         return (isNumber(judged) ? "" : PromiseNouns.of(finding.checker()) + ": ")
                 + finding.verdict().reason();

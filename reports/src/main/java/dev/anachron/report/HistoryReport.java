@@ -19,9 +19,9 @@ public record HistoryReport(
     /**
      * What the file of a history adds to its operations.
      *
-     * @param notes sentences about how it was read
-     * @param premises sentences about how it was read that belong to the answer
-     * @param timed whether it has times; otherwise its events are a millisecond apart
+     * @param notes sentences about how the file was read
+     * @param premises sentences about how the file was read that belong to the answer
+     * @param timed whether the file has times; otherwise its events are a millisecond apart
      * @param lines the line of an operation, by its number; 0 for none
      * @param words an operation with its result and without its client, in the terms of the file
      */

@@ -37,14 +37,14 @@ public final class IdleFaults {
         return "no fault touched anything (" + all() + ")";
     }
 
-    /** The first few; empty for none. */
+    /** The first few idle faults in words; empty for none. */
     String all() {
-        return told(fault -> true);
+        return inWords(fault -> true);
     }
 
-    /** The first few that may surprise. It is no surprise that a leader is not replaced by itself, and {@link SurprisingTargets} tells of one that was missing. */
+    /** The first few idle faults that may surprise, in words. It is no surprise that a leader is not replaced by itself, and {@link SurprisingTargets} reports a leader that was missing. */
     String surprising() {
-        return told(fault -> !isOfLeader(fault) && !missedLeader(fault));
+        return inWords(fault -> !isOfLeader(fault) && !missedLeader(fault));
     }
 
     /** The faults whose triggers never came. */
@@ -61,13 +61,10 @@ public final class IdleFaults {
         return waiting;
     }
 
-    private String told(Predicate<FaultReport> wanted) {
-        List<String> idle = Stream.concat(
-                        run.faults().stream()
-                                .filter(fault -> !fault.hadEffect())
-                                .filter(wanted)
-                                .map(FaultReport::strike),
-                        untriggered().stream())
+    private String inWords(Predicate<FaultReport> wanted) {
+        Stream<FaultReport> struck =
+                run.faults().stream().filter(fault -> !fault.hadEffect() && wanted.test(fault));
+        List<String> idle = Stream.concat(struck.map(FaultReport::strike), untriggered().stream())
                 .toList();
         String some = idle.stream().limit(AT_MOST).collect(Collectors.joining("; "));
         int more = idle.size() - AT_MOST;

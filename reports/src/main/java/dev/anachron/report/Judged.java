@@ -142,7 +142,7 @@ public record Judged(
      * @param measured the result in a few words: {@code violated}, {@code 37}
      */
     public record Met(Expectation expectation, boolean met, String measured) {
-        /** Whether this expectation fails the run. Another seed cannot refute "sometimes". */
+        /** Whether this expectation fails the run. One seed cannot refute what is expected only "sometimes". */
         public boolean refuted() {
             return !met && expectation.sense() != Expectation.Sense.WITH_ANOTHER_SEED;
         }
@@ -153,7 +153,7 @@ public record Judged(
      *
      * @param blame the faults that the main violation needs; null if this was not examined
      * @param odds the probability of the violation, moment by moment
-     * @param needs for each broken promise, by the name of its checker, what became of it in runs without some faults
+     * @param needs for each broken promise, by the name of its checker, its verdict in runs without some faults
      * @param comparison what the other variants show about faults that had no effect here
      */
     public record OtherRuns(

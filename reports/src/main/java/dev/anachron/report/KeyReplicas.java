@@ -1,9 +1,11 @@
 package dev.anachron.report;
 
 import dev.anachron.base.NodeId;
+import dev.anachron.history.Operation;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.scenario.Setup;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +15,7 @@ public final class KeyReplicas {
 
     private KeyReplicas() {}
 
-    /** All nodes in a cluster with shards, whose stories name the shard. */
+    /** The nodes that keep a key. With shards, this gives all nodes, since the story already names the shard. */
     public static List<NodeId> of(Judged judged, String key) {
         Setup.Cluster cluster = judged.setup().cluster();
         return cluster.shards().divided()
@@ -22,20 +24,22 @@ public final class KeyReplicas {
                         .replicas(cluster.deployment(cluster.shards().all().getFirst()), key);
     }
 
-    /** A sentence for the key of the story, and for those of a script, unless every node is a replica. */
+    /** A sentence for the key of the story, and for each key of a script, unless every node is a replica. */
     static Stream<String> sentences(Judged judged, @Nullable Finding told) {
-        return Stream.concat(
-                        Stream.ofNullable(told)
-                                .flatMap(finding -> judged.proof(finding).wrong().stream()),
-                        Steps.operations(judged).stream())
+        Optional<Operation> wrong =
+                told == null ? Optional.empty() : judged.proof(told).wrong();
+        int nodes = judged.setup().cluster().nodes().size();
+        return Stream.concat(wrong.stream(), Steps.operations(judged).stream())
                 .map(operation -> operation.command().key())
                 .distinct()
-                .filter(key -> of(judged, key).size()
-                        < judged.setup().cluster().nodes().size())
+                .filter(key -> of(judged, key).size() < nodes)
                 .limit(KEYS_AT_MOST)
-                .map(key -> (of(judged, key).size() == 1
-                                ? "The replica of " + key + " is "
-                                : "The replicas of " + key + " are ")
-                        + NodeId.list(of(judged, key)) + ".");
+                .map(key -> sentence(key, of(judged, key)));
+    }
+
+    private static String sentence(String key, List<NodeId> replicas) {
+        return replicas.size() == 1
+                ? "The replica of " + key + " is " + NodeId.list(replicas) + "."
+                : "The replicas of " + key + " are " + NodeId.list(replicas) + ".";
     }
 }

@@ -14,9 +14,9 @@ import java.util.stream.Stream;
 /** Chooses the variant that story, answer and first picture are about. */
 record MainVariant(List<TopicTable> variants, List<Optional<TopicTable.Row>> rows, Told told) {
 
-    /** A variant that refutes an expectation comes first, if it has a story to tell. */
+    /** The index of the main variant. A variant that refutes an expectation comes first, if it has a story to tell. */
     int index() {
-        int usual = usual();
+        int usual = usualIndex();
         return IntStream.concat(IntStream.of(usual), IntStream.range(0, rows.size()))
                 .filter(i -> rows.get(i).map(TopicTable.Row::story).isPresent()
                         && run(i).refuted()
@@ -29,12 +29,12 @@ record MainVariant(List<TopicTable> variants, List<Optional<TopicTable.Row>> row
         return variants.get(index).judged();
     }
 
-    private boolean wrong(int index) {
+    private boolean isWrong(int index) {
         return variants.get(index).status() == Status.INVALID;
     }
 
     /** Chooses the scenario as written, unless only others go wrong or do clearly worse. An author's answer says which others count most. */
-    private int usual() {
+    private int usualIndex() {
         // A reader who changes a setting asks about the variants that the change reaches.
         List<Integer> all = IntStream.range(0, variants.size())
                 .filter(i -> i == 0
@@ -51,7 +51,7 @@ record MainVariant(List<TopicTable> variants, List<Optional<TopicTable.Row>> row
                 told.answer().isEmpty() ? all.stream() : named.stream().limit(1);
         return Stream.of(all.stream().limit(1), named.stream(), all.stream())
                 .flatMap(some -> some)
-                .filter(this::wrong)
+                .filter(this::isWrong)
                 .findFirst()
                 .map(first -> stalest(first, all))
                 .or(() -> compared.max(Comparator.comparingDouble(this::cost))
@@ -59,24 +59,24 @@ record MainVariant(List<TopicTable> variants, List<Optional<TopicTable.Row>> row
                 .orElse(0);
     }
 
-    /** Among variants that break the same promises, far older reads tell more. */
+    /** Replaces the first wrong variant by one that breaks the same promises with far older reads. */
     private int stalest(int first, List<Integer> all) {
         if (!told.answer().isEmpty() || !variants.get(first).subject().isOfStaleness()) {
             return first;
         }
         return all.stream()
-                .filter(i -> wrong(i)
-                        && broken(i).equals(broken(first))
-                        && oldest(i) > Findings.CLEARLY_WORSE * oldest(first))
-                .max(Comparator.comparingDouble(this::oldest))
+                .filter(i -> isWrong(i)
+                        && brokenPromises(i).equals(brokenPromises(first))
+                        && maxStaleness(i) > Findings.CLEARLY_WORSE * maxStaleness(first))
+                .max(Comparator.comparingDouble(this::maxStaleness))
                 .orElse(first);
     }
 
-    private List<String> broken(int index) {
+    private List<String> brokenPromises(int index) {
         return run(index).brokenPromises();
     }
 
-    private double oldest(int index) {
+    private double maxStaleness(int index) {
         return Findings.number(run(index), Known.STALENESS_MAX);
     }
 

@@ -10,7 +10,7 @@ import java.util.List;
  * The messages that would have prevented a violation, found by runs in which they arrived. Until
  * then those runs were equal, including random choices.
  *
- * @param messages the smallest set that was found, in the order of sending; empty if it takes many,
+ * @param messages the smallest set that was found, in the order of sending; empty if many messages are needed,
  *     or if the violation happens even if all of them arrive
  * @param others the number of other messages that alone would have prevented it; only known if one
  *     is enough
@@ -24,7 +24,7 @@ public record Missed(
      * A message that was lost or late.
      *
      * @param number the message's number in the trace
-     * @param sentNanos when it was sent
+     * @param sentNanos when the message was sent
      * @param from the sender
      * @param to the receiver
      * @param content the message in words

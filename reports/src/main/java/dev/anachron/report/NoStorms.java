@@ -61,15 +61,11 @@ public final class NoStorms extends AbstractChecker {
     @Override
     public Verdict check(Dossier part) {
         Storm storm = part.trace().aftermath().storm();
-        return storm == null
-                ? Verdict.valid("The run did not end in a storm.")
-                : Verdict.invalid(
-                                storm.sentence(),
-                                List.of(new Verdict.Evidence(
-                                        -1,
-                                        storm.fromNanos(),
-                                        storm.sentence(),
-                                        List.of(storm.node()))))
-                        .with(Violation.Plain.STORM);
+        if (storm == null) {
+            return Verdict.valid("The run did not end in a storm.");
+        }
+        var evidence = new Verdict.Evidence(
+                -1, storm.fromNanos(), storm.sentence(), List.of(storm.node()));
+        return Verdict.invalid(storm.sentence(), List.of(evidence)).with(Violation.Plain.STORM);
     }
 }

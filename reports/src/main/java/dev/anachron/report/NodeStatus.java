@@ -6,7 +6,7 @@ import dev.anachron.trace.RoleSpan;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.ProcessChanged;
 
-/** How a party is doing, in every picture with lanes. A stop hides whether it leads. */
+/** How a party is doing, in every picture with lanes. A stopped node counts as stopped, even if it leads. */
 public enum NodeStatus {
     DOWN("down"),
     PAUSED("paused"),
@@ -26,7 +26,7 @@ public enum NodeStatus {
         return stop.began().change() == ProcessChanged.Change.PAUSED ? PAUSED : DOWN;
     }
 
-    /** After all events of this instant. */
+    /** The status of a node after all events of this instant. */
     public static NodeStatus at(Dossier run, NodeId node, long nanos) {
         Span<ProcessChanged> stop = run.timeline().stop(node, nanos);
         RoleSpan role = run.timeline().role(node, nanos);
@@ -48,7 +48,7 @@ public enum NodeStatus {
         return words;
     }
 
-    /** For pictures that leave it to the reader to see which of two leaders is the later one. */
+    /** The status as the node itself sees it: an outvoted leader still "leads". */
     public String ownWords() {
         return leads() ? LEADS.words : words;
     }

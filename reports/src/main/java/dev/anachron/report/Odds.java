@@ -23,7 +23,7 @@ public record Odds(String promise, List<Point> points) {
     }
 
     /**
-     * A moment.
+     * The probability at one moment.
      *
      * @param violated the share of runs from there on that had the violation
      * @param events the events at this instant, as in the transcript; the most probable cause of a
@@ -39,7 +39,7 @@ public record Odds(String promise, List<Point> points) {
      */
     public record Turn(Point before, Point after) {
         /**
-         * Whether there is no other event between them, so that the event at {@code before} caused
+         * Whether there is no other event between the two points, so that the event at {@code before} caused
          * the change.
          */
         public boolean exact() {

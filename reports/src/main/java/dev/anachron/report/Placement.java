@@ -39,11 +39,7 @@ public final class Placement {
                 .toList();
         String first = shards.all().stream()
                 .limit(SHARDS_AT_MOST)
-                .map(shard -> text(
-                        shard,
-                        objects.stream()
-                                .filter(object -> shards.of(object).equals(shard))
-                                .toList()))
+                .map(shard -> text(shard, shards, objects))
                 .collect(Collectors.joining(between));
         int more = shards.all().size() - SHARDS_AT_MOST;
         return more > 0 ? first + "; and " + more + " more shards" : first;
@@ -58,7 +54,9 @@ public final class Placement {
                 : Stream.of(command.key());
     }
 
-    private static String text(Shard shard, List<String> objects) {
+    private static String text(Shard shard, Shards shards, List<String> all) {
+        List<String> objects =
+                all.stream().filter(object -> shards.of(object).equals(shard)).toList();
         String nodes = shard.nodes().stream().map(NodeId::name).collect(Collectors.joining(" "));
         return shard.name() + " (" + nodes + ") keeps "
                 + (objects.isEmpty() ? "nothing" : Enumerations.first(KEYS_AT_MOST, objects));

@@ -2,7 +2,7 @@ package dev.anachron.report;
 
 import java.util.List;
 
-/** The answer of many runs, which decides the exit code. A later one outweighs an earlier one. */
+/** The answer of many runs, which decides the exit code. A later constant outweighs an earlier one. */
 public enum SearchOutcome {
     MET,
     UNDECIDED,

@@ -20,11 +20,11 @@ import java.util.stream.Stream;
 /**
  * The line under a question that says what was set up: "Quorum · 5 nodes · N=3, R=2, W=2 · sloppy".
  *
- * @param variant the name that it begins with; often empty
+ * @param variant the name with which the line begins; often empty
  * @param differing the values in which another variant differs
  */
 public record SetUpLine(String variant, List<SetupValue> values, List<SetupValue> differing) {
-    /** This value is used for a recorded history. */
+    /** A recorded history has no set-up. */
     public static final SetUpLine NONE = new SetUpLine("", List.of(), List.of());
 
     /** So many letters fit into a bold line above half a slide. */
@@ -152,7 +152,7 @@ public record SetUpLine(String variant, List<SetupValue> values, List<SetupValue
         return new SetUpLine("", found, found);
     }
 
-    /** A clock that neither the cluster nor a fault sets is better than any real one. */
+    /** The words for a value that a variant lacks. A clock that neither the cluster nor a fault sets is better than any real one. */
     private static String unset(SetupValue value, Setup setup) {
         boolean perfect = value.key().equals("clock")
                 && setup.cluster().clocks().isEmpty()

@@ -50,7 +50,7 @@ public final class ShownRequests {
         boolean workload = OfferedLoad.hasWorkload(judged);
         List<Operation> found = wrong == null
                 ? List.of()
-                : like(wrong, judged.dossier()).stream()
+                : resembling(wrong, judged.dossier()).stream()
                         .sorted(Comparator.comparing(
                                 operation -> workload && looksAlike(operation, wrong)))
                         .limit(wrong.isRead() ? FEW : 1)
@@ -74,7 +74,7 @@ public final class ShownRequests {
      * The requests that resemble a wrong one: the same change of the same client, or its reads
      * from then on, one at a time and without a backlog.
      */
-    private static List<Operation> like(Operation wrong, Dossier run) {
+    private static List<Operation> resembling(Operation wrong, Dossier run) {
         List<Operation> own =
                 run.byClient().getOrDefault(wrong.client().owner(), List.of()).stream()
                         .filter(run::counts)
@@ -94,7 +94,7 @@ public final class ShownRequests {
                 .toList());
     }
 
-    /** A read may rightly return nothing, or what was wrong in the other variant, but would seem to repeat the error. */
+    /** Whether a correct read would seem to repeat the other variant's error, since it returned nothing or the same value. */
     private static boolean looksAlike(Operation operation, Operation wrong) {
         return operation.isRead()
                 && operation.ok()
@@ -140,8 +140,9 @@ public final class ShownRequests {
                 ? Findings.number(judged, subject) * SimTime.MILLI
                 : sorted.get(sorted.size() / 2).latencyNanos();
         List<? extends Span<?>> faults = run.timeline().faults();
-        ToLongFunction<Operation> stopsAround = around(sorted, run.timeline().stops());
-        ToLongFunction<Operation> faultsAround = around(sorted, faults);
+        ToLongFunction<Operation> stopsAround =
+                faultsThroughout(sorted, run.timeline().stops());
+        ToLongFunction<Operation> faultsAround = faultsThroughout(sorted, faults);
         Set<Integer> overlapping = Overlaps.among(run.history().operations());
         return sorted.stream()
                 .filter(operation -> Math.abs(operation.latencyNanos() - nanos) <= nanos / TENTH)
@@ -198,16 +199,17 @@ public final class ShownRequests {
                 - (faults.isEmpty() ? 0 : faults.getFirst().fromNanos()));
     }
 
-    /** The picture names the faults, so its request should be one that they could have harmed. */
+    /** The requests during which the most faults were active. The picture names the faults, so its request should be one that they could have harmed. */
     private static List<Operation> underMostFaults(List<Operation> requests, Dossier run) {
-        ToLongFunction<Operation> around = around(requests, run.timeline().faults());
+        ToLongFunction<Operation> around =
+                faultsThroughout(requests, run.timeline().faults());
         long most = requests.stream().mapToLong(around).max().orElse(0);
         return requests.stream()
                 .filter(request -> around.applyAsLong(request) == most)
                 .toList();
     }
 
-    /** The strip shows the answers of one client, which must not hide the outage that the text names. */
+    /** The requests of the client with the longest outage. The strip shows the answers of one client, which must not hide the outage that the text names. */
     private static List<Operation> ofClientWithOutage(List<Operation> answered, Dossier run) {
         List<Operation> own = Outages.longest(run)
                 .map(Outage::client)
@@ -219,7 +221,7 @@ public final class ShownRequests {
     }
 
     /** For each of the requests, how many faults lasted all through it. */
-    private static ToLongFunction<Operation> around(
+    private static ToLongFunction<Operation> faultsThroughout(
             List<Operation> requests, List<? extends Span<?>> faults) {
         List<Span<?>> byStart = new ArrayList<>(faults);
         byStart.sort(Comparator.comparingLong(Span::fromNanos));

@@ -27,7 +27,7 @@ final class StepMessages {
     private final Set<NodeId> clients;
     private final long untilNanos;
 
-    /** All are null until they are needed. */
+    /** This cache and the next two are null until they are needed. */
     private @Nullable List<Sent> attempts;
 
     private @Nullable Set<Arrival> arrivals;
@@ -62,7 +62,7 @@ final class StepMessages {
         return step.returnedNanos() == SimTime.NEVER ? trace.endNanos() : step.returnedNanos();
     }
 
-    /** The requests that its client sent during a step, and the refusals that it got. */
+    /** The requests that a step's client sent during the step, and the refusals that the client got. */
     List<TraceEvent> attemptsAndRefusals(Operation step) {
         if (exchanged == null) {
             Map<NodeId, List<TraceEvent>> byClient = new LinkedHashMap<>();

@@ -64,7 +64,8 @@ public record Stories(Judged judged) {
     /** Lists the {@link Judged#limits} with a story. An expected number has none if a broken promise explains the run. */
     public List<Finding> unanswered() {
         boolean told = judged.findings().stream().anyMatch(this::explains);
-        // A variant that fails tells all these stories, so that of its answer must be among them.
+        // A variant that fails tells all these stories, so the story behind its answer must be
+        // among them.
         Stream<Finding> asked = Stream.ofNullable(judged.selected())
                 .filter(finding -> judged.refuted()
                         && !judged.findings().contains(finding)
@@ -79,7 +80,7 @@ public record Stories(Judged judged) {
                 .toList();
     }
 
-    /** An ordinary latency raises no question. */
+    /** Whether the limit is about a latency so short that it needs no story. */
     private boolean isQuick(Finding limit) {
         return limit.subject().isLatency()
                 && Waits.longestNanos(limit.checker(), judged.dossier()) < 20 * SimTime.MILLI;

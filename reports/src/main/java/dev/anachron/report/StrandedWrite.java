@@ -17,7 +17,7 @@ import java.util.Optional;
 final class StrandedWrite {
     private StrandedWrite() {}
 
-    /** Empty if a running node may have the write, or if no node runs at all. */
+    /** Says where the write is; empty if a running node may have the write, or if no node runs at all. */
     static Optional<String> sentence(Operation write, Dossier whole) {
         Dossier run = whole.part(write);
         List<NodeId> nodes = run.shard().nodes();

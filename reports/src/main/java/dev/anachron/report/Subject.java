@@ -107,7 +107,7 @@ public sealed interface Subject permits Known, Subject.Other {
                 || whole.is(Known.LEADER_CHANGES, Known.CONVERGED_AFTER);
     }
 
-    /** Whether only a read at a lagging replica can put it to the test. */
+    /** Whether only a read at a lagging replica can put this subject to the test. */
     default boolean needsOldRead() {
         return isOfStaleness()
                 || is(
@@ -121,7 +121,7 @@ public sealed interface Subject permits Known, Subject.Other {
                         Known.CONSISTENT_PREFIX);
     }
 
-    /** Whether a lost write would show in it. */
+    /** Whether a lost write would show in this subject. */
     default boolean showsLosses() {
         return key().startsWith("lost-")
                 || is(Known.DURABILITY, Known.NOTHING_LOST, Known.LINEARIZABLE);

@@ -104,12 +104,12 @@ public final class Subjects {
      * first that should hold and is not a safety property; otherwise linearizability.
      */
     static Subject promise(List<Judged> variants) {
-        return subjects(variants, Expectation.Violated.class)
-                .or(() -> subjects(variants, Expectation.Holds.class))
+        return firstExpected(variants, Expectation.Violated.class)
+                .or(() -> firstExpected(variants, Expectation.Holds.class))
                 .orElse(Known.LINEARIZABLE);
     }
 
-    private static Optional<Subject> subjects(
+    private static Optional<Subject> firstExpected(
             List<Judged> variants, Class<? extends Expectation.Demand> demand) {
         return variants.stream()
                 .flatMap(judged -> judged.variant().expectations().stream())
@@ -133,14 +133,14 @@ public final class Subjects {
         // The promise that the scenario as written should break, or else one that all others should
         // break.
         List<List<Subject>> broken = variants.stream()
-                .map(Subjects::broken)
+                .map(Subjects::expectedViolations)
                 .filter(names -> !names.isEmpty())
                 .toList();
         if (broken.isEmpty()) {
-            return held(variants);
+            return subjectWithoutViolation(variants);
         }
         return broken.getFirst().stream()
-                .filter(name -> !broken(variants.getFirst()).isEmpty()
+                .filter(name -> !expectedViolations(variants.getFirst()).isEmpty()
                         || broken.stream().allMatch(names -> names.contains(name)))
                 .findFirst()
                 .map(name ->
@@ -148,7 +148,7 @@ public final class Subjects {
                 .orElse(Known.PROMISES);
     }
 
-    private static List<Subject> broken(List<Expectation> expected) {
+    private static List<Subject> expectedViolations(List<Expectation> expected) {
         return expected.stream()
                 .filter(expectation -> expectation.demand() instanceof Expectation.Violated)
                 .map(Subject::of)
@@ -156,7 +156,7 @@ public final class Subjects {
     }
 
     /** If no promise should break, numbers distinguish the variants. */
-    private static Subject held(List<List<Expectation>> variants) {
+    private static Subject subjectWithoutViolation(List<List<Expectation>> variants) {
         return expectations(variants)
                 .filter(expectation -> expectation.demand().aboutNumber())
                 .findFirst()

@@ -27,7 +27,7 @@ record SurvivingWrites(Judged judged) {
 
     private record Crash(NodeId node, long atNanos) {}
 
-    /** None if a variant lost writes, if all expectations on losses were met, or if the question is another. */
+    /** The explanations as warnings; none if a variant lost writes, if all expectations on losses were met, or if the question is another. */
     static Stream<Warning> of(List<Judged> runs) {
         if (runs.stream().anyMatch(run -> !Losses.writes(run.dossier()).isEmpty())) {
             return Stream.empty();
@@ -57,30 +57,26 @@ record SurvivingWrites(Judged judged) {
     }
 
     private Stream<String> clues(boolean cutsPower) {
-        return Stream.of(
-                        crashes(FaultType.CRASH, FaultType.POWER_CUT)
-                                .filter(crash -> restartAfter(crash) == SimTime.NEVER)
-                                .flatMap(this::lastWrites)
-                                .distinct()
-                                .flatMap(write ->
-                                        StrandedWrite.sentence(write, judged.dossier()).stream())
-                                .limit(1),
-                        crashes(FaultType.CRASH)
-                                .filter(crash -> !cutsPower && keptUnsyncedWrites(crash))
-                                .limit(1)
-                                .map(crash -> "The crash at " + SimTime.moment(crash.atNanos)
-                                        + " kept the writes that were not synced, because it stops only the process."
-                                        + " The fault 'power-cut' loses them."),
-                        crashes(FaultType.CRASH, FaultType.POWER_CUT)
-                                .filter(this::deliveredAfterwards)
-                                .limit(1)
-                                .map(
-                                        crash -> "Messages outlive their sender: those of "
-                                                + crash.node
-                                                + " still arrived after it crashed at "
-                                                + SimTime.moment(crash.atNanos)
-                                                + ". To lose them, use 'loss' with 'share: 100%', or a partition, before the crash."))
-                .flatMap(some -> some);
+        Optional<String> stranded = crashes(FaultType.CRASH, FaultType.POWER_CUT)
+                .filter(crash -> restartAfter(crash) == SimTime.NEVER)
+                .flatMap(this::lastWrites)
+                .distinct()
+                .flatMap(write -> StrandedWrite.sentence(write, judged.dossier()).stream())
+                .findFirst();
+        Optional<String> unsynced = crashes(FaultType.CRASH)
+                .filter(crash -> !cutsPower && keptUnsyncedWrites(crash))
+                .findFirst()
+                .map(crash -> "The crash at " + SimTime.moment(crash.atNanos)
+                        + " kept the writes that were not synced, because it stops only the process."
+                        + " The fault 'power-cut' loses them.");
+        Optional<String> delivered = crashes(FaultType.CRASH, FaultType.POWER_CUT)
+                .filter(this::deliveredAfterwards)
+                .findFirst()
+                .map(crash -> "Messages outlive their sender: those of " + crash.node
+                        + " still arrived after it crashed at " + SimTime.moment(crash.atNanos)
+                        + ". To lose them, use 'loss' with 'share: 100%',"
+                        + " or a partition, before the crash.");
+        return Stream.of(stranded, unsynced, delivered).flatMap(Optional::stream);
     }
 
     /** The writes that had the least time to spread: the last one of the crashed node, and the last one of all. */

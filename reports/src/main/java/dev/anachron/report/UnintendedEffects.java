@@ -71,8 +71,9 @@ final class UnintendedEffects {
         for (FaultReport restart : faults.stream()
                 .filter(fault -> fault.type() == FaultType.RESTART)
                 .toList()) {
-            List<NodeId> stayDown = down(crashes, restart.atNanos(), judged.simulatedNanos());
-            List<NodeId> wereDown = down(crashes, restart.atNanos(), restart.atNanos());
+            List<NodeId> stayDown =
+                    downThroughout(crashes, restart.atNanos(), judged.simulatedNanos());
+            List<NodeId> wereDown = downThroughout(crashes, restart.atNanos(), restart.atNanos());
             if (!stayDown.isEmpty()
                     && !restart.parties().isEmpty()
                     && restart.parties().stream().noneMatch(wereDown::contains)) {
@@ -86,7 +87,8 @@ final class UnintendedEffects {
     }
 
     /** The nodes that were down for this whole time. */
-    private static List<NodeId> down(List<FaultReport> crashes, long fromNanos, long untilNanos) {
+    private static List<NodeId> downThroughout(
+            List<FaultReport> crashes, long fromNanos, long untilNanos) {
         return crashes.stream()
                 .filter(fault -> fault.atNanos() <= fromNanos && fault.untilNanos() >= untilNanos)
                 .flatMap(fault -> fault.parties().stream())
@@ -113,14 +115,14 @@ final class UnintendedEffects {
                 return Optional.of(step.client().owner() + " asked " + asked + " at "
                         + SimTime.moment(read.invokedNanos()) + ", but " + read.servedBy()
                         + " answered that read."
-                        + why(read, asked, strong, judged.dossier().part(read)));
+                        + explanation(read, asked, strong, judged.dossier().part(read)));
             }
         }
         return Optional.empty();
     }
 
     /** A sentence after a space on what the asked node did with the read; empty if that explains nothing. */
-    private static String why(Operation read, NodeId asked, boolean strong, Dossier run) {
+    private static String explanation(Operation read, NodeId asked, boolean strong, Dossier run) {
         Set<Integer> requests = new TreeSet<>();
         List<Sent> reactions = new ArrayList<>();
         boolean askedAgain = false;

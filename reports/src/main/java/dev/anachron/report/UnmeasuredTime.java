@@ -44,7 +44,7 @@ public final class UnmeasuredTime {
         return earlyFault(judged).isPresent();
     }
 
-    /** The user chose no start, so nothing else would show that most of a fault is left out. */
+    /** Warns of a fault before the first leader. The user chose no start, so nothing else would show that most of a fault is left out. */
     static Optional<Warning> warning(Judged judged) {
         return earlyFault(judged)
                 .map(strike -> Warning.besideAnswer(
@@ -64,13 +64,12 @@ public final class UnmeasuredTime {
 
     private static Optional<Span<FaultChanged>> earlyFault(Judged judged) {
         long fromNanos = window(judged).fromNanos();
+        long endNanos = judged.dossier().endNanos();
         return faults(judged)
                 .filter(strike -> judged.dossier().load().omitsElection()
+                        && strike.overlapNanos(0, fromNanos) >= Outages.NOTABLE_NANOS
                         && strike.overlapNanos(0, fromNanos)
-                                >= Math.max(
-                                        Outages.NOTABLE_NANOS,
-                                        strike.overlapNanos(
-                                                fromNanos, judged.dossier().endNanos())))
+                                >= strike.overlapNanos(fromNanos, endNanos))
                 .findFirst();
     }
 

@@ -23,11 +23,11 @@ record UnreachableLeader(Judged judged, Service service) {
         return service.writesAnywhere() || !setup.cluster().shards().routers().isEmpty()
                 ? Optional.empty()
                 : setup.clients().stream()
-                        .flatMap(client -> of(client.settings()).stream())
+                        .flatMap(client -> caveatFor(client.settings()).stream())
                         .findFirst();
     }
 
-    private Optional<Warning> of(ClientSettings client) {
+    private Optional<Warning> caveatFor(ClientSettings client) {
         boolean strong = !service.readsAnywhere(client.levels().reads());
         boolean sticky = strong
                 && client.policy().equals(ReadPolicies.STICKY)
@@ -51,7 +51,7 @@ record UnreachableLeader(Judged judged, Service service) {
                         Warning.besideAnswer(barred + " " + leader + reason, barred + reason));
     }
 
-    /** A request that was not even refused may have failed by the partition of its client alone. */
+    /** Whether a partition of the client may explain the failure, since the request was not even refused. */
     private boolean isCutOff(Operation request) {
         return request.outcome() != Outcome.FAIL
                 && judged.faults().stream()

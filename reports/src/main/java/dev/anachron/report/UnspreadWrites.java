@@ -24,16 +24,15 @@ public final class UnspreadWrites {
     }
 
     private static boolean isMissing(Judged judged, Subject subject) {
+        if (subject.is(Known.LOST_ITEMS)) {
+            return Losses.ofItems(judged.dossier()).findAny().isPresent();
+        } else if (subject.is(Known.LOST_ADDITIONS)) {
+            return Losses.ofAdditions(judged.dossier()).findAny().isPresent();
+        }
         return subject.is(Known.NOTHING_LOST)
-                ? Findings.named(judged, subject)
+                && Findings.named(judged, subject)
                         .filter(finding -> finding.status() == Verdict.Status.INVALID)
-                        .isPresent()
-                : COUNTS.contains(subject)
-                        && (subject.is(Known.LOST_ITEMS)
-                                        ? Losses.ofItems(judged.dossier())
-                                        : Losses.ofAdditions(judged.dossier()))
-                                .findAny()
-                                .isPresent();
+                        .isPresent();
     }
 
     /** The whole reason, if the scenario asks about losses. */

@@ -26,7 +26,7 @@ public record Vacuity(Judged judged) {
         return Stream.concat(idle, untested).toList();
     }
 
-    /** The faults without effect, as far as that may surprise, if others had one or a variant did not run; empty for none. */
+    /** Names the faults that surprisingly had no effect; empty for none. If no fault had one, {@link #reasons} says so instead, unless another variant did not run. */
     public String inVain() {
         if (judged.others().comparison() == WithstoodFaults.Result.OPEN) {
             return "the faults changed nothing in this variant (" + faults().all()
@@ -47,7 +47,7 @@ public record Vacuity(Judged judged) {
                         || (excludesHarm(met.expectation()) && undisturbed()));
     }
 
-    /** An expected violation needs no fault: the run that shows it has tested it. */
+    /** Whether the expectation says that no harm happens. An expected violation needs no fault: the run that shows it has tested it. */
     private static boolean excludesHarm(Expectation expectation) {
         return expectation.demand() instanceof Expectation.Holds
                 || Limits.exceeded(expectation).isPresent();
@@ -60,7 +60,7 @@ public record Vacuity(Judged judged) {
         return (allIdle() && !judged.withstood()) || idleNemesis;
     }
 
-    /** Without the other variants, faults that had no effect may also have been withstood. */
+    /** Whether the run is known to be undisturbed. If other variants did not run, its design may instead have withstood the faults. */
     private boolean isUnchallenged() {
         return undisturbed() && judged.others().comparison() != WithstoodFaults.Result.OPEN;
     }

@@ -26,13 +26,13 @@ final class VoteCounter {
     private final Dossier run;
     private final List<Tally> tallies = new ArrayList<>();
 
-    /** By the input in which a server stood for election. */
+    /** The attempts, by the input in which their server stood for election. */
     private final Map<Integer, Tally> standing = new HashMap<>();
 
     private final Map<Long, Tally> requests = new HashMap<>();
     private final Map<Long, Tally> replies = new HashMap<>();
 
-    /** By the input in which a server handled a request. */
+    /** The attempts, by the input in which another server handled their request. */
     private final Map<Integer, Tally> asked = new HashMap<>();
 
     /** The attempt of each server that is a candidate now. */
@@ -65,7 +65,7 @@ final class VoteCounter {
 
     VoteCounter(Dossier run) {
         this.run = run;
-        run.trace().events().forEach(this::take);
+        run.trace().events().forEach(this::follow);
         for (Reason reason : run.trace().reasons()) {
             Tally tally = asked.get(reason.cause());
             if (tally != null && reason.kind() == Reason.Kind.REFUSES) {
@@ -74,9 +74,9 @@ final class VoteCounter {
         }
     }
 
-    private void take(TraceEvent event) {
+    private void follow(TraceEvent event) {
         switch (event) {
-            case Noted noted when noted.fact() instanceof Fact.Role role -> take(noted, role);
+            case Noted noted when noted.fact() instanceof Fact.Role role -> follow(noted, role);
             case Noted noted
             when noted.fact() instanceof Fact.Voted ->
                 find(asked, noted.cause()).ifPresent(tally -> tally.voted.add(noted.node()));
@@ -109,7 +109,7 @@ final class VoteCounter {
         }
     }
 
-    private void take(Noted noted, Fact.Role role) {
+    private void follow(Noted noted, Fact.Role role) {
         Tally before = open.remove(noted.node());
         if (before != null) {
             before.won = role.leads() || (before.isPreVote() && role.kind() == RoleKind.CANDIDATE);
@@ -134,7 +134,7 @@ final class VoteCounter {
         return Optional.ofNullable(tallies.get(key));
     }
 
-    /** A pre-vote that succeeded is left out, since its election follows. */
+    /** The attempts in the order of time. A pre-vote that succeeded is left out, since its election follows. */
     List<ElectionAttempt> attempts() {
         return tallies.stream()
                 .filter(tally -> !(tally.isPreVote() && tally.won))

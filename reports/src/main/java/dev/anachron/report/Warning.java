@@ -11,10 +11,10 @@ import java.util.Map;
 /**
  * What a reader must know before believing a result. {@link RunSummary} holds all of a report.
  *
- * @param variant the name of the variant that has it; empty for the whole report
+ * @param variant the name of the variant that has the warning; empty for the whole report
  * @param text a clause if its kind has a label, and otherwise whole sentences
  * @param ofAnySeed the text without the nodes and times of this run, so that a sweep can count it
- * @param onlyIfAll whether it matters only if all compared runs have such a warning: strong reads are a fair baseline for weak ones
+ * @param onlyIfAll whether the warning matters only if all compared runs have such a warning: strong reads are a fair baseline for weak ones
  */
 public record Warning(Kind kind, String variant, String text, String ofAnySeed, boolean onlyIfAll)
         implements Serializable {
@@ -30,7 +30,7 @@ public record Warning(Kind kind, String variant, String text, String ofAnySeed, 
 
         VACUOUS("vacuous"),
         NO_EFFECT("no effect"),
-        /** Without it, the numbers of the table would be misread. */
+        /** Without this warning, the numbers of the table would be misread. */
         TABLE(""),
         /** How the numbers of the table are measured, as in most runs. */
         DEFINITION(""),
@@ -88,12 +88,11 @@ public record Warning(Kind kind, String variant, String text, String ofAnySeed, 
                 .filter(warning -> all || !warning.onlyIfAll)
                 .forEach(warning -> byText.computeIfAbsent(warning.text, _ -> new ArrayList<>())
                         .add("‘" + name + "’")));
-        return byText.entrySet().stream()
-                .map(entry -> (entry.getValue().size() == byName.size()
-                                ? ""
-                                : "In " + Enumerations.first(NAMES_AT_MOST, entry.getValue())
-                                        + ": ")
-                        + entry.getKey())
-                .toList();
+        List<String> sentences = new ArrayList<>();
+        byText.forEach((text, names) -> sentences.add(
+                names.size() == byName.size()
+                        ? text
+                        : "In " + Enumerations.first(NAMES_AT_MOST, names) + ": " + text));
+        return List.copyOf(sentences);
     }
 }

@@ -47,7 +47,7 @@ public final class EarlierCopies {
         Files.copy(earlier, copy);
     }
 
-    /** Deletes the first copy of a file that has grown to the same content. */
+    /** Deletes the first copy of a file if the file now has the same content. */
     static void dropIfEqual(Path file) throws IOException {
         Path copy = name(file, 1);
         if (Files.exists(copy) && Files.mismatch(copy, file) < 0) {
@@ -60,7 +60,7 @@ public final class EarlierCopies {
                 .replaceFirst("$1.earlier" + (number == 1 ? "" : "-" + number) + ".$2"));
     }
 
-    /** The line that names the version is no difference. */
+    /** The text of a file without the line that names Anachron's version, for comparisons. */
     static String content(Path file) throws IOException {
         return ScenarioHeader.removed(Files.readString(file, StandardCharsets.ISO_8859_1));
     }

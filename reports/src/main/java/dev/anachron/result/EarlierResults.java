@@ -32,7 +32,7 @@ public final class EarlierResults {
         return free;
     }
 
-    /** Whether a default folder holds a finished result that the fresh one neither edits nor repeats. An unknown origin is another one. */
+    /** Whether a default folder holds a finished result that the fresh one neither edits nor repeats. An unknown origin counts as different. */
     static boolean isOfAnotherOrigin(FolderRule earlier, Path fresh) throws IOException {
         return !InputFiles.origin().isEmpty()
                 && !InputFiles.origin().equals(earlier.written().origin())

@@ -1,7 +1,5 @@
 package dev.anachron.result;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Queue;
@@ -17,13 +15,13 @@ final class FileQueue {
 
     FileQueue(SortedMap<String, Content> files, FreshFolder folder) {
         this.open = files.entrySet().stream()
-                .sorted(Comparator.comparingInt(file -> turn(file.getKey())))
+                .sorted(Comparator.comparingInt(file -> rank(file.getKey())))
                 .collect(Collectors.toCollection(ConcurrentLinkedQueue::new));
         this.folder = folder;
     }
 
-    /** The longest files come first, so that the processors end together. */
-    private static int turn(String path) {
+    /** The place of a file in the queue. The longest files come first, so that the processors end together. */
+    private static int rank(String path) {
         return switch (path) {
             case ResultFiles.PAGE, ResultFiles.PAGE_DATA, ResultFiles.TRACE -> 0;
             default -> path.split("/", -1).length;
@@ -40,10 +38,8 @@ final class FileQueue {
     void drain() {
         try {
             for (var file = open.poll(); file != null; file = open.poll()) {
-                folder.add(file.getKey(), file.getValue());
+                folder.put(file.getKey(), file.getValue());
             }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         } finally {
             open.clear(); // after a failure the others stop, too
         }

@@ -16,10 +16,10 @@ import java.util.stream.Stream;
 
 /**
  * The rule for every folder that a command replaces as a whole: only {@linkplain WrittenFiles Anachron's unchanged files} are deleted. A folder with other files at its
- * top is refused before the work. Those in its lasting subfolders, or that arrive during the work, are kept. The files of file browsers do not count.
+ * top is refused before the work. Other files are kept if they lie in a subfolder that stays, or arrive during the work. The files of file browsers do not count.
  *
  * @param target the folder's real path
- * @param possible the paths that Anachron's files can have in it, with {@code /}
+ * @param possible the paths that Anachron's files can have in the folder, with {@code /}
  */
 record FolderRule(Path target, WrittenFiles written, List<String> possible) {
     private static final String UNFINISHED = SweepFolder.UNFINISHED + "/";
@@ -55,7 +55,7 @@ record FolderRule(Path target, WrittenFiles written, List<String> possible) {
         return rule;
     }
 
-    /** As {@link #of}, before the work. */
+    /** As {@link #of}, but also refuses a folder with a user's files at its top. It is called before the work. */
     static FolderRule check(Path named, String kind, WrittenFiles.Names ours)
             throws CannotWriteException {
         try {

@@ -4,6 +4,7 @@ import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -111,7 +112,7 @@ final class FreshFolder implements AutoCloseable {
         });
     }
 
-    /** Only a rename recognises every mount point, since one may be on the same disk as its parent. */
+    /** Creates the new folder beside the target, or inside it if the target is a mount point. Only a rename recognises every mount point, since one may be on the same disk as its parent. */
     private Path besideIfPossible() throws IOException {
         Path within = Files.createDirectory(Leftovers.fresh(inside));
         try {
@@ -131,6 +132,15 @@ final class FreshFolder implements AutoCloseable {
         // Drawn outside the lock, so that Ctrl+C need not wait for a picture.
         Content ready = content.ready();
         unlessEnded(() -> write(path, ready));
+    }
+
+    /** As {@link #add}, with an unchecked exception, for tasks of other threads. */
+    void put(String path, Content content) {
+        try {
+            add(path, content);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private void write(String path, Content content) throws IOException {

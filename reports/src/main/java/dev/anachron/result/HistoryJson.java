@@ -10,10 +10,10 @@ import java.util.function.ToLongFunction;
 /**
  * The verdicts on a history without a run, for programs. The components are those of {@code result.json}.
  *
- * @param format the format of its file
- * @param model the model of its objects
- * @param counted what it consists of: {@code operations} or {@code transactions}
- * @param count the number of these with an outcome
+ * @param format the format of the history's file
+ * @param model the model of the history's objects
+ * @param counted what the history consists of: {@code operations} or {@code transactions}
+ * @param count the number of operations or transactions with each outcome
  */
 public record HistoryJson(
         String format, String model, String counted, ToLongFunction<Outcome> count) {

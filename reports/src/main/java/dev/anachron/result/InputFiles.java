@@ -56,7 +56,7 @@ public final class InputFiles implements AutoCloseable {
         current().origin = Sha256.of(List.of(input, Sha256.of(options)));
     }
 
-    /** Empty if the user chose the folder. */
+    /** The origin of the command's results; empty if the user chose the folder. */
     static String origin() {
         return current().origin;
     }

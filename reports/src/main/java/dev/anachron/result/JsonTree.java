@@ -63,7 +63,7 @@ public record JsonTree(JsonParser json, boolean strict) {
         }
     }
 
-    /** The parser limits the depth. */
+    /** The value that begins with this token. The parser limits the depth of the recursion. */
     private JsonNode value(@Nullable JsonToken first) {
         if (first == null) {
             return NODES.missingNode();

@@ -63,7 +63,7 @@ public record KeptTest(StoredResult expected) {
     /**
      * Stores a result as a test. Tests are committed, where checksums would only distract, so the rule for single files applies.
      *
-     * @param force whether it may replace a different test of the same scenario
+     * @param force whether the test may replace a different test of the same scenario
      * @throws DamagedResultException if a part of the result is missing
      * @throws CannotWriteException if the folder has other files, or on an I/O error
      */
@@ -113,7 +113,7 @@ public record KeptTest(StoredResult expected) {
         };
     }
 
-    /** Events are compared one by one, since packing and omissions may differ. */
+    /** Whether two files of a test say the same. Events are compared one by one, since packing and omissions may differ. */
     private static boolean hasSameContent(Path kept, Path fresh) throws IOException {
         if (!kept.toString().endsWith(EVENTS)) {
             return Files.mismatch(kept, fresh) < 0;

@@ -51,7 +51,7 @@ final class Leftovers {
         }
     }
 
-    /** A user's backup can have such a name, with a date. A retired folder has a shorter number, and Anachron's files. */
+    /** Whether a folder is a user's backup, such as {@code .out.20260101.old}. A retired folder has a shorter number, and Anachron's files. */
     private static boolean isBackup(Path folder, Matcher parts) {
         return parts.group(2).equals(OLD)
                 && (parts.group(1).length() >= "yyyymmdd".length()
@@ -74,7 +74,7 @@ final class Leftovers {
         }
     }
 
-    /** An old folder that was moved away and not replaced is moved back. */
+    /** Deletes a leftover. An old folder that was moved away and not replaced is moved back. */
     private static void remove(Path leftover, String ending, Path target) throws IOException {
         boolean retired = ending.equals(OLD) && Files.isDirectory(leftover);
         if (retired && !Files.exists(target)) {

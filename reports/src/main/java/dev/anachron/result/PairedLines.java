@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads two traces side by side while they agree. One of them may have the stored format that omits nothing, neither a part of a
- * message nor a repeated fact. The hashes of the runs then answer for what only this one has.
+ * message nor a repeated fact. The hashes of the runs then vouch for the parts that only the complete trace has.
  */
 public final class PairedLines {
     private static final Pattern AFTER_OMITTED = Pattern.compile(
@@ -56,7 +56,7 @@ public final class PairedLines {
         return second;
     }
 
-    /** Whether some facts are the others, without as many as they say that they omit. */
+    /** Whether the brief facts are the whole ones with some left out, and exactly as many as the brief ones say. */
     private static boolean abbreviates(List<TraceLine> brief, List<TraceLine> whole) {
         long omitted = 0;
         int at = 0;
@@ -75,7 +75,7 @@ public final class PairedLines {
         return omitted > 0 && at <= whole.size() && brief.size() + omitted == whole.size();
     }
 
-    /** A trace in which it can look ahead. */
+    /** A trace whose next lines can be read without taking them. */
     private static final class Side implements TraceLines {
         private final TraceLines lines;
         private final List<TraceLine> ahead = new ArrayList<>();

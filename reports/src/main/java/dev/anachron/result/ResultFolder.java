@@ -27,7 +27,7 @@ public final class ResultFolder {
 
     /** Begins to replace the folder, if it is empty or a result of this scenario. */
     public static ResultDraft draft(Path folder, String scenario) throws CannotWriteException {
-        return new ResultDraft(folder, KIND, _ -> ofResult(folder, scenario));
+        return new ResultDraft(folder, KIND, _ -> filesOfResult(folder, scenario));
     }
 
     /** Writes the page and pictures of a result again: all of them or none. All other files stay. */
@@ -53,13 +53,13 @@ public final class ResultFolder {
      * @throws CannotWriteException if it cannot
      */
     public static void check(Path folder, String scenario) throws CannotWriteException {
-        check(folder, KIND, _ -> ofResult(folder, scenario));
+        check(folder, KIND, _ -> filesOfResult(folder, scenario));
     }
 
     /** Deletes a result of this scenario. The user's files in its subfolders stay. */
     public static void delete(Path folder, String scenario) throws CannotWriteException {
         try {
-            FolderRule.check(folder, KIND, _ -> ofResult(folder, scenario)).delete();
+            FolderRule.check(folder, KIND, _ -> filesOfResult(folder, scenario)).delete();
         } catch (IOException e) {
             throw new CannotWriteException("cannot delete " + folder + ": " + reason(e));
         }
@@ -68,7 +68,7 @@ public final class ResultFolder {
     static void check(Path folder, String kind, WrittenFiles.Names ours)
             throws CannotWriteException {
         FolderRule.check(folder, kind, ours);
-        mayWrite(folder);
+        checkWritable(folder);
     }
 
     /**
@@ -106,7 +106,7 @@ public final class ResultFolder {
         }
     }
 
-    private static List<String> ofResult(Path named, String scenario)
+    private static List<String> filesOfResult(Path named, String scenario)
             throws IOException, CannotWriteException {
         if (WrittenFiles.hasChecksums(named) && !Files.exists(named.resolve(ResultFiles.RESULT))) {
             return List.of();
@@ -120,7 +120,7 @@ public final class ResultFolder {
     }
 
     /** Checks that the nearest existing folder above allows new folders. */
-    private static void mayWrite(Path named) throws CannotWriteException {
+    private static void checkWritable(Path named) throws CannotWriteException {
         Path above = nearest(named);
         if (!(Files.isDirectory(above) && Files.isWritable(above))) {
             String why = Files.isDirectory(above) ? "no permission for " : "not a folder: ";

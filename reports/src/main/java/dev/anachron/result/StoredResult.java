@@ -94,7 +94,7 @@ public record StoredResult(
                     + ", which this Anachron reads");
         }
         return new StoredResult(
-                folderOf(file),
+                file.resolveSibling(""),
                 MadeBy.joined(textAt(node, "anachron", file), node),
                 textAt(node, "scenario", file),
                 intAt(node, "seed", file),
@@ -188,11 +188,6 @@ public record StoredResult(
     /** The folder of a variant: a subfolder if there are several variants. */
     private Path folderOf(Variant variant) {
         return variants.size() > 1 ? folder.resolve(variant.name()) : folder;
-    }
-
-    private static Path folderOf(Path file) {
-        Path parent = file.getParent();
-        return parent == null ? Path.of("") : parent;
     }
 
     private static JsonNode parse(Path file) throws DamagedResultException {

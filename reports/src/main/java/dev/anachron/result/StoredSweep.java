@@ -10,10 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
-import java.util.Spliterator;
-import java.util.Spliterators;
-import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -123,18 +119,6 @@ public record StoredSweep(Path folder, Design design) {
         @Override
         public void close() throws IOException {
             in.close();
-        }
-
-        Stream<RunLine> stream() {
-            return StreamSupport.stream(
-                            Spliterators.spliteratorUnknownSize(this, Spliterator.ORDERED), false)
-                    .onClose(() -> {
-                        try {
-                            close();
-                        } catch (IOException e) {
-                            throw new UncheckedIOException(e);
-                        }
-                    });
         }
     }
 }

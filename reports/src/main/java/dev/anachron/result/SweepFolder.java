@@ -309,7 +309,7 @@ public final class SweepFolder implements AutoCloseable {
         Files.delete(file);
     }
 
-    /** Drops the runs so far. A merge does, since its parts have them all. */
+    /** Drops the runs so far. A merge starts over, since its parts have all runs. */
     public void restart() throws IOException {
         seeds = 0;
         for (int cell = 0; cell < design.cells().size(); cell++) {
@@ -354,9 +354,10 @@ public final class SweepFolder implements AutoCloseable {
     }
 
     /** The finished runs of a cell, in the order of seeds. */
+    @SuppressWarnings("StreamResourceLeak") // the caller closes the stream
     public Stream<RunLine> lines(Cell cell) {
         try {
-            return StoredSweep.Lines.of(file(Objects.requireNonNull(indexes.get(cell)))).stream();
+            return Files.lines(file(Objects.requireNonNull(indexes.get(cell)))).map(SweepJson::run);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -407,7 +408,7 @@ public final class SweepFolder implements AutoCloseable {
         }
     }
 
-    /** Keeps the unfinished runs. */
+    /** Releases the lock. The unfinished runs stay. */
     @Override
     public void close() throws CannotWriteException {
         try {

@@ -75,7 +75,7 @@ final class SweepMigration {
         }
     }
 
-    /** The plain name gets the percentile of sent requests. If the line lacks that, the one of answers is a lower bound of it. */
+    /** Gives a plain name, such as {@code latency.read.p99}, the percentile of sent requests. If the line lacks that, the percentile of answered requests stays as a lower bound. */
     private static void renamePercentiles(ObjectNode line) {
         ObjectNode measures = line.withObject("/measures");
         List<String> wereBounds = SweepJson.texts(line.path("atLeast"));

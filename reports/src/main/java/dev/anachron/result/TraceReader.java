@@ -86,7 +86,7 @@ public final class TraceReader implements TraceLines, AutoCloseable {
         }
     }
 
-    /** Null for a line of a node's log, which may differ between equal runs. */
+    /** The event of a line; null for a line of a node's log, which may differ between equal runs. */
     private @Nullable TraceLine event(String text) throws DamagedResultException {
         int odd = text.indexOf(NOT_UTF_8);
         if (odd >= 0 && !text.contains("\"kind\":\"" + LogLine.KIND + "\"")) {

@@ -84,7 +84,7 @@ final class TransactionsEdn {
     }
 
     private void write() throws IOException {
-        if (run.history().operations().stream().anyMatch(TransactionsEdn::looks)) {
+        if (run.history().operations().stream().anyMatch(TransactionsEdn::readsByCondition)) {
             out.append(LOOKS);
         }
         for (TraceEvent event : run.trace().events()) {
@@ -101,7 +101,7 @@ final class TransactionsEdn {
         }
     }
 
-    private static boolean looks(Operation operation) {
+    private static boolean readsByCondition(Operation operation) {
         return operation.command() instanceof Command.Transaction transaction
                 && transaction.statements().stream().anyMatch(Statement.ReadAll.class::isInstance);
     }

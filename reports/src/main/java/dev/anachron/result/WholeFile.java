@@ -48,18 +48,18 @@ public final class WholeFile {
             if (Files.isDirectory(file.target)) {
                 throw new CannotWriteException(named, "it is a folder");
             }
-            file.mayNotBeInAResult();
-            file.mayHaveItsFolder();
+            file.checkNotInResult();
+            file.checkFolder();
             InputFiles.checkNotAmong(file.target);
             WriteProtection.check(named);
-            file.mayBeginWith(beginning);
+            file.checkBeginning(beginning);
             return file;
         } catch (IOException e) {
             throw new CannotWriteException(named, e);
         }
     }
 
-    private void mayBeginWith(String beginning) throws IOException, CannotWriteException {
+    private void checkBeginning(String beginning) throws IOException, CannotWriteException {
         if (force || !Files.exists(target)) {
             return;
         }
@@ -103,7 +103,7 @@ public final class WholeFile {
     }
 
     /** Checks that the folder exists or can be created. */
-    private void mayHaveItsFolder() throws CannotWriteException {
+    private void checkFolder() throws CannotWriteException {
         Path above = ResultFolder.nearestAbove(target, Files::exists);
         if (above != null && !Files.isDirectory(above)) {
             throw new CannotWriteException(named, above + " is a file, and no folder");
@@ -114,7 +114,7 @@ public final class WholeFile {
     }
 
     /** Checks that the file is not in a result, which only a run may replace. */
-    private void mayNotBeInAResult() throws IOException, CannotWriteException {
+    private void checkNotInResult() throws IOException, CannotWriteException {
         Path above = ResultFolder.nearestAbove(target, Files::isDirectory);
         above = above == null ? null : above.toRealPath();
         while (above != null) {

@@ -105,7 +105,7 @@ final class WrittenFiles {
                 : List.of();
     }
 
-    /** Empty if it is not known. */
+    /** The origin of the folder's result; empty if it is not known. */
     String origin() {
         return origin;
     }

@@ -65,7 +65,7 @@ class RoundTripTest {
     }
 
     private static Export export(String name) {
-        return Exports.ALL.stream()
+        return Export.ALL.stream()
                 .filter(one -> one.name().equals(name))
                 .findFirst()
                 .orElseThrow();

@@ -75,7 +75,7 @@ public record Arrow(Sent sent, @Nullable TraceEvent end, String label) {
         return fate() == Fate.LOST;
     }
 
-    /** When it arrived or was lost. A paused or busy receiver handles it later. */
+    /** When the message arrived or was lost. A paused or busy receiver handles it later. */
     public long endNanos() {
         return end instanceof Delivered came ? came.arrivedNanos() : handledNanos();
     }
@@ -84,7 +84,7 @@ public record Arrow(Sent sent, @Nullable TraceEvent end, String label) {
         return end == null ? sent.atNanos() : end.atNanos();
     }
 
-    /** The number of the input as which its receiver handled it. */
+    /** The number of the input with which the receiver handled the message. */
     public int input() {
         return end instanceof Delivered came ? came.number() : TraceEvent.NO_INPUT;
     }

@@ -11,24 +11,26 @@ import dev.anachron.spi.Response;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The versions and contexts that a diagram's requests carry, where they decide. Each text is empty or continues another. */
+/** Words for the versions and contexts that a diagram's requests carry, if these decide the result. Each text is empty or continues an arrow's label. */
 public record Carried(MessageDiagram diagram) {
     /** {@code , at least v4} or {@code , had read "D2"}. */
     public String by(Operation request) {
-        return isContested(request) ? known(request) : text(", at least v", demanded(request));
+        return isContested(request)
+                ? contextWords(request)
+                : text(", at least v", demandedVersion(request));
     }
 
     /** {@code , v4} after an answer that meets a demand or gives rise to one, since a value is no version. */
     public String back(Operation request) {
         Version got = request.isRead() ? request.position() : request.version();
         boolean passedOn = diagram.requests().stream()
-                .anyMatch(read ->
-                        read.client().equals(request.client()) && demanded(read).equals(got));
-        return passedOn || !demanded(request).equals(Version.NONE) ? text(", v", got) : "";
+                .anyMatch(read -> read.client().equals(request.client())
+                        && demandedVersion(read).equals(got));
+        return passedOn || !demandedVersion(request).equals(Version.NONE) ? text(", v", got) : "";
     }
 
-    /** A read's least version decides if a replica refused the read or kept it waiting. */
-    private Version demanded(Operation request) {
+    /** The least version that a read asked for, but only if a replica refused the read or kept it waiting. */
+    private Version demandedVersion(Operation request) {
         boolean decides = LaneNotes.isSlow(request)
                 || sent(request, Response.class)
                         .anyMatch(response -> response instanceof Response.Behind
@@ -40,7 +42,7 @@ public record Carried(MessageDiagram diagram) {
                 .orElse(Version.NONE);
     }
 
-    /** In a store with contexts, they decide whether two writes of an object are concurrent. */
+    /** Whether the diagram has another write of the same object, and contexts that decide whether the two are concurrent. */
     private boolean isContested(Operation request) {
         return request.command() instanceof Command.Write write
                 && diagram.requests().stream()
@@ -55,18 +57,18 @@ public record Carried(MessageDiagram diagram) {
     }
 
     /** A context in terms of values, since nobody reads a vector at a glance. */
-    private String known(Operation write) {
+    private String contextWords(Operation write) {
         History history = diagram.judged().history();
         return sent(write, Request.class)
                 .findFirst()
                 .map(asked -> history.sourcesOf(asked.context(), write))
                 .map(all -> all.isEmpty()
                         ? ", had read nothing"
-                        : knew(all.getLast()) + (all.size() > 1 ? " and knew more" : ""))
+                        : sourceWords(all.getLast()) + (all.size() > 1 ? " and knew more" : ""))
                 .orElse("");
     }
 
-    private static String knew(Operation source) {
+    private static String sourceWords(Operation source) {
         return switch (source.command()) {
             case Command.Write own -> ", had written " + brief(own.value());
             case Command.Read _ -> ", had read " + brief(source.value());

@@ -12,7 +12,7 @@ import java.util.Optional;
 public sealed interface Cause {
     long fromNanos();
 
-    /** The moment at which it was over, if it ever was. */
+    /** The moment at which the cause was over, if it ever was. */
     long toNanos();
 
     /** A client's request. */

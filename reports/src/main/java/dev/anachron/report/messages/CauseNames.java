@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 public final class CauseNames {
     private CauseNames() {}
 
-    /** Of several requests under way, the latest counts, so that each can be named by its start. */
+    /** The request or election that a name means. Of several requests under way, the latest counts, so that each can be named by its start. */
     public static Optional<Cause> find(Judged judged, Name name) {
         long at = name.atNanos();
         List<Operation> own = requests(judged, name.who());

@@ -27,7 +27,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Finds the messages that belong to a cause, by the causes in the trace and by the requests that messages name. Wanted messages count even if a timer sent them. */
+/** Finds the messages that belong to a cause, by the causes in the trace and by the requests that messages name. Messages that the author asks for ({@code wanted}) count even if a timer sent them. */
 record Exchanges(
         MessageLog log,
         List<NodeId> nodes,
@@ -36,7 +36,7 @@ record Exchanges(
         MessageLabels labels) {
     private static final int FIRST = 16;
 
-    /** A message that belongs to several causes goes to the first. */
+    /** The exchange of each cause. A message that belongs to several causes goes to the first. */
     List<Exchange> of(List<Cause> causes) {
         Set<Arrow> taken = new LinkedHashSet<>();
         List<Exchange> own = new ArrayList<>();
@@ -236,7 +236,7 @@ record Exchanges(
                         && stored.version().equals(version));
     }
 
-    /** A message that a request caused may carry the entries of earlier ones, too. */
+    /** Whether a client's request caused the message directly. Such a message may also carry the entries of earlier requests. */
     private boolean followsRequest(Arrow arrow) {
         Arrow cause = log.handledAs(arrow.cause());
         return cause != null && cause.isRequest();

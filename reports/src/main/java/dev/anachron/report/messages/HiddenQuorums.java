@@ -24,26 +24,27 @@ record HiddenQuorums(MessageDiagram diagram, MessageLog log) {
     String behind(Arrow arrow, Exchange exchange) {
         Operation request = exchange.request().filter(Operation::ok).orElse(null);
         if (request == null || !exchange.isDecisive(arrow) || diagram.isNode(arrow.to())) {
-            return named("also from ", hidden(otherVotes(arrow), arrow));
+            return named("also from ", undrawnSenders(otherVotes(arrow), arrow));
         }
         List<Arrow> replies = replies(arrow, request, exchange);
         // A follower only passes on what its leader, or another proposer, has got a quorum for.
         if (!replies.isEmpty()
-                && (replies.stream().allMatch(this::isFromLeader) || announce(replies))) {
+                && (replies.stream().allMatch(this::isFromLeader) || isAnnouncement(replies))) {
             replies = replies(replies.getLast(), request, exchange);
         }
         if (replies.isEmpty()) {
             return "";
         }
         // A read compares copies in its first round, and all else is decided in the last.
-        List<NodeId> heard =
-                hidden(replies, replies.getFirst()).isEmpty() ? List.of() : heard(arrow);
+        List<NodeId> heard = undrawnSenders(replies, replies.getFirst()).isEmpty()
+                ? List.of()
+                : heardReplicas(arrow);
         return heard.isEmpty()
-                ? named("confirmed by ", hidden(replies, replies.getLast()))
+                ? named("confirmed by ", undrawnSenders(replies, replies.getLast()))
                 : named("read from ", heard);
     }
 
-    /** What its sender had got for a request: it names the request, repeats what decided, or confirms a copy. */
+    /** The messages that the sender of an answer had got for the request. Each names the request, repeats the deciding message, or confirms a copy. */
     private List<Arrow> replies(Arrow answer, Operation request, Exchange exchange) {
         DescriptionParts.Request name = Exchanges.name(request, exchange.arrows());
         Predicate<Arrow> names = arrow -> Exchanges.names(arrow).contains(name);
@@ -74,7 +75,7 @@ record HiddenQuorums(MessageDiagram diagram, MessageLog log) {
         return Stream.ofNullable(log.handledAs(arrow.cause()));
     }
 
-    private List<NodeId> heard(Arrow answer) {
+    private List<NodeId> heardReplicas(Arrow answer) {
         for (Noted noted : diagram.judged().trace().events().noted(Fact.Served.class)) {
             if (noted.atNanos() > answer.sentNanos()) {
                 break;
@@ -90,7 +91,7 @@ record HiddenQuorums(MessageDiagram diagram, MessageLog log) {
         return List.of();
     }
 
-    /** If it made a leader, the earlier ones with the same answer and the same first field, which is the epoch. */
+    /** If a vote made a leader, the earlier votes for that leader. They have the same answer and the same first field, which is the epoch. */
     private List<Arrow> otherVotes(Arrow vote) {
         Function<Arrow, List<?>> said = arrow -> List.of(
                 arrow.message().gist(),
@@ -104,7 +105,7 @@ record HiddenQuorums(MessageDiagram diagram, MessageLog log) {
                         .toList();
     }
 
-    /** What nodes sent from a moment on, in the order in which this one handled it, up to an input. */
+    /** What nodes sent from a moment on, in the order in which the given node handled it, up to an input. */
     private Stream<Arrow> received(NodeId node, long fromNanos, int input) {
         return log.sentBetween(fromNanos, SimTime.NEVER)
                 .filter(arrow -> arrow.to().equals(node) && diagram.isNode(arrow.from()))
@@ -112,8 +113,8 @@ record HiddenQuorums(MessageDiagram diagram, MessageLog log) {
                 .sorted(Comparator.comparingInt(Arrow::input));
     }
 
-    /** The senders of those of one type; none if each has an arrow among them. */
-    private List<NodeId> hidden(List<Arrow> among, Arrow like) {
+    /** The senders of the messages that have the type of {@code like}; none if the diagram draws such a message of each sender. */
+    private List<NodeId> undrawnSenders(List<Arrow> among, Arrow like) {
         List<NodeId> senders =
                 round(among, like).map(Arrow::from).distinct().sorted().toList();
         Stream<Arrow> drawn = round(among, like)
@@ -129,8 +130,8 @@ record HiddenQuorums(MessageDiagram diagram, MessageLog log) {
         return nodes.isEmpty() ? "" : words + NodeId.list(nodes);
     }
 
-    /** Whether the last one told its receiver that a value is chosen, and was no part of a quorum. */
-    private boolean announce(List<Arrow> replies) {
+    /** Whether the last reply only told its receiver that a value is chosen, and was no part of a quorum. */
+    private boolean isAnnouncement(List<Arrow> replies) {
         Arrow last = replies.getLast();
         for (Noted chosen : diagram.judged().trace().events().noted(Fact.Chosen.class)) {
             if (chosen.cause() == last.input()) {

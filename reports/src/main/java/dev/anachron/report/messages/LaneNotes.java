@@ -66,7 +66,7 @@ public final class LaneNotes {
                 .toList();
     }
 
-    /** The wait of a single request is what its diagram is about, however short it is. */
+    /** Whether a wait is worth a note: its request was slow, or is the only one in the diagram. */
     private boolean isLongWait(Reason reason) {
         return diagram.requests().stream()
                 .anyMatch(request -> request.client().equals(reason.party())

@@ -99,7 +99,7 @@ public record RealComparison(
 
     /** An expectation with its result in each real run that can decide it. */
     public record Expected(Expectation expectation, List<Judged.Met> results) {
-        /** One for some seeds only cannot be refuted by a few runs. */
+        /** Whether a real run missed the expectation. A few runs cannot refute what is expected for some seeds only. */
         public boolean isRefuted() {
             return expectation.sense() == Expectation.Sense.ALWAYS
                     && results.stream().anyMatch(met -> !met.met());
@@ -138,7 +138,7 @@ public record RealComparison(
             return name() + "/" + (run + 1) + "/";
         }
 
-        /** Without the minor promises that no real run put to the test. */
+        /** The promises of both sides, without the minor ones that no real run put to the test. */
         public List<Promise> promises() {
             return paired(RunSample::verdicts, Promise::new).stream()
                     .filter(promise ->

@@ -30,14 +30,12 @@ public record RunSample(
      */
     public record Scripted(Outcome outcome, int aborts, List<Action> reads) {
         public String text() {
-            return (aborts == 0
-                            ? ""
-                            : "aborted " + (aborts == 1 ? "once" : aborts + " times") + ", then ")
-                    + (reads.isEmpty()
-                            ? ""
-                            : reads.stream()
-                                    .map(Action::text)
-                                    .collect(Collectors.joining(" ", "read ", ", ")))
+            String aborted = "aborted " + (aborts == 1 ? "once" : aborts + " times") + ", then ";
+            String read = reads.stream()
+                    .map(Action::text)
+                    .collect(Collectors.joining(" ", "read ", ", "));
+            return (aborts == 0 ? "" : aborted)
+                    + (reads.isEmpty() ? "" : read)
                     + switch (outcome) {
                         case OK -> "committed";
                         case FAIL -> "given up";

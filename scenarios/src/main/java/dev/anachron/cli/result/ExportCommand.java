@@ -8,7 +8,6 @@ import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.engine.Run;
 import dev.anachron.export.Export;
-import dev.anachron.export.Exports;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.Content;
 import dev.anachron.result.StoredResult;
@@ -92,8 +91,8 @@ public final class ExportCommand extends Subcommand {
     }
 
     private Export export() {
-        List<String> names = Exports.ALL.stream().map(Export::name).toList();
-        return Exports.ALL.stream()
+        List<String> names = Export.ALL.stream().map(Export::name).toList();
+        return Export.ALL.stream()
                 .filter(export -> export.name().equals(format))
                 .findFirst()
                 .orElseThrow(() -> usage(

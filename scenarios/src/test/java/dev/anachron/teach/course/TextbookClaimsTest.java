@@ -7,7 +7,6 @@ import dev.anachron.page.SiteView.Entry;
 import dev.anachron.page.SiteView.Link;
 import dev.anachron.page.SiteView.Saying;
 import dev.anachron.page.SiteView.Thumbnail;
-import dev.anachron.page.SiteView.Verdict;
 import dev.anachron.page.VariantRow;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,8 +80,8 @@ class TextbookClaimsTest {
                 new Thumbnail("", "", ""));
     }
 
-    private static Verdict verdict(String variant) {
-        return new Verdict(new VariantRow(
+    private static VariantRow verdict(String variant) {
+        return new VariantRow(
                 variant,
                 variant,
                 "",
@@ -90,6 +89,6 @@ class TextbookClaimsTest {
                 List.of(),
                 List.of(),
                 new VariantHeadline("", "", "", ""),
-                false));
+                false);
     }
 }
