@@ -78,21 +78,13 @@ public interface Fault {
         }
 
         public Strike withSentences(String began, String ended) {
-            return new Strike(
-                    what,
-                    parties,
-                    heal,
-                    new Narration(narration.label(), began, ended, narration.falsifies()));
+            return with(new Narration(narration.label(), began, ended, narration.falsifies()));
         }
 
         /** This strike with a {@link Narration#label}. */
         public Strike labelled(String label) {
-            return new Strike(
-                    what,
-                    parties,
-                    heal,
-                    new Narration(
-                            label, narration.began(), narration.ended(), narration.falsifies()));
+            return with(new Narration(
+                    label, narration.began(), narration.ended(), narration.falsifies()));
         }
 
         /**
@@ -105,11 +97,12 @@ public interface Fault {
 
         /** A strike that falsifies messages or disks. */
         public Strike markedAsFalsifying() {
-            return new Strike(
-                    what,
-                    parties,
-                    heal,
+            return with(
                     new Narration(narration.label(), narration.began(), narration.ended(), true));
+        }
+
+        private Strike with(Narration words) {
+            return new Strike(what, parties, heal, words);
         }
 
         /** A strike that is over at once, like a restart. */

@@ -23,7 +23,7 @@ public final class FaultWords {
     }
 
     /** {@code disk of n1}, {@code disks of n1 and n2}. */
-    public static String of(String noun, List<NodeId> owners) {
+    public static String ownedBy(String noun, List<NodeId> owners) {
         return noun + (owners.size() > 1 ? "s of " : " of ") + parties(owners);
     }
 

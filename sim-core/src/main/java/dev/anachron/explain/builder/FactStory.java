@@ -5,6 +5,7 @@ import dev.anachron.check.invariant.Roles;
 import dev.anachron.explain.Claim;
 import dev.anachron.explain.Conclusion;
 import dev.anachron.explain.ConsensusClaim.Disagreed;
+import dev.anachron.explain.ConsensusClaim.KeptConflictingEntry;
 import dev.anachron.explain.ConsensusClaim.Proposed;
 import dev.anachron.explain.ConsensusClaim.Quorum;
 import dev.anachron.explain.ConsensusClaim.RuleBroken;
@@ -199,14 +200,17 @@ public final class FactStory {
         return Optional.ofNullable(facts.before(noted, noted.node())
                         .entry(Contents.entry(noted).entry().position() - before))
                 .flatMap(entry -> logs.keptConflicting(noted, entry))
-                .map(kept -> Stream.<Claim>concat(
-                                facts.upTo(noted)
-                                        .filter(earlier -> earlier.node().equals(noted.node())
-                                                && earlier.fact().equals(kept.entry()))
-                                        .limit(1)
-                                        .map(EventClaim.Stated::of),
-                                Stream.of(kept))
+                .map(kept -> Stream.<Claim>concat(storing(kept).stream(), Stream.of(kept))
                         .toList());
+    }
+
+    /** The step in which a node had stored the entry that it wrongly kept. */
+    private Optional<EventClaim.Stated> storing(KeptConflictingEntry kept) {
+        return facts.upTo(kept.noted())
+                .filter(noted -> noted.node().equals(kept.noted().node())
+                        && noted.fact().equals(kept.entry()))
+                .findFirst()
+                .map(EventClaim.Stated::of);
     }
 
     private BallotSteps ballots(Noted last) {

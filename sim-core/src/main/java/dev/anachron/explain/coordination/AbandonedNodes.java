@@ -64,6 +64,7 @@ final class AbandonedNodes {
         return List.copyOf(byToken.values());
     }
 
+    /** The claim that the owner of the first node had released the lock, or had queued a second time. */
     private static Optional<Claim> abandoned(
             String lock, List<Noted> queue, long untilNanos, Dossier run) {
         if (queue.isEmpty()) {

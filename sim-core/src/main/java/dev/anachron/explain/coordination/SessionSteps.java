@@ -20,14 +20,14 @@ import java.util.stream.Stream;
 
 /** What happened to the clients of a coordination service: sessions, locks and offices, and the changes of which they were told. */
 public final class SessionSteps {
-    /** The steps that a reader still follows. */
+    /** The greatest number of steps that a reader still follows. */
     public static final int AT_MOST = 16;
 
     private static final int IN_AN_OUTAGE = 3;
 
     private SessionSteps() {}
 
-    /** All steps in the order of time; empty without such clients. */
+    /** All steps in the order of time; empty if the run has no coordination service. */
     public static List<Claim> of(Dossier run) {
         List<Claim> steps = new ArrayList<>();
         if (!Wakings.possible(run)) {
@@ -45,11 +45,8 @@ public final class SessionSteps {
                 when lease.change() == Fact.Lease.Change.GIVEN -> {
                     boolean expired = over.contains(lease.token());
                     NodeId other = expired ? null : holders.put(lease.lock(), lease.client());
-                    steps.add(new EventClaim.Holder(
-                            noted.atNanos(),
-                            noted,
-                            expired,
-                            lease.client().equals(other) ? null : other));
+                    NodeId rival = lease.client().equals(other) ? null : other;
+                    steps.add(new EventClaim.Holder(noted.atNanos(), noted, expired, rival));
                 }
                 case Fact.Lease lease -> {
                     // A server that starts again executes its log again, so a lease may end twice.

@@ -41,12 +41,10 @@ public final class LossStory {
                 : state.values(write.command().key()).getFirst();
         long lastStepNanos = story.latestNanos(write == null ? 0 : write.returnedNanos());
         // If no event shows the loss, the story goes on to the next fault.
+        boolean shown = merged || paths.isExplained() || paths.copies.election != null;
         long atNanos = story.timeline().faults().stream()
                 .mapToLong(Span::fromNanos)
-                .filter(nanos -> nanos > lastStepNanos
-                        && !merged
-                        && !paths.isExplained()
-                        && paths.copies.election == null)
+                .filter(nanos -> !shown && nanos > lastStepNanos)
                 .findFirst()
                 .orElse(lastStepNanos);
         List<NodeId> left = remaining == null ? paths.copies.keepers() : List.of();

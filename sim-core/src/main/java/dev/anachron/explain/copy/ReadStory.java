@@ -69,16 +69,11 @@ public final class ReadStory {
         Change change = wrong.missed();
         if (before != null) {
             Value item = wrong.item();
+            boolean vanished = item != null
+                    && Value.items(before.value()).contains(item)
+                    && !Value.items(answer.value()).contains(item);
             return new Conclusion.WentBack(
-                    atNanos,
-                    answer,
-                    before,
-                    wrong.older(),
-                    item != null
-                                    && Value.items(before.value()).contains(item)
-                                    && !Value.items(answer.value()).contains(item)
-                            ? item
-                            : null);
+                    atNanos, answer, before, wrong.older(), vanished ? item : null);
         } else if (change != null) {
             return new Conclusion.Stale(
                     atNanos, answer, change, wrong.sinceNanos(), change.operation() != null);
@@ -378,6 +373,7 @@ public final class ReadStory {
         return lacking;
     }
 
+    /** The last step that a node had taken in a change of the ring; null if there was none. */
     private @Nullable Noted ringStep(NodeId node, long untilNanos) {
         Noted last = null;
         for (Noted noted : story.trace().events().noted(Fact.Ring.class)) {

@@ -58,17 +58,11 @@ public final class WorkloadStory {
             story.add(new NodeClaim.SameId(
                     Math.max(first.returnedNanos(), last.returnedNanos()), last, first));
         }
-        return story.end(
-                last.invokedNanos(), // earlier faults are told if they ended one of the messages
-                last.returnedNanos(),
-                missed
-                        ? new Conclusion.Stale(
-                                last.returnedNanos(),
-                                last,
-                                Change.of(first),
-                                first.returnedNanos(),
-                                true)
-                        : null);
+        long endNanos = last.returnedNanos();
+        Claim stale =
+                new Conclusion.Stale(endNanos, last, Change.of(first), first.returnedNanos(), true);
+        // Earlier faults are told if they ended one of the messages.
+        return story.end(last.invokedNanos(), endNanos, missed ? stale : null);
     }
 
     private static void tell(Operation operation, @Nullable Value item, StoryBuilder story) {

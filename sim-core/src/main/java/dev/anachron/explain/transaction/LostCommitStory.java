@@ -73,12 +73,8 @@ public record LostCommitStory(TransactionSteps steps) {
         }
         steps.offer(attempt.writes());
         steps.offer(attempt.all(Applied.class));
-        List<Span<ProcessChanged>> crashes =
-                steps.run.timeline().crashes(step.node(), step.atNanos()).toList();
-        Optional<Span<ProcessChanged>> losing = crashes.stream()
-                .filter(crash -> isLogged(step) && steps.story.faults().losesBuffer(crash.began()))
-                .findFirst();
-        losing.or(() -> crashes.stream().findFirst())
+        Optional<Span<ProcessChanged>> losing = bufferLoss(step).filter(_ -> isLogged(step));
+        losing.or(() -> crashesAfter(step).findFirst())
                 .ifPresent(crash -> steps.lastsUntil(
                         crash.ended() == null ? crash.fromNanos() : crash.toNanos()));
 
@@ -101,8 +97,8 @@ public record LostCommitStory(TransactionSteps steps) {
         Optional<JournalEntry> applied = attempt.all(Applied.class)
                 .filter(entry -> ((Applied) entry.step())
                         .writes().stream()
-                                .anyMatch(
-                                        action -> action.key().equals(TransactionCycle.key(write))))
+                                .map(Action::key)
+                                .anyMatch(TransactionCycle.key(write)::equals))
                 .findFirst();
         Optional<JournalEntry> decision = attempt.first(Committed.class);
         Optional<JournalEntry> vote = attempt.all(Voted.class)
@@ -112,16 +108,23 @@ public record LostCommitStory(TransactionSteps steps) {
             return applied.or(() -> decision);
         }
         List<JournalEntry> possible = Stream.concat(vote.stream(), decision.stream())
-                .filter(entry -> !isLogged(entry)
-                        || steps.run
-                                .timeline()
-                                .crashes(entry.node(), entry.atNanos())
-                                .anyMatch(crash -> steps.story.faults().losesBuffer(crash.began())))
+                .filter(entry -> !isLogged(entry) || bufferLoss(entry).isPresent())
                 .toList();
         return attempt.first(CommitIgnored.class).isPresent()
                         && attempt.first(PresumedAbort.class).isEmpty()
                 ? vote
                 : possible.size() == 1 ? Optional.of(possible.getFirst()) : Optional.empty();
+    }
+
+    private Stream<Span<ProcessChanged>> crashesAfter(JournalEntry step) {
+        return steps.run.timeline().crashes(step.node(), step.atNanos());
+    }
+
+    /** The first crash after a step that took the unflushed writes of its node. */
+    private Optional<Span<ProcessChanged>> bufferLoss(JournalEntry step) {
+        return crashesAfter(step)
+                .filter(crash -> steps.story.faults().losesBuffer(crash.began()))
+                .findFirst();
     }
 
     /** Whether the node wrote a step to its disk. A vote or a decision may be kept in memory only. */

@@ -136,11 +136,10 @@ public final class TransactionStories {
         if (blamed.stream().allMatch(operation -> steps.index.covers(operation.returnedNanos()))
                 && (kind != Violation.Conflict.Kind.WRONG_TOTAL
                         || !tellHalfCommit(blamed.getLast().returnedNanos(), steps))) {
-            new AnomalyStory(steps)
-                    .tell(
-                            kind == Violation.Conflict.Kind.OVERDRAFT
-                                    ? overdrawer(steps).map(List::of).orElse(blamed)
-                                    : blamed);
+            Optional<Operation> culprit = kind == Violation.Conflict.Kind.OVERDRAFT
+                    ? overdrawer(steps)
+                    : Optional.empty();
+            new AnomalyStory(steps).tell(culprit.map(List::of).orElse(blamed));
         }
     }
 
@@ -221,12 +220,7 @@ public final class TransactionStories {
                 || tellConflicts(clientsAttempts, wait, explainedNanos, steps)) {
             return;
         }
-        if (queue.isPresent()
-                && (blocking.explains(queue.get())
-                        || steps.story
-                                .faults()
-                                .strikes(wait.fromNanos(), wait.toNanos())
-                                .isEmpty())) {
+        if (queue.isPresent() && (blocking.explains(queue.get()) || isWithoutFaults(wait, steps))) {
             blocking.tell(queue.get());
         } else if (!new AbortStory(steps).tellMissingVotes(clientsAttempts, explainedNanos)) {
             clientsAttempts.stream()
@@ -246,8 +240,7 @@ public final class TransactionStories {
             TransactionSteps steps) {
         AbortStory aborts = new AbortStory(steps);
         LockWaits locks = new LockWaits(steps.index, steps.run);
-        boolean undisturbed =
-                steps.story.faults().strikes(wait.fromNanos(), wait.toNanos()).isEmpty();
+        boolean undisturbed = isWithoutFaults(wait, steps);
         Map<TransactionAttempt, Long> lostNanos = new LinkedHashMap<>();
         for (int i = 0; i < clientsAttempts.size(); i++) {
             TransactionAttempt current = clientsAttempts.get(i);
@@ -278,6 +271,10 @@ public final class TransactionStories {
         aborts.tell(Collections.max(lostNanos.entrySet(), Map.Entry.comparingByValue())
                 .getKey());
         return true;
+    }
+
+    private static boolean isWithoutFaults(Interval wait, TransactionSteps steps) {
+        return steps.story.faults().strikes(wait.fromNanos(), wait.toNanos()).isEmpty();
     }
 
     private static void tellOwnWait(JournalEntry sleep, TransactionSteps steps) {

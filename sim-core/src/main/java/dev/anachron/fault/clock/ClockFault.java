@@ -180,7 +180,7 @@ public record ClockFault(List<String> targets, Trouble trouble, Back back) imple
                 + (nodes.size() > 1 ? "s of " : " of ")
                 + NodeId.list(nodes);
         return new Strike(what, nodes, () -> clocks.forEach(this::end))
-                .labelled(FaultWords.of("clock", nodes) + " " + state())
+                .labelled(FaultWords.ownedBy("clock", nodes) + " " + state())
                 .withSentences(
                         clock + " " + began() + ".", clock + " " + ended(nodes.size() > 1) + ".");
     }

@@ -161,7 +161,7 @@ public record DiskFault(List<String> targets, Trouble trouble) implements Fault 
         Strike strike =
                 new Strike(what, nodes, lasts() ? () -> disks.forEach(DiskControl::mend) : null);
         String disk = (nodes.size() > 1 ? "The disks of " : "The disk of ") + NodeId.list(nodes);
-        Strike narrated = strike.labelled(FaultWords.of("disk", nodes) + " " + state())
+        Strike narrated = strike.labelled(FaultWords.ownedBy("disk", nodes) + " " + state())
                 .withSentences(
                         disk + " " + began(nodes.size() > 1) + ".",
                         disk + (nodes.size() > 1 ? " were" : " was") + " in order again.");

@@ -127,7 +127,7 @@ record Matching(
     private String linksInWords(World world, Function<List<NodeId>, String> names) {
         boolean fromAll = from.size() == world.parties().size();
         boolean toAll = to.size() == world.parties().size();
-        if (fromAll && toAll) {
+        if (isEverywhere(world)) {
             return "on every link";
         } else if (from.equals(to)) {
             return (from.size() == 2 ? "between " : "among ") + names.apply(from);

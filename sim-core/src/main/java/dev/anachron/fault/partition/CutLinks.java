@@ -41,7 +41,7 @@ public record CutLinks(List<Topology.Link> links) implements Fault {
                 .flatMap(link -> Stream.of(link.from(), link.to()))
                 .distinct()
                 .toList();
-        return Cut.ofLinks(Cut.inject(world, links, text(), concerned), words());
+        return Cut.narratedAsLinks(Cut.inject(world, links, text(), concerned), words());
     }
 
     /** {@code n1 ⇹ n3, n2 ⇥ n4}: two opposite links are written as one. */

@@ -61,12 +61,12 @@ public record Partition(List<List<String>> groups, boolean oneWay) implements Fa
         List<List<NodeId>> apart = apart(parties);
         Strike strike = Cut.inject(world, between(apart), parts, concerned);
         return oneWay
-                ? Cut.ofLinks(
+                ? Cut.narratedAsLinks(
                         strike,
                         apart.stream()
                                 .map(FaultWords::parties)
                                 .collect(Collectors.joining(" to ", "one way from ", "")))
-                : Cut.ofGroups(strike, Cut.label(apart));
+                : Cut.narratedAsGroups(strike, Cut.label(apart));
     }
 
     /** The groups without the parties that an earlier group has. */

@@ -34,7 +34,7 @@ public record Shaped(String shape) implements Fault {
     @Override
     public Strike inject(World world) {
         Shape.Parts parts = named(shape).parts(world.nodes(), world.random());
-        return Cut.ofGroups(
+        return Cut.narratedAsGroups(
                 Cut.inject(world, parts.cut(), parts.text(), world.nodes()), parts.label());
     }
 }
