@@ -28,6 +28,14 @@ goto argument
 set "TUNE="
 for /f "usebackq eol=# tokens=1* delims=:" %%A in ("%LIB_DIR%\java-options.txt") do call :add "%%B" %%A
 
+rem Java refuses to start with two collectors, so one that the user chose replaces ours.
+(set JAVA_TOOL_OPTIONS & set JDK_JAVA_OPTIONS & set _JAVA_OPTIONS & set ANACHRON_JAVA_OPTS) 2>nul | findstr /r "XX:+UseG1GC XX:+UseZGC XX:+UseShenandoahGC XX:+UseSerialGC XX:+UseParallelGC" >nul
+if errorlevel 1 goto start
+if not defined TUNE goto start
+set "TUNE=%TUNE:-XX:-UseSerialGC -XX:+UseParallelGC=%"
+set "TUNE=%TUNE:-XX:+UseSerialGC=%"
+
+:start
 rem Java keeps an archive of loaded classes by itself.
 set ARCHIVE=-XX:+AutoCreateSharedArchive "-XX:SharedArchiveFile=%WORK%\classes-%BEST%.jsa"
 for /f "tokens=2 delims=:." %%C in ('chcp') do set "CODE_PAGE=%%C"

@@ -163,12 +163,12 @@ final class Anachron {
                 line.addSubcommand(command.name(), CommandSpec.create());
             }
         }
-        line.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST_HEADING, help -> "");
-        line.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST, Anachron::commandsByTask);
-        line.getHelpSectionMap()
-                .put(
-                        SECTION_KEY_HEADER,
-                        help -> help.commandSpec().parent() == null ? EXAMPLES : help.header());
+        var sections = line.getHelpSectionMap();
+        sections.put(SECTION_KEY_COMMAND_LIST_HEADING, help -> "");
+        sections.put(SECTION_KEY_COMMAND_LIST, Anachron::commandsByTask);
+        sections.put(
+                SECTION_KEY_HEADER,
+                help -> help.commandSpec().parent() == null ? EXAMPLES : help.header());
         CommandLine validate = line.getSubcommands().get("validate");
         if (validate != null) {
             validate.getHelpSectionMap().put(SECTION_KEY_FOOTER, Anachron::footerWithSheet);
@@ -215,7 +215,7 @@ final class Anachron {
                     "Load your own code: a Java protocol (jar, class folder or source file), a library that it needs,"
                             + " or a program to run as the nodes. May be given more than once."
                             + " Pass each argument of the program with --with-argument.")
-    List<Path> own = new ArrayList<>();
+    List<Path> ownCode = new ArrayList<>();
 
     @Option(
             names = "--with-argument",
@@ -238,7 +238,7 @@ final class Anachron {
         }
         OwnProtocols known;
         try {
-            known = OwnProtocols.from(own, ownArguments, safeguards);
+            known = OwnProtocols.from(ownCode, ownArguments, safeguards);
         } catch (UnusableProtocolException e) {
             if (last.getCommand() instanceof GradeCommand grade && !e.isOfMachine()) {
                 grade.giveNoPoints(String.valueOf(e.getMessage()));
@@ -247,20 +247,16 @@ final class Anachron {
         }
         InputFiles inputs = InputFiles.protect();
         try (inputs) {
-            own.forEach(InputFiles::add);
+            ownCode.forEach(InputFiles::add);
             known.programs().forEach(program -> checkTools(program, last));
             return new RunLast().execute(parsed);
         } finally {
             if (last.getCommand() instanceof Subcommand command) {
                 command.tellReplaced();
             }
-            known.remarks().forEach(remark -> err(parsed).println("Note: " + remark + "."));
+            known.remarks().forEach(remark -> last.getErr().println("Note: " + remark + "."));
             known.close();
         }
-    }
-
-    private static PrintWriter err(ParseResult parsed) {
-        return parsed.commandSpec().commandLine().getErr();
     }
 
     static final class VersionLine implements IVersionProvider {

@@ -45,12 +45,12 @@ final class Failures implements IParameterExceptionHandler, IExecutionExceptionH
     public int handleParseException(ParameterException e, String[] args) {
         CommandLine command = e.getCommandLine();
         PrintWriter err = command.getErr();
-        err.println("anachron: " + what(e, command));
+        err.println("anachron: " + complaint(e, command));
         err.println("Try '" + command.getCommandSpec().qualifiedName() + " --help'.");
         return Exit.USAGE;
     }
 
-    private static String what(ParameterException e, CommandLine command) {
+    private static String complaint(ParameterException e, CommandLine command) {
         if (e instanceof UnmatchedArgumentException unmatched) {
             return unmatched(unmatched.getUnmatched().getFirst(), command.getCommandSpec());
         }

@@ -2,7 +2,6 @@ package dev.anachron.cli;
 
 import dev.anachron.cli.terminal.Exit;
 import dev.anachron.cli.terminal.Subcommand;
-import dev.anachron.text.Nearest;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -21,9 +20,10 @@ final class HelpCommand extends Subcommand {
         CommandLine all = spec.parent().commandLine();
         CommandLine asked = command == null ? all : all.getSubcommands().get(command);
         if (asked == null) {
-            List<String> names = List.copyOf(all.getSubcommands().keySet());
-            throw usage("unknown command '" + command + "'"
-                    + Nearest.expectation(String.valueOf(command), names));
+            throw unknown(
+                    "command",
+                    String.valueOf(command),
+                    List.copyOf(all.getSubcommands().keySet()));
         }
         asked.usage(spec.commandLine().getOut());
         return Exit.OK;

@@ -51,7 +51,8 @@ public final class Main {
                     note -> err.println("Note: " + ControlCharacters.escaped(note) + "."));
             return line.setOut(out).setErr(err).execute(meant.toArray(String[]::new));
         } catch (OutOfMemoryError e) {
-            err.println("anachron: this needs " + Terminal.tooMuchMemory() + "; " + smaller(args)
+            err.println("anachron: this needs " + Terminal.tooMuchMemory() + "; "
+                    + adviceToSaveMemory(args)
                     + ", or give Java more, for example ANACHRON_JAVA_OPTS=-Xmx8g ./anachron …");
             return Exit.USAGE;
         } catch (StackOverflowError | LinkageError e) {
@@ -70,7 +71,7 @@ public final class Main {
                 || Stream.of(args).anyMatch(argument -> argument.contains("\ufffd"));
     }
 
-    private static String smaller(String[] args) {
+    private static String adviceToSaveMemory(String[] args) {
         return List.of(args).contains("check")
                 ? "check a part of the history, such as one object's operations"
                 : "make the run shorter or its rates lower";
@@ -89,7 +90,8 @@ public final class Main {
                 .setExpandAtFiles(false)
                 .setUsageHelpAutoWidth(false)
                 .setUsageHelpWidth(width())
-                .setColorScheme(Help.defaultColorScheme(Terminal.obeys() ? Ansi.AUTO : Ansi.OFF))
+                .setColorScheme(
+                        Help.defaultColorScheme(Terminal.showsColours() ? Ansi.AUTO : Ansi.OFF))
                 .setParameterExceptionHandler(failures)
                 .setExecutionExceptionHandler(failures);
     }
@@ -97,8 +99,8 @@ public final class Main {
     /** The width of the terminal if the shell passes it on, but not more than is easy to read. */
     private static int width() {
         String columns = System.getenv("COLUMNS");
-        boolean said = columns != null && columns.matches("\\d{1,4}");
-        return said ? Math.max(55, Math.min(80, Integer.parseInt(columns))) : 80;
+        boolean known = columns != null && columns.matches("\\d{1,4}");
+        return known ? Math.clamp(Integer.parseInt(columns), 55, 80) : 80;
     }
 
     private static Long wholeNumber(String text) {

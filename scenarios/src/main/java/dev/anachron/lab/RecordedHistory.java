@@ -4,9 +4,9 @@ import dev.anachron.check.Verdict.Status;
 import dev.anachron.histories.IllFormedHistoryException;
 import dev.anachron.histories.ReadHistory;
 import dev.anachron.histories.file.HistoryFile;
+import dev.anachron.report.Findings;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.run.HistoryJudgement;
-import dev.anachron.run.Judgement;
 import dev.anachron.text.Nearest;
 
 import java.nio.file.Path;
@@ -34,7 +34,7 @@ public final class RecordedHistory {
         for (Finding finding : HistoryJudgement.of(read(), List.of(models), null)) {
             if (finding.verdict().status() != Status.VALID) {
                 throw new AssertionError(finding.checker() + " "
-                        + Judgement.word(finding.verdict().status()) + ": "
+                        + Findings.word(finding.verdict().status()) + ": "
                         + finding.verdict().reason());
             }
         }

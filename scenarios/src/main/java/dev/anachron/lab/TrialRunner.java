@@ -7,6 +7,7 @@ import dev.anachron.check.Verdict.Status;
 import dev.anachron.load.Loaded;
 import dev.anachron.load.section.ExpectReader;
 import dev.anachron.observation.SimulationException;
+import dev.anachron.report.Findings;
 import dev.anachron.report.IdleFaults;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
@@ -14,8 +15,8 @@ import dev.anachron.report.NoStorms;
 import dev.anachron.report.Report;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.Rendering;
-import dev.anachron.run.Judgement;
 import dev.anachron.run.Progress;
+import dev.anachron.run.ResultWriter;
 import dev.anachron.run.Runs;
 import dev.anachron.run.bounded.Assessment;
 import dev.anachron.run.bounded.BoundedRun;
@@ -157,14 +158,14 @@ final class TrialRunner {
                     .findFirst()
                     .orElseThrow();
             Path folder = folder().resolve(loaded.scenario().name()).resolve(Long.toString(seed));
-            Runs.write(report, loaded, folder, Rendering.PAGE);
+            ResultWriter.write(report, loaded, folder, Rendering.PAGE);
             String steps = judged.stories().explains(finding)
                     ? judged.stories().steps(finding).stream()
                             .map(step ->
                                     "\n  " + SimTime.moment(step.atNanos()) + "  " + step.text())
                             .collect(Collectors.joining())
                     : "";
-            return promise + " " + Judgement.word(finding.verdict().status()) + " with seed " + seed
+            return promise + " " + Findings.word(finding.verdict().status()) + " with seed " + seed
                     + ": " + finding.verdict().reason() + steps + "\nThe run as a page: "
                     + folder.resolve("report.html").toUri();
         } catch (IOException | CannotWriteException e) {

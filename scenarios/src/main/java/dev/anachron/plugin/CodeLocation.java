@@ -56,7 +56,7 @@ record CodeLocation(Path given, Path classes, List<Path> jars) {
         return jars.isEmpty() ? List.of(classes) : jars;
     }
 
-    /** Null if its name has no version. */
+    /** The library and release that the file name tells; null if the name has no version. */
     @Nullable
     Versioned versioned() {
         Matcher name = VERSIONED.matcher(
@@ -77,7 +77,7 @@ record CodeLocation(Path given, Path classes, List<Path> jars) {
         return all;
     }
 
-    /** In alphabetical order, so that protocols are always listed in the same order. */
+    /** The names of the classes in alphabetical order, so that protocols are always listed in the same order. */
     List<String> classNames() throws UnusableProtocolException {
         return classFiles().stream()
                 .filter(file -> !file.endsWith("-info.class") && !file.startsWith("META-INF"))
@@ -108,13 +108,13 @@ record CodeLocation(Path given, Path classes, List<Path> jars) {
         }
     }
 
-    /** Whether it is a library rather than a place of protocols, since it refers to none of these names. */
+    /** Whether this place is a library rather than a place of protocols, since it refers to none of these names. */
     boolean isLibrary(List<String> names) throws UnusableProtocolException {
         return !jars.isEmpty()
                 || (Files.isRegularFile(classes) && !classFiles().isEmpty() && !refersTo(names));
     }
 
-    /** Whether it refers to a class whose name begins like one of these. It loads no class, since that may need optional jars. */
+    /** Whether this place refers to a class whose name begins like one of these. It loads no class, since that may need optional jars. */
     boolean refersTo(List<String> names) throws UnusableProtocolException {
         // Class files name classes with slashes, in UTF-8 (JVMS 4.2.1).
         List<String> internal = names.stream()

@@ -67,7 +67,7 @@ public final class OwnProtocols implements AutoCloseable {
         return inUse;
     }
 
-    /** Whether they host a library. */
+    /** Whether the protocols in use host a library. */
     public static boolean hostLibrary() {
         OwnProtocols own = open;
         return own != null && own.classes.areRewritten();
@@ -79,13 +79,13 @@ public final class OwnProtocols implements AutoCloseable {
         return own == null ? List.of() : own.code;
     }
 
-    /** The jars among them. */
+    /** The checksums of the jars in use. */
     public static List<JarChecksum> jars() {
         OwnProtocols own = open;
         return own == null ? List.of() : List.copyOf(own.jars);
     }
 
-    /** The names of these protocols. */
+    /** The names of the protocols in use. */
     public static List<String> namesInUse() {
         return namesInUse;
     }

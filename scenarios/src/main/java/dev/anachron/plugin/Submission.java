@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -106,14 +107,13 @@ final class Submission {
                 }
             }
             if (programs.size() != 1 && !sources.isEmpty()) {
+                Collection<Path> candidates = programs.isEmpty() ? sources : programs;
+                String names = candidates.stream()
+                        .limit(5)
+                        .map(Path::toString)
+                        .collect(Collectors.joining(", "));
                 throw new UnusableProtocolException(
-                        place,
-                        "expected one program in it, but it has "
-                                + (programs.isEmpty() ? sources : programs)
-                                        .stream()
-                                                .limit(5)
-                                                .map(Path::toString)
-                                                .collect(Collectors.joining(", ")));
+                        place, "expected one program in it, but it has " + names);
             }
             return programs.stream().findFirst().orElse(place);
         } catch (IOException | UncheckedIOException e) {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 record ClientReplies(NodeContext context, ProgramRun run, MaelstromWorkload workload) {
     private static final Long UNAVAILABLE = 11L;
 
-    /** The node has applied its log up to {@code applied}. */
+    /** Passes a program's answer on to its client. The node has applied its log up to {@code applied}. */
     void answer(String client, ProgramMessage written, Version applied, Outbox out) {
         Request request = run.lastOf(client);
         if (request == null) {
@@ -55,24 +55,17 @@ record ClientReplies(NodeContext context, ProgramRun run, MaelstromWorkload work
                                 + request.command().text()
                                 + ", which is in no committed entry; expected the facts 'append' and 'commit' first");
             }
-            out.reply(
-                    request,
-                    request.done(
-                            done.value(),
-                            run.logs.version(request, done.value(), applied),
-                            applied));
+            Version version = run.logs.version(request, done.value(), applied);
+            out.reply(request, request.done(done.value(), version, applied));
         } else if (end instanceof MaelstromWorkload.End.Refused refused) {
             boolean redirects = ProgramProtocol.isOn(ProgramProtocol.REDIRECTS, context.settings())
                     && UNAVAILABLE.equals(written.body().number("code"));
-            out.reply(
-                    request,
-                    redirects
-                            ? new Response.Redirect(
-                                    request.serial(), request.attempt(), leader(written.body()))
-                            : new Response.Refused(
-                                    request.serial(),
-                                    request.attempt(),
-                                    new Phrase(refused.why())));
+            Response response = redirects
+                    ? new Response.Redirect(
+                            request.serial(), request.attempt(), leader(written.body()))
+                    : new Response.Refused(
+                            request.serial(), request.attempt(), new Phrase(refused.why()));
+            out.reply(request, response);
         }
     }
 

@@ -40,7 +40,7 @@ final class Handshake {
                 .set("node_ids", Topology.names(context.nodes()));
     }
 
-    /** Null unless it is to be sent now. */
+    /** The message {@code topology}; null unless it is to be sent now. */
     @Nullable
     JsonObject topology() {
         if (!isTopologyDue()) {

@@ -172,13 +172,13 @@ final class ProcessStarter {
 
     /** Why this machine cannot give virtual time to a program that does not work in steps. */
     static Optional<String> lackOfVirtualTime(Program program) {
-        return (!Threads.canBeSeen()
-                        ? Optional.of("Linux's /proc")
-                        : program.isGo() || Compiled.LIBRARY != null
-                                ? Optional.<String>empty()
-                                : Optional.of(
-                                        "a C compiler (cc), glibc, and a temporary folder in which programs may run"))
-                .map(needed -> "the program gets no virtual time here, which needs " + needed + "; "
-                        + VirtualClock.REMEDY);
+        if (Threads.canBeSeen() && (program.isGo() || Compiled.LIBRARY != null)) {
+            return Optional.empty();
+        }
+        String needed = Threads.canBeSeen()
+                ? "a C compiler (cc), glibc, and a temporary folder in which programs may run"
+                : "Linux's /proc";
+        return Optional.of("the program gets no virtual time here, which needs " + needed + "; "
+                + VirtualClock.REMEDY);
     }
 }

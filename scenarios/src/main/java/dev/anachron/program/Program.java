@@ -111,14 +111,9 @@ public record Program(Path file, List<String> command, List<String> arguments) {
         List<String> words = new ArrayList<>(command);
         Matcher named = SHEBANG.matcher(firstLine(file).strip());
         if (words.size() == 1 && named.matches()) {
-            words.add(0, Interpreters.behind(named.group(1).replace("python", "python3")));
-            words.addAll(
-                    1,
-                    Pattern.compile("\\S+")
-                            .matcher(named.group(2))
-                            .results()
-                            .map(MatchResult::group)
-                            .toList());
+            words.addFirst(Interpreters.behind(named.group(1).replace("python", "python3")));
+            Matcher options = Pattern.compile("\\S+").matcher(named.group(2));
+            words.addAll(1, options.results().map(MatchResult::group).toList());
         }
         if (words.size() > 1) {
             words.set(0, Interpreters.offeredTo(launcher, words.getFirst()).toString());
@@ -126,7 +121,7 @@ public record Program(Path file, List<String> command, List<String> arguments) {
         return words;
     }
 
-    /** Whether it runs outside Anachron; WebAssembly does not. */
+    /** Whether the program runs outside Anachron; WebAssembly does not. */
     public boolean isProcess() {
         return !command.isEmpty() || isGo();
     }
@@ -135,23 +130,23 @@ public record Program(Path file, List<String> command, List<String> arguments) {
     List<String> asPython() {
         if (command.isEmpty()
                 || command.getFirst().matches("(.*[/\\\\])?python[3.\\d]*(\\.exe)?")) {
-            return Collections.unmodifiableList(command);
+            return command;
         }
         String line = firstLine(file);
         if (!line.matches("#!(/usr/bin/env |/\\S*/)python3")) {
             return List.of();
         }
         List<String> words = new ArrayList<>(command);
-        words.add(0, line.startsWith(ENV) ? "python3" : line.substring(2));
+        words.addFirst(line.startsWith(ENV) ? "python3" : line.substring(2));
         return Collections.unmodifiableList(words);
     }
 
-    /** Such a program is built to read the virtual clock by itself. */
+    /** Whether the program is a package of sources in Go, which is built to read the virtual clock by itself. */
     boolean isGo() {
         return GoPackage.isAt(file);
     }
 
-    /** Whether it is a finished binary that asks the system itself for the time: a static one, or one of Go. */
+    /** Whether the program is a finished binary that asks the system itself for the time: a static one, or one of Go. */
     public boolean isStatic() {
         if (!FileStart.begin(file).equals("\u007fELF")) {
             return false;
@@ -161,7 +156,7 @@ public record Program(Path file, List<String> command, List<String> arguments) {
         return !head.contains("/ld-") || head.contains("\4\0\0\0Go\0\0");
     }
 
-    /** Why the system did not start it: mostly since its first line names what is not there. */
+    /** Why the system did not start the program: mostly since its first line names what is not there. */
     String obstacle(IOException refusal) {
         String named = firstLine(file);
         return named.startsWith("#!")
@@ -205,7 +200,7 @@ public record Program(Path file, List<String> command, List<String> arguments) {
         }
     }
 
-    /** Whether its code says that it works in steps; see {@link SteppedProcess}. */
+    /** Whether the program's code says that it works in steps; see {@link SteppedProcess}. */
     boolean isStepped() {
         return (isGo() ? GoPackage.files(file) : List.of(file))
                 .stream()

@@ -50,13 +50,7 @@ final class ProgramFacts implements ConsensusState {
             case APPEND -> note(out, new Fact.Append(entry(line, "term"), stored(line, "term")));
             case ACCEPT ->
                 note(out, new Fact.Accepted(entry(line, "ballot"), stored(line, "ballot")));
-            case CHOSEN ->
-                note(
-                        out,
-                        new Fact.Chosen(
-                                entry(line, "ballot"),
-                                stored(line, "ballot"),
-                                line.has("client") ? request(line).command() : null));
+            case CHOSEN -> note(out, chosen(line));
             case TRUNCATE -> note(out, new Fact.Truncate(line.index(1)));
             case RECOVER -> note(out, new Fact.Recover(line.index(0)));
             case COMMIT -> {
@@ -71,18 +65,23 @@ final class ProgramFacts implements ConsensusState {
             case SNAPSHOT -> note(out, new Fact.Snapshot(lastIncluded(line), false));
             case INSTALL -> note(out, new Fact.Snapshot(reached(line), true));
             case MATCH -> matches.put(node(line, "node"), line.index(0));
-            case READ ->
-                note(
-                        out,
-                        new Fact.Served(
-                                request(line).client(),
-                                request(line).serial(),
-                                line.has("how")
-                                        ? new Phrase(line.text("how"))
-                                        : Fact.Served.OWN_COPY));
+            case READ -> note(out, served(line));
             case REFUSE -> out.refuses(party(line), new Phrase(line.text("why")));
             case WAIT -> out.waits(party(line), new Phrase(line.text("what")));
         }
+    }
+
+    private Fact chosen(FactLine line) {
+        return new Fact.Chosen(
+                entry(line, "ballot"),
+                stored(line, "ballot"),
+                line.has("client") ? request(line).command() : null);
+    }
+
+    private Fact served(FactLine line) {
+        NotedLogs.ClientEntry request = request(line);
+        Described how = line.has("how") ? new Phrase(line.text("how")) : Fact.Served.OWN_COPY;
+        return new Fact.Served(request.client(), request.serial(), how);
     }
 
     /** A program may repeat its role, as with each heartbeat. */

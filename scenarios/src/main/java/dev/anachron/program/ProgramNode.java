@@ -46,12 +46,12 @@ final class ProgramNode implements Node {
 
     private static final long HANDSHAKE_POLL_NANOS = SimTime.MILLI;
 
-    /** Such messages take no time, so that a program that answers each with another would never end. */
+    /** Messages of a node to itself take no time, so that a program that answers each with another would never end. */
     private static final int TO_SELF_AT_MOST = 10_000;
 
     private final NodeContext context;
     private final ProgramRun run;
-    private final MaelstromWorkload speech;
+    private final MaelstromWorkload workload;
     private final boolean logsMessages;
     private final Handshake handshake;
     private final ProgramDisk disk;
@@ -116,12 +116,12 @@ final class ProgramNode implements Node {
     ProgramNode(NodeContext context, ProgramRun run) {
         this.context = context;
         this.run = run;
-        this.speech = MaelstromWorkload.of(context.settings().choice(ProgramProtocol.WORKLOAD));
+        this.workload = MaelstromWorkload.of(context.settings().choice(ProgramProtocol.WORKLOAD));
         this.logsMessages = ProgramProtocol.isOn(ProgramProtocol.LOG_MESSAGES, context.settings());
-        this.handshake = new Handshake(context, run, speech);
+        this.handshake = new Handshake(context, run, workload);
         this.disk = new ProgramDisk(context);
         this.facts = new ProgramFacts(context, run);
-        this.replies = new ClientReplies(context, run, speech);
+        this.replies = new ClientReplies(context, run, workload);
         context.nodes().forEach(node -> nodes.put(node.name(), node));
     }
 
@@ -166,23 +166,19 @@ final class ProgramNode implements Node {
             case Request request -> handle(out, () -> ask(request, out));
             case ProgramMessage sent -> {
                 facts.begins(sent.clock());
-                handle(
-                        out,
-                        () -> tell(
-                                Objects.requireNonNullElse(sent.source(), from.name()),
-                                sent.body(),
-                                out));
+                String source = Objects.requireNonNullElse(sent.source(), from.name());
+                handle(out, () -> tell(source, sent.body(), out));
             }
             default -> {}
         }
     }
 
     private void ask(Request request, Outbox out) {
-        JsonObject body = speech.ask(request.command(), run.names);
+        JsonObject body = workload.ask(request.command(), run.names);
         if (body == null) {
-            throw new MisbehavedProgramException("Maelstrom's workload '" + speech.text
+            throw new MisbehavedProgramException("Maelstrom's workload '" + workload.text
                     + "' has no request for '" + request.command().text()
-                    + "'; expected clients with workload: " + speech.example());
+                    + "'; expected clients with workload: " + workload.example());
         }
         tell(run.asks(request), body.put("msg_id", request.serial()), out);
     }
@@ -413,17 +409,11 @@ final class ProgramNode implements Node {
     @Override
     public NodeState state() {
         NodeState noted = facts.nodeState();
-        return noted != null
-                ? noted
-                : new NodeState(
-                        "program",
-                        0,
-                        false,
-                        new NodeState.Fields()
-                                .put("received", handled)
-                                .put("sent", written)
-                                .list(),
-                        List.of(),
-                        RoleKind.OTHER);
+        if (noted != null) {
+            return noted;
+        }
+        NodeState.Fields fields =
+                new NodeState.Fields().put("received", handled).put("sent", written);
+        return new NodeState("program", 0, false, fields.list(), List.of(), RoleKind.OTHER);
     }
 }

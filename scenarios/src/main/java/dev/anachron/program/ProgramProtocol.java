@@ -240,8 +240,8 @@ public final class ProgramProtocol implements Protocol {
     @Override
     public List<Objection> objections(Deployment deployment, Demand demand) {
         if (demand instanceof Demand.Probes) {
-            return List.of(new Objection(
-                    "a program's messages are its own; expected protocol:" + " quorum"));
+            return List.of(
+                    new Objection("a program's messages are its own; expected protocol: quorum"));
         }
         return List.of();
     }
@@ -332,14 +332,14 @@ public final class ProgramProtocol implements Protocol {
         return stepped;
     }
 
-    /** What keeps its runs from being repeatable on this machine, with the remedy. */
+    /** What keeps the program's runs from being repeatable on this machine, with the remedy. */
     public Optional<String> lackOfVirtualTime() {
         return sandboxed != null || stepped != null
                 ? Optional.empty()
                 : ProcessStarter.lackOfVirtualTime(program);
     }
 
-    /** What keeps this machine from starting it at all. */
+    /** What keeps this machine from starting the program at all. */
     public Optional<String> missingInterpreter() {
         if (launcher.confines()) {
             return Optional.empty(); // it was tried inside, and must not be started outside

@@ -39,13 +39,9 @@ final class SteppedProgram {
         if (process == null) {
             Map<String, String> variables = new HashMap<>(ProcessSetup.REPEATABLE);
             // Since Go 1.24, rand.Seed does nothing by default (go.dev/doc/godebug).
-            variables.putAll(Map.of(
-                    "ANACHRON_FOLDER",
-                    files.toString(),
-                    "GODEBUG",
-                    "randseednop=0",
-                    "GOMAXPROCS",
-                    "1"));
+            variables.put("GODEBUG", "randseednop=0");
+            variables.put("GOMAXPROCS", "1");
+            variables.put("ANACHRON_FOLDER", files.toString());
             Path errors = Files.createTempFile("anachron-node", ".log");
             ProcessBuilder builder = new ProcessBuilder(program.command())
                     .directory(folder.toFile())

@@ -161,18 +161,10 @@ public final class ClientJudgement {
     }
 
     static Scenario.Variant variant(String name, List<NodeId> nodes, long durationNanos) {
-        Setup setup = new Setup(
-                durationNanos,
-                new Setup.Cluster(
-                        new UnknownProtocol(name),
-                        nodes,
-                        Settings.of(Map.of()),
-                        Map.of(),
-                        Setup.Work.NONE),
-                new Setup.Links(new Topology(Latency.constant(0), Map.of(), false), 0),
-                List.of(),
-                List.of(),
-                List.of());
+        Setup.Cluster cluster = new Setup.Cluster(
+                new UnknownProtocol(name), nodes, Settings.of(Map.of()), Map.of(), Setup.Work.NONE);
+        Setup.Links links = new Setup.Links(new Topology(Latency.constant(0), Map.of(), false), 0);
+        Setup setup = new Setup(durationNanos, cluster, links, List.of(), List.of(), List.of());
         return new Scenario.Variant(name, "", List.of(), setup, List.of());
     }
 }

@@ -35,12 +35,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class Embedded {
     private Embedded() {}
 
-    /**
-     * The request of a page.
-     *
-     * @param name the scenario's name in commands
-     * @param seed the seed that was used
-     */
+    /** The {@link #request} of a page without an editor and without exercises, as text. */
     public static String of(
             Source source, Overrides overrides, String name, String version, long seed)
             throws InvalidScenarioException {
@@ -113,15 +108,12 @@ public final class Embedded {
                 && settings.equals(settings(ofPage, changes))) {
             return stored.put("yaml", ofPage.text()).without("written").toString();
         }
+        if (settings.isEmpty()) {
+            return "";
+        }
         try {
-            return settings.isEmpty()
-                    ? ""
-                    : of(
-                            ofResult,
-                            Overrides.NONE,
-                            stored.path("name").asString(),
-                            result.version(),
-                            result.seed());
+            String name = stored.path("name").asString();
+            return of(ofResult, Overrides.NONE, name, result.version(), result.seed());
         } catch (InvalidScenarioException refused) {
             return "";
         }
@@ -144,7 +136,7 @@ public final class Embedded {
         return array.valueStream().map(JsonNode::asString).toList();
     }
 
-    /** Without their solutions. */
+    /** The exercises as JSON, without their solutions. */
     private static JsonArray exercises(List<Exercise> exercises, Setup setup) {
         JsonArray all = new JsonArray();
         for (Exercise exercise : exercises) {
@@ -164,7 +156,7 @@ public final class Embedded {
         return all;
     }
 
-    /** Each with the part of the lesson's page that proves its answer, if that page does. */
+    /** The questions as JSON. Each says whether the lesson's own scenario proves its answer. */
     private static JsonArray questions(Lesson lesson) {
         JsonArray all = new JsonArray();
         for (Question question : lesson.questions()) {

@@ -30,25 +30,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Turns a history from a file and its verdicts into the content of a report. */
-public final class FileReport {
+public record FileReport(
+        History history, List<FaultReport> faults, KnownOrder order, HistoryReport.Source source) {
     /** A file's transactions may have any values, so their text comes from the file and not from statements. */
     private static final Command TRANSACTION = new Command.Transaction(List.of());
-
-    private final History history;
-    private final List<FaultReport> faults;
-    private final KnownOrder order;
-    private final HistoryReport.Source source;
-
-    private FileReport(
-            History history,
-            List<FaultReport> faults,
-            KnownOrder order,
-            HistoryReport.Source source) {
-        this.history = history;
-        this.faults = faults;
-        this.order = order;
-        this.source = source;
-    }
 
     /** @param words an operation in the terms of the file */
     public static FileReport of(
@@ -195,11 +180,10 @@ public final class FileReport {
     }
 
     private boolean isTooFast() {
-        return 2
-                        * sent().filter(operation ->
-                                        operation.ok() && operation.latencyNanos() < SimTime.MICRO)
-                                .count()
-                > sent().filter(Operation::ok).count();
+        long tooFast = sent().filter(
+                        operation -> operation.ok() && operation.latencyNanos() < SimTime.MICRO)
+                .count();
+        return 2 * tooFast > sent().filter(Operation::ok).count();
     }
 
     private Stream<Operation> sent() {

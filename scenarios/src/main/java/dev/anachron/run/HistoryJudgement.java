@@ -46,7 +46,7 @@ public final class HistoryJudgement {
 
     private HistoryJudgement() {}
 
-    /** The names of those checkers, in the order of the catalogue. */
+    /** The names of the checkers that need no run, in the order of the catalogue. */
     public static List<String> levels() {
         return Stream.concat(checkers(List.of()).stream().map(Checker::name), OF_WORKLOADS.stream())
                 .toList();

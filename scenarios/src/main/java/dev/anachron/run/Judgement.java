@@ -23,6 +23,7 @@ import dev.anachron.report.Judged.Measured;
 import dev.anachron.report.Judged.Met;
 import dev.anachron.report.NoStorms;
 import dev.anachron.report.Report;
+import dev.anachron.report.SearchOutcome;
 import dev.anachron.report.WithstoodFaults;
 import dev.anachron.run.bounded.Promises;
 import dev.anachron.scenario.Expectation;
@@ -50,15 +51,6 @@ import java.util.stream.Stream;
  * expectations.
  */
 public final class Judgement {
-    /** The outcome of a whole report. An unmet expectation outweighs undecided ones. */
-    public enum Outcome {
-        /** Every expectation is met. */
-        MET,
-        /** Some expectation is not met. */
-        NOT_MET,
-        /** Some expectation is undecided or vacuous, and all others are met. */
-        UNDECIDED
-    }
 
     private static final double MILLIS = 1000;
 
@@ -81,7 +73,7 @@ public final class Judgement {
     public Judgement(Function<Simulated, List<Checker>> checkers, List<Measure> measures) {
         this.checkers = checkers;
         this.measures = measures;
-        this.names = measures.stream().map(Judgement::named).toList();
+        this.names = measures.stream().map(Judgement::withoutValue).toList();
     }
 
     /** Judges each run with the whole catalogue. */
@@ -118,12 +110,7 @@ public final class Judgement {
 
     /** The verdict of one checker in the catalogue. Checkers on which it depends run, too. */
     public static Verdict verdict(String checker, Run run) {
-        return Objects.requireNonNull(verdicts(List.of(checker), run).get(checker));
-    }
-
-    /** The verdicts of some checkers in the catalogue, and of those on which they depend. */
-    public static Map<String, Verdict> verdicts(List<String> names, Run run) {
-        return Promises.verdicts(names, run);
+        return Objects.requireNonNull(Promises.verdicts(List.of(checker), run).get(checker));
     }
 
     /** The checkers that apply to the clients' operations, or that are requested. */
@@ -184,16 +171,16 @@ public final class Judgement {
                 .toList();
     }
 
-    /** The outcome of a report. */
-    public static Outcome outcome(Report report) {
+    /** The outcome of a report. An unmet expectation outweighs undecided and vacuous ones. */
+    public static SearchOutcome outcome(Report report) {
         for (Judged judged : report.variants()) {
             for (Met met : judged.expectations()) {
                 if (met.refuted() && !undecided(judged, met)) {
-                    return Outcome.NOT_MET;
+                    return SearchOutcome.NOT_MET;
                 }
             }
         }
-        return report.met() ? Outcome.MET : Outcome.UNDECIDED;
+        return report.met() ? SearchOutcome.MET : SearchOutcome.UNDECIDED;
     }
 
     /** Whether a checker could not decide the expectation. */
@@ -209,37 +196,37 @@ public final class Judgement {
     }
 
     private Judged judge(
-            Simulated simulated, BiFunction<List<Checker>, Dossier, Map<String, Verdict>> court) {
+            Simulated simulated, BiFunction<List<Checker>, Dossier, Map<String, Verdict>> runner) {
         Run whole = SecondLook.probed(simulated.run(), simulated.variant().setup());
         Run run = simulated.run().with(whole.trace().visibility());
         Dossier kept = new Dossier(run.history(), run.trace());
         Dossier dossier = kept.isExcerpt() ? new Dossier(whole.history(), whole.trace()) : kept;
-        List<Checker> sitting = checkers.apply(simulated);
-        Map<String, Verdict> verdicts = NoStorms.qualified(court.apply(sitting, dossier), dossier);
+        List<Checker> chosen = checkers.apply(simulated);
+        Map<String, Verdict> verdicts = NoStorms.qualified(runner.apply(chosen, dossier), dossier);
         Map<String, Verdict> shown = kept.isExcerpt()
-                ? withKeptEvidence(verdicts, court.apply(sitting, kept))
+                ? withKeptEvidence(verdicts, runner.apply(chosen, kept))
                 : verdicts;
         List<Finding> findings =
-                findings(sitting, checker -> Objects.requireNonNull(shown.get(checker.name())));
+                findings(chosen, checker -> Objects.requireNonNull(shown.get(checker.name())));
         List<Measured> numbers = new ArrayList<>();
         for (int i = 0; i < measures.size(); i++) {
             numbers.add(names.get(i).with(measures.get(i).measurement(dossier)));
         }
-        Measures.beyond(measures, named(simulated.variant()))
-                .forEach(more -> numbers.add(named(more).with(more.measurement(dossier))));
-        Judged unmet =
+        Measures.beyond(measures, namedMeasures(simulated.variant()))
+                .forEach(more -> numbers.add(withoutValue(more).with(more.measurement(dossier))));
+        Judged measured =
                 new Judged(simulated.variant(), run, kept.retained(), findings, numbers, List.of());
         if (IsolationChecker.judges(run.history())) {
-            TransactionNumbers.of(unmet.dossier())
+            TransactionNumbers.of(measured.dossier())
                     .takeOver(
                             TransactionNumbers.of(dossier),
                             findings.stream().map(Finding::verdict).toList());
         }
         List<Met> expectations = expectations(simulated)
-                .map(expectation -> compare(expectation, unmet))
+                .map(expectation -> compare(expectation, measured))
                 .toList();
         return new Judged(
-                simulated.variant(), run, unmet.dossier(), findings, numbers, expectations);
+                simulated.variant(), run, measured.dossier(), findings, numbers, expectations);
     }
 
     /** A story needs the events of its evidence, so a violation in the later trials of a probe has only its reason. */
@@ -257,6 +244,11 @@ public final class Judgement {
         return shown;
     }
 
+    /** The finding on the same promise with another verdict. */
+    public static Finding revised(Finding finding, Verdict verdict) {
+        return new Finding(finding.checker(), finding.promise(), verdict);
+    }
+
     static List<Finding> findings(List<Checker> checkers, Function<Checker, Verdict> verdict) {
         return checkers.stream()
                 .map(checker ->
@@ -264,7 +256,7 @@ public final class Judgement {
                 .toList();
     }
 
-    private static Measured named(Measure measure) {
+    private static Measured withoutValue(Measure measure) {
         return new Measured(measure.name(), measure.summary(), measure.unit(), Double.NaN);
     }
 
@@ -272,7 +264,7 @@ public final class Judgement {
      * Measures that only the variant names, since their names contain values, and so the catalogue
      * lacks them.
      */
-    private static Stream<String> named(Variant variant) {
+    private static Stream<String> namedMeasures(Variant variant) {
         return Stream.of(
                         variant.expectations().stream().map(Expectation::subject),
                         variant.published().stream().map(Published::measure),
@@ -306,7 +298,7 @@ public final class Judgement {
         Verdict.Status demanded = expectation.demand() instanceof Expectation.Holds
                 ? Verdict.Status.VALID
                 : Verdict.Status.INVALID;
-        return new Met(expectation, status == demanded, word(status));
+        return new Met(expectation, status == demanded, Findings.word(status));
     }
 
     /** A latency that falls on a request without a result says what became of the requests. */
@@ -319,11 +311,6 @@ public final class Judgement {
                 .orElse(number(number, unit(judged, measure)));
     }
 
-    /** The verdict in the words of {@code expect}. */
-    public static String word(Verdict.Status status) {
-        return Findings.word(status);
-    }
-
     /**
      * A verdict of {@code result.json} in the words of {@code expect}. Other words stay as they
      * are.
@@ -331,7 +318,7 @@ public final class Judgement {
     public static String word(String verdict) {
         return Arrays.stream(Verdict.Status.values())
                 .filter(status -> status.text().equals(verdict))
-                .map(Judgement::word)
+                .map(Findings::word)
                 .findFirst()
                 .orElse(verdict);
     }
@@ -352,7 +339,7 @@ public final class Judgement {
 
     /** The number for readers: from one second on, a time is in seconds. */
     public static String shown(double number, String unit) {
-        return unit.equals("ms") && Double.isFinite(number) && Math.abs(number) >= MILLIS
+        return isShownInSeconds(number, unit)
                 ? Digits.text(number / MILLIS, 2) + " s"
                 : number(number, unit);
     }
@@ -363,20 +350,19 @@ public final class Judgement {
         if (!expectation.demand().aboutNumber()) {
             return met.measured();
         }
-        double number = judged.measure(expectation.subject());
-        boolean seconds = unit(judged, expectation.subject()).equals("ms")
-                && Double.isFinite(number)
-                && Math.abs(number) >= MILLIS;
-        return !seconds
-                ? met.measured()
-                : judged.measured(expectation.subject())
-                        .result()
-                        .marked(
-                                expectation.demand() instanceof Compares demand
-                                        ? Digits.textBeside(
-                                                        number / MILLIS, demand.bound() / MILLIS, 2)
-                                                + " s"
-                                        : shown(number, "ms"));
+        Measurement result = judged.measured(expectation.subject()).result();
+        double number = result.value();
+        if (!isShownInSeconds(number, unit(judged, expectation.subject()))) {
+            return met.measured();
+        }
+        return result.marked(
+                expectation.demand() instanceof Compares demand
+                        ? Digits.textBeside(number / MILLIS, demand.bound() / MILLIS, 2) + " s"
+                        : shown(number, "ms"));
+    }
+
+    private static boolean isShownInSeconds(double number, String unit) {
+        return unit.equals("ms") && Double.isFinite(number) && Math.abs(number) >= MILLIS;
     }
 
     private static String unit(Judged judged, String measure) {

@@ -5,27 +5,18 @@ import dev.anachron.scenario.Scenario;
 /** Receives the progress of a simulation. */
 public interface Progress {
     /** Ignores the progress. */
-    Progress NONE = new Progress() {
-        @Override
-        public void begins(Scenario scenario) {}
-
-        @Override
-        public void starts(int index, int count, Scenario.Variant variant) {}
-
-        @Override
-        public void ended(int index, int count, Simulated simulated) {}
-    };
+    Progress NONE = new Progress() {};
 
     /** Called before the first run. */
-    void begins(Scenario scenario);
+    default void begins(Scenario scenario) {}
 
     /** The variant at this index, from 0, begins. */
-    void starts(int index, int count, Scenario.Variant variant);
+    default void starts(int index, int count, Scenario.Variant variant) {}
 
     /** Called now and then while a variant runs, with the time that it has reached. */
     default void reached(int index, int count, Scenario.Variant variant, long nanos) {}
 
-    void ended(int index, int count, Simulated simulated);
+    default void ended(int index, int count, Simulated simulated) {}
 
     /** The runs are judged from now on. */
     default void judges() {}

@@ -56,10 +56,7 @@ final class RecordedIds {
         return findings.stream()
                 .map(finding -> finding.status() == Verdict.Status.VALID
                                 && broken.contains(finding.checker())
-                        ? new Finding(
-                                finding.checker(),
-                                finding.promise(),
-                                Verdict.valid("No id was given twice."))
+                        ? Judgement.revised(finding, Verdict.valid("No id was given twice."))
                         : finding)
                 .toList();
     }

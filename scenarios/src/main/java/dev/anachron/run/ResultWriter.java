@@ -24,23 +24,20 @@ import java.util.TreeMap;
 public final class ResultWriter {
     private ResultWriter() {}
 
-    /**
-     * Writes the result folder.
-     *
-     * @param request the data with which the page runs the scenario itself, as JSON; empty if it
-     *     cannot
-     * @param rendering the pictures and pages to draw
-     */
-    public static void write(
-            Report report, Loaded loaded, String request, Path folder, Rendering rendering)
+    /** Writes a result folder whose page cannot run scenarios. The page has the states of nodes only if the report was {@link Runs#shown}. */
+    public static void write(Report report, Loaded loaded, Path folder, Rendering rendering)
             throws CannotWriteException {
         try (ResultDraft draft = ResultFolder.draft(folder, report.scenario().name())) {
             draft.start(ResultFiles.ofRuns(report, texts(loaded)));
-            draft.finish(() -> ResultFiles.ofPage(report, request, rendering));
+            draft.finish(() -> ResultFiles.ofPage(report, "", rendering));
         }
     }
 
-    /** Writes the rest of a result folder, after {@link #start}. */
+    /**
+     * Writes the rest of a result folder, after {@link #start}.
+     *
+     * @param request the JSON with which the page runs the scenario itself; empty if it cannot
+     */
     public static void finish(
             Report report, Loaded loaded, String request, ResultDraft draft, Rendering rendering)
             throws CannotWriteException {

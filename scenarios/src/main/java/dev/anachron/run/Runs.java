@@ -3,7 +3,6 @@ package dev.anachron.run;
 import dev.anachron.engine.Run;
 import dev.anachron.engine.SecondLook;
 import dev.anachron.engine.Simulation;
-import dev.anachron.load.Loaded;
 import dev.anachron.page.HighlightSelector;
 import dev.anachron.page.PageView;
 import dev.anachron.player.RecordingWindows;
@@ -12,15 +11,12 @@ import dev.anachron.report.JarChecksum;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Report;
 import dev.anachron.report.RunSummary;
-import dev.anachron.result.CannotWriteException;
-import dev.anachron.result.Rendering;
 import dev.anachron.run.blame.StoryCauses;
 import dev.anachron.scenario.AimedSlide;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Setup;
 import dev.anachron.store.TraceStores;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -59,11 +55,6 @@ public final class Runs {
         /** As {@link #watching}, but it watches only short runs, and none after a longer one. */
         static Simulator watchingShort(TraceStores stores, int variants) {
             return new WatchingShort(stores, PageView.eventsOfEach(variants));
-        }
-
-        /** Keeps only the hash of the events. */
-        static Simulator hashing() {
-            return new Prepared(Simulation::withoutTrace);
         }
     }
 
@@ -205,8 +196,8 @@ public final class Runs {
     }
 
     private static Judged watched(Judged judged, RecordingWindows shown) {
-        return judged.with(SecondLook.watched(
-                judged.run(), judged.variant().setup(), shown::contain, shown.endNanos()));
+        return judged.with(
+                SecondLook.watched(judged.run(), judged.setup(), shown::contain, shown.endNanos()));
     }
 
     /**
@@ -232,15 +223,6 @@ public final class Runs {
                 made.jars(),
                 summary,
                 new Derived());
-    }
-
-    /**
-     * Writes a result folder whose page cannot run scenarios. It simulates nothing, so the page has the states of nodes
-     * only if the report was {@link #shown}.
-     */
-    public static void write(Report report, Loaded loaded, Path folder, Rendering rendering)
-            throws CannotWriteException {
-        ResultWriter.write(report, loaded, "", folder, rendering);
     }
 
     /**

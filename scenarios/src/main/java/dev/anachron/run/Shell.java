@@ -29,12 +29,15 @@ public final class Shell {
         return text.toString();
     }
 
+    /** The command that applies a verb to the scenario in a result folder. */
+    public static String onResult(String verb, Path folder) {
+        String scenario = quoted(folder.resolve("scenario.yaml").toString());
+        return command("anachron " + verb + " " + scenario, List.of(), List.of());
+    }
+
     /** The origin of a result whose scenario a search has written. */
     public static Runs.Maker found(Path folder) {
-        String command = command(
-                "anachron run " + quoted(folder.resolve("scenario.yaml").toString()),
-                List.of(),
-                List.of());
+        String command = onResult("run", folder);
         return new Runs.Maker(Version.text(), command, command, OwnProtocols.jars());
     }
 }

@@ -49,7 +49,7 @@ public final class TransactionJudgement {
                 .toList();
     }
 
-    /** The names of those that can be judged of a workload. */
+    /** The names of the levels and promises that can be judged for a workload. */
     public static List<String> levels(Workload workload) {
         return levels().stream()
                 .filter(name -> workload == Workload.BANK || Isolation.MAP.has(name))
@@ -93,10 +93,8 @@ public final class TransactionJudgement {
                 ? findings
                 : findings.stream()
                         .map(finding -> needsProcesses(finding, read.transactions(), budget)
-                                ? new Finding(
-                                        finding.checker(),
-                                        finding.promise(),
-                                        Verdict.unknown(KnownOrder.NO_PROCESSES))
+                                ? Judgement.revised(
+                                        finding, Verdict.unknown(KnownOrder.NO_PROCESSES))
                                 : finding)
                         .toList();
     }

@@ -11,6 +11,7 @@ import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
 import dev.anachron.report.BlameText;
+import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Judged.Measured;
@@ -147,7 +148,7 @@ class RightAnswersTest {
             return Judgement.number(measured.value(), measured.unit());
         }
         Verdict verdict = judged.verdict(subject);
-        return Judgement.word(verdict.status()) + (verdict.tested() ? "" : " (untested)");
+        return Findings.word(verdict.status()) + (verdict.tested() ? "" : " (untested)");
     }
 
     private static Finding finding(Judged judged, String promise) {

@@ -12,8 +12,8 @@ import dev.anachron.library.Library;
 import dev.anachron.load.Source;
 import dev.anachron.load.course.LessonScript;
 import dev.anachron.load.course.Syllabus;
+import dev.anachron.report.SearchOutcome;
 import dev.anachron.result.SiteFolder;
-import dev.anachron.run.Judgement;
 import dev.anachron.search.sweep.Experiment;
 import dev.anachron.teach.course.Courses;
 import dev.anachron.teach.course.Site;
@@ -125,7 +125,7 @@ class LessonTest {
             for (String name : names) {
                 assertThat(site.write(name, Objects.requireNonNull(scripts.get(name))))
                         .as(name)
-                        .isEqualTo(Judgement.Outcome.MET);
+                        .isEqualTo(SearchOutcome.MET);
             }
             site.finish(List.of(), null);
         }

@@ -62,6 +62,17 @@ class WindowsLauncherTest {
         assertThat(builds(windows)).hasSize(2).containsExactlyInAnyOrderElementsOf(builds(other));
     }
 
+    @Test
+    void theLauncherCanRemoveEveryCollectorOfTheTable() throws IOException {
+        String options = Files.readString(Path.of("src/launcher/lib/java-options.txt"));
+        Matcher removal = Pattern.compile("%TUNE:(.+)=%")
+                .matcher(Files.readString(Path.of("src/launcher/bin/anachron.cmd")));
+        while (removal.find()) {
+            options = options.replace(removal.group(1), "");
+        }
+        assertThat(options).doesNotContainPattern("-XX:[+-]Use\\w+GC");
+    }
+
     private static List<String> builds(String launcher) {
         return Pattern.compile("(?m)(?:-ntp|start_maven) (-P.*?)(?: >|$)")
                 .matcher(launcher.replace("\"", ""))

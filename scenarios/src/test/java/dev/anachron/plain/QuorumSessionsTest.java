@@ -9,7 +9,7 @@ import dev.anachron.check.Verdict;
 import dev.anachron.engine.Run;
 import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
-import dev.anachron.run.Judgement;
+import dev.anachron.run.bounded.Promises;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -131,7 +131,7 @@ class QuorumSessionsTest {
 
     private static List<String> violated(String yaml, String level, int seed) throws Exception {
         Run run = Case.all(yaml.replace("LEVEL", level)).getFirst().run(seed);
-        Map<String, Verdict> verdicts = Judgement.verdicts(PROMISES, run);
+        Map<String, Verdict> verdicts = Promises.verdicts(PROMISES, run);
         return PROMISES.stream()
                 .filter(name ->
                         Objects.requireNonNull(verdicts.get(name)).status() != Verdict.Status.VALID)

@@ -14,7 +14,7 @@ import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.observation.MessageCounts;
 import dev.anachron.report.Judged;
-import dev.anachron.run.Judgement.Outcome;
+import dev.anachron.report.SearchOutcome;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Expectation.Compares;
 import dev.anachron.scenario.Expectation.Holds;
@@ -95,7 +95,7 @@ class JudgementTest {
         "broken open, NOT_MET",
         "open broken, NOT_MET",
     })
-    void whatIsCertainOutweighsWhatIsNot(String held, Outcome outcome) throws Exception {
+    void whatIsCertainOutweighsWhatIsNot(String held, SearchOutcome outcome) throws Exception {
         Expectation[] expectations = Arrays.stream(held.split(" ", -1))
                 .filter(name -> !name.isEmpty())
                 .map(name -> new Expectation(name, HOLDS, name))

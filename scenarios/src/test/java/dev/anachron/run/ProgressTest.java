@@ -7,6 +7,7 @@ import dev.anachron.load.Loaded;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.scenario.Scenario;
+import dev.anachron.store.TraceStores;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -21,23 +22,16 @@ class ProgressTest {
                 new Library().find("dethroned-leader"),
                 new Overrides(List.of(), null, List.of("local")));
         List<Long> told = new ArrayList<>();
-        List<Simulated> runs =
-                Runs.simulate(loaded.scenario(), Runs.Simulator.hashing(), new Progress() {
-                    @Override
-                    public void begins(Scenario scenario) {}
-
-                    @Override
-                    public void starts(int index, int count, Scenario.Variant variant) {}
-
-                    @Override
-                    public void reached(
-                            int index, int count, Scenario.Variant variant, long nanos) {
-                        told.add(nanos);
-                    }
-
-                    @Override
-                    public void ended(int index, int count, Simulated simulated) {}
-                });
+        Progress progress = new Progress() {
+            @Override
+            public void reached(int index, int count, Scenario.Variant variant, long nanos) {
+                told.add(nanos);
+            }
+        };
+        List<Simulated> runs;
+        try (TraceStores stores = TraceStores.temporary()) {
+            runs = Runs.simulate(loaded.scenario(), Runs.Simulator.keeping(stores), progress);
+        }
         assertThat(told).isSorted().hasSizeGreaterThan(1);
         assertThat(told.get(told.size() - 1))
                 .isPositive()

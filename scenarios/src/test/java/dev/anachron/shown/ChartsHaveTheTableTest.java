@@ -16,7 +16,7 @@ import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.render.Svg;
 import dev.anachron.picture.view.chart.latency.LatencyDistributionChart;
-import dev.anachron.picture.view.chart.latency.RangeComparison;
+import dev.anachron.picture.view.chart.latency.MedianToTailComparison;
 import dev.anachron.picture.view.chart.latency.TimeSpentComparison;
 import dev.anachron.picture.view.chart.tradeoff.LatencyStalenessComparison;
 import dev.anachron.report.Report;
@@ -111,7 +111,7 @@ class ChartsHaveTheTableTest {
     }
 
     private static void assertLatencies(Report report) {
-        Figure figure = RangeComparison.LATENCY.draw(report).orElseThrow();
+        Figure figure = MedianToTailComparison.LATENCY.draw(report).orElseThrow();
         assertThat(printed(figure, report)).isNotEmpty().allSatisfy(line -> {
             Amount median = line.requests().median();
             Amount p99 = median.isExact() ? line.requests().p99() : Amount.NONE;
@@ -123,7 +123,7 @@ class ChartsHaveTheTableTest {
     }
 
     private static void assertStaleness(Report report) {
-        Figure figure = RangeComparison.STALENESS.draw(report).orElseThrow();
+        Figure figure = MedianToTailComparison.STALENESS.draw(report).orElseThrow();
         assertThat(printed(figure, report)).isNotEmpty().allSatisfy(line -> {
             Row.Stale stale = line.row.stale();
             Amount median = Amount.millis(stale.medianMillis(), false);
@@ -175,13 +175,13 @@ class ChartsHaveTheTableTest {
     @Test
     void twoVariantsShowNoTradeOff() throws Exception {
         Report two = report(REGIONS.replaceAll("  all: .*", ""), "faults=[]", "duration=1s");
-        assertThat(RangeComparison.STALENESS.draw(two)).isPresent();
+        assertThat(MedianToTailComparison.STALENESS.draw(two)).isPresent();
         assertThat(new LatencyStalenessComparison().draw(two)).isEmpty();
     }
 
     @Test
     void aChartSaysWhichRowsDoNotFit() throws Exception {
-        Figure figure = RangeComparison.LATENCY.draw(report(REGIONS)).orElseThrow();
+        Figure figure = MedianToTailComparison.LATENCY.draw(report(REGIONS)).orElseThrow();
         List<String> lanes = ((Axis.Lanes) figure.y()).names();
         assertThat(figure.subtitle()).isEqualTo("The table has more phases and kinds of requests.");
         assertThat(lanes)
@@ -194,7 +194,7 @@ class ChartsHaveTheTableTest {
         Report report = report(REFUSED);
         assertLatencies(report);
         assertTimeSpent(report);
-        assertThat(printed(RangeComparison.LATENCY.draw(report).orElseThrow(), report))
+        assertThat(printed(MedianToTailComparison.LATENCY.draw(report).orElseThrow(), report))
                 .extracting(Printed::words)
                 .contains("read median refused; 0 % answered");
         Figure refused = distribution(report, 1);

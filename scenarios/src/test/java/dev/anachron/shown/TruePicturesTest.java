@@ -18,7 +18,7 @@ import dev.anachron.picture.view.chart.OverviewChart;
 import dev.anachron.picture.view.chart.clock.LeasesChart;
 import dev.anachron.picture.view.chart.cluster.ClusterChart;
 import dev.anachron.picture.view.chart.latency.LatencyDistributionChart;
-import dev.anachron.picture.view.chart.latency.RangeComparison;
+import dev.anachron.picture.view.chart.latency.MedianToTailComparison;
 import dev.anachron.picture.view.chart.staleness.StalenessChart;
 import dev.anachron.picture.view.chart.staleness.StalenessDistributionChart;
 import dev.anachron.player.Film;
@@ -157,9 +157,9 @@ class TruePicturesTest {
                 .contains(
                         "During the partition local c1 100 % 4.4 ms 15 ms 96 % 3.8 s c2 100 % 4.1 ms 0 %",
                         "After the partition local c1 100 % 4.5 ms 13 ms 0.4 % 3.8 s c2 100 % 3.6 ms 0 %");
-        assertThat(texts(RangeComparison.LATENCY.draw(report).orElseThrow()))
+        assertThat(texts(MedianToTailComparison.LATENCY.draw(report).orElseThrow()))
                 .contains("read median 4.4 ms, p99 15 ms", "read median 4.1 ms");
-        assertThat(texts(RangeComparison.STALENESS.draw(report).orElseThrow()))
+        assertThat(texts(MedianToTailComparison.STALENESS.draw(report).orElseThrow()))
                 .contains("96 % stale: median 2 s, up to 3.8 s", "0 % stale");
         assertThat(texts(new LatencyDistributionChart()
                         .drawAmong(report.variants().get(0), report.variants())))

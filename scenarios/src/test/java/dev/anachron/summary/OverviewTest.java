@@ -23,7 +23,7 @@ import dev.anachron.picture.render.Svg;
 import dev.anachron.picture.view.chart.Charts;
 import dev.anachron.picture.view.chart.OverviewChart;
 import dev.anachron.picture.view.chart.latency.LatencyChart;
-import dev.anachron.picture.view.chart.latency.RangeComparison;
+import dev.anachron.picture.view.chart.latency.MedianToTailComparison;
 import dev.anachron.picture.view.chart.throughput.ThroughputChart;
 import dev.anachron.picture.view.chart.tradeoff.LatencyStalenessComparison;
 import dev.anachron.picture.view.story.StoryDiagram;
@@ -92,7 +92,7 @@ class OverviewTest {
                 .extracting(Column::settings)
                 .containsExactly(
                         "R=1, W=1", "R=1, W=2", "R=1, W=3", "R=2, W=1", "R=2, W=2", "R=2, W=3");
-        assertThat(RangeComparison.STALENESS.draw(report).orElseThrow().toString())
+        assertThat(MedianToTailComparison.STALENESS.draw(report).orElseThrow().toString())
                 .contains("words=0 % stale")
                 .doesNotContain("never");
         assertThat(new LatencyStalenessComparison().draw(report)).isPresent();

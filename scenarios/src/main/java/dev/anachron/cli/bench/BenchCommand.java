@@ -68,7 +68,7 @@ public final class BenchCommand extends Subcommand {
             }
         }
         if (json) {
-            line(Document.of(all));
+            line(json(all));
         }
         return Exit.OK;
     }
@@ -78,7 +78,7 @@ public final class BenchCommand extends Subcommand {
         int processors = Runtime.getRuntime().availableProcessors();
         Scaling scaling = new SweepTiming(TURNS, Math.max(1, seconds)).measure(processors);
         if (json) {
-            line(Document.of(scaling));
+            line(json(scaling));
             return Exit.OK;
         }
         line("Anachron " + Version.text() + " · " + machine());
@@ -127,47 +127,44 @@ public final class BenchCommand extends Subcommand {
         return String.format(Locale.ROOT, number < 10 ? "%.2f" : "%.1f", number);
     }
 
-    /** A class of its own, so that only {@code --json} loads Jackson. */
-    private static final class Document {
-        static String of(Scaling scaling) {
-            JsonObject document = new JsonObject();
-            MadeBy.put(document, Version.text());
-            document.put("java", Runtime.version().toString());
-            document.put("processors", Runtime.getRuntime().availableProcessors());
-            document.put("scenario", SweepTiming.SCENARIO);
-            document.put("threads", scaling.threads());
-            document.put("runsPerSecondOnOne", Math.round(scaling.alone()));
-            document.put("runsPerSecondOnOneAtBest", Math.round(scaling.aloneAtBest()));
-            document.put("runsPerSecondOnAll", Math.round(scaling.together()));
-            document.put("runsPerSecondOnAllAtBest", Math.round(scaling.togetherAtBest()));
-            document.put("gain", Digits.rounded(scaling.gain(), 3));
-            document.put("plainGain", Digits.rounded(scaling.plainGain(), 3));
-            return document.line();
-        }
+    private static String json(Scaling scaling) {
+        JsonObject document = new JsonObject();
+        MadeBy.put(document, Version.text());
+        document.put("java", Runtime.version().toString());
+        document.put("processors", Runtime.getRuntime().availableProcessors());
+        document.put("scenario", SweepTiming.SCENARIO);
+        document.put("threads", scaling.threads());
+        document.put("runsPerSecondOnOne", Math.round(scaling.alone()));
+        document.put("runsPerSecondOnOneAtBest", Math.round(scaling.aloneAtBest()));
+        document.put("runsPerSecondOnAll", Math.round(scaling.together()));
+        document.put("runsPerSecondOnAllAtBest", Math.round(scaling.togetherAtBest()));
+        document.put("gain", Digits.rounded(scaling.gain(), 3));
+        document.put("plainGain", Digits.rounded(scaling.plainGain(), 3));
+        return document.line();
+    }
 
-        static String of(List<Measured> all) {
-            JsonObject document = new JsonObject();
-            MadeBy.put(document, Version.text());
-            document.put("java", Runtime.version().toString());
-            document.put("os", System.getProperty("os.name"));
-            document.put("arch", System.getProperty("os.arch"));
-            document.put("processors", Runtime.getRuntime().availableProcessors());
-            JsonArray scenarios = document.putArray("scenarios");
-            all.forEach(measured -> fill(scenarios.addObject(), measured));
-            return document.line();
-        }
+    private static String json(List<Measured> all) {
+        JsonObject document = new JsonObject();
+        MadeBy.put(document, Version.text());
+        document.put("java", Runtime.version().toString());
+        document.put("os", System.getProperty("os.name"));
+        document.put("arch", System.getProperty("os.arch"));
+        document.put("processors", Runtime.getRuntime().availableProcessors());
+        JsonArray scenarios = document.putArray("scenarios");
+        all.forEach(measured -> fill(scenarios.addObject(), measured));
+        return document.line();
+    }
 
-        private static void fill(JsonObject json, Measured measured) {
-            json.put("name", measured.benchmark().name());
-            json.put("seed", measured.benchmark().seed());
-            json.put("traceHash", measured.run().trace().hash());
-            json.put("events", measured.run().events());
-            json.put("messages", measured.run().messages().sent());
-            json.put("operations", measured.operations());
-            json.put("eventsPerSecond", Math.round(measured.eventsPerSecond()));
-            json.put("messagesPerSecond", Math.round(measured.messagesPerSecond()));
-            json.put("operationsPerSecond", Math.round(measured.operationsPerSecond()));
-            json.put("plainQueues", Digits.rounded(measured.plainQueues(), 3));
-        }
+    private static void fill(JsonObject json, Measured measured) {
+        json.put("name", measured.benchmark().name());
+        json.put("seed", measured.benchmark().seed());
+        json.put("traceHash", measured.run().trace().hash());
+        json.put("events", measured.run().events());
+        json.put("messages", measured.run().messages().sent());
+        json.put("operations", measured.operations());
+        json.put("eventsPerSecond", Math.round(measured.eventsPerSecond()));
+        json.put("messagesPerSecond", Math.round(measured.messagesPerSecond()));
+        json.put("operationsPerSecond", Math.round(measured.operationsPerSecond()));
+        json.put("plainQueues", Digits.rounded(measured.plainQueues(), 3));
     }
 }

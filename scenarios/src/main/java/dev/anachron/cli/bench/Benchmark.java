@@ -51,7 +51,7 @@ public record Benchmark(String name, String what, Setup setup, long seed) {
         }
     }
 
-    /** Runs it and keeps no trace, as a sweep does. */
+    /** Runs the scenario and keeps no trace, as a sweep does. */
     Run run() {
         return Simulation.of(setup, seed).withoutTrace().run();
     }

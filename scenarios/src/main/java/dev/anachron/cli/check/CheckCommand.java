@@ -34,10 +34,10 @@ import dev.anachron.result.ResultFiles;
 import dev.anachron.result.StoredResult;
 import dev.anachron.run.FileReport;
 import dev.anachron.run.HistoryJudgement;
+import dev.anachron.run.Judgement;
 import dev.anachron.run.Shell;
 import dev.anachron.run.TransactionJudgement;
 import dev.anachron.run.Version;
-import dev.anachron.text.Nearest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -149,14 +149,14 @@ public final class CheckCommand extends Subcommand {
     @Override
     public Integer call() throws Exception {
         levels = levels.stream().map(LevelNames::ours).toList();
-        levels.forEach(this::level);
+        levels.forEach(this::checkLevel);
         if (budget != null && budget < 1) {
             throw usage("--budget " + budget + "; expected 1 or more");
         }
         Terminal terminal = terminal();
         ResultSearch.refuseScenario(history, "check");
         Path file = file();
-        HistoryFile.As as = as();
+        HistoryFile.As as = readingOptions();
         if (open && out == null) {
             out = Path.of("out", "check", name());
             InputFiles.setOrigin(EarlierResults.nameOf(file, name()), List.of());
@@ -196,7 +196,7 @@ public final class CheckCommand extends Subcommand {
     private JudgedFile judged(Rereadable content, HistoryFile.As as, Terminal terminal)
             throws IllFormedHistoryException {
         ReadHistory read = FileWords.appliedTo(HistoryFile.read(content, as));
-        levels.forEach(this::ofSingleOperations);
+        levels.forEach(this::checkFitsSingleOperations);
         notes.addAll(read.notes());
         List<Finding> plain = undecidedWithout(
                 read.told().count(Outcome.OK), HistoryJudgement.of(read, levels, budget));
@@ -222,10 +222,7 @@ public final class CheckCommand extends Subcommand {
         return findings.stream()
                 .map(finding -> successes > 0 || finding.status() == Verdict.Status.INVALID
                         ? finding
-                        : new Finding(
-                                finding.checker(),
-                                finding.promise(),
-                                Verdict.unknown("No operation succeeded.")))
+                        : Judgement.revised(finding, Verdict.unknown("No operation succeeded.")))
                 .toList();
     }
 
@@ -266,24 +263,16 @@ public final class CheckCommand extends Subcommand {
         String command = spec.root().commandLine().getParseResult().originalArgs().stream()
                 .map(Shell::quoted)
                 .collect(Collectors.joining(" ", "anachron ", ""));
-        HistoryFolder.write(
-                folder,
-                name(),
-                WorkLine.during(
-                        terminal,
-                        "writing the page",
-                        () -> HistoryFolder.files(judged.report()
-                                .get()
-                                .with(
-                                        name(),
-                                        judged.findings(),
-                                        judged.deciding(),
-                                        Version.text(),
-                                        command))));
+        var files = WorkLine.during(terminal, "writing the page", () -> {
+            FileReport report = judged.report().get();
+            return HistoryFolder.files(report.with(
+                    name(), judged.findings(), judged.deciding(), Version.text(), command));
+        });
+        HistoryFolder.write(folder, name(), files);
         Path page = folder.resolve(ResultFiles.PAGE);
         if (!json) {
-            terminal.out().println();
-            terminal.out().println("Report: " + ControlCharacters.escaped(page.toString()));
+            terminal.line("");
+            terminal.line("Report: " + ControlCharacters.escaped(page.toString()));
         }
         if (open) {
             Browser.open(page, terminal);
@@ -291,7 +280,7 @@ public final class CheckCommand extends Subcommand {
     }
 
     /** Checks the name of a level before a long history is read. */
-    private void level(String name) {
+    private void checkLevel(String name) {
         String stronger = LevelNames.stronger(name);
         if (stronger != null) {
             throw usage(
@@ -299,11 +288,11 @@ public final class CheckCommand extends Subcommand {
                             + stronger + " does");
         }
         if (TransactionJudgement.level(name) == null) {
-            named("level", name, allLevels());
+            checkName("level", name, allLevels());
         }
     }
 
-    private void ofSingleOperations(String level) {
+    private void checkFitsSingleOperations(String level) {
         if (!HistoryJudgement.levels().contains(level)) {
             throw usage("--level " + level + " is a promise about transactions, and " + history
                     + " has single operations; expected one of "
@@ -330,7 +319,7 @@ public final class CheckCommand extends Subcommand {
                         ? Single.ALL
                         : Single.NONE;
         Workload workload = Workload.of(model);
-        if (isOwn() && StoredTransactions.are(file)) {
+        if (usesRecordedTransactions() && StoredTransactions.are(file)) {
             return StoredTransactions.read(file, as);
         }
         return workload == null && as.type() != ObjectType.AUTO
@@ -367,17 +356,15 @@ public final class CheckCommand extends Subcommand {
                 () -> FileReport.of(read, notes));
     }
 
-    private HistoryFile.As as() {
-        named("format", format, Format.names());
+    private HistoryFile.As readingOptions() {
+        checkName("format", format, Format.names());
         if (timeUnit != null && TimeUnit.of(timeUnit) == null) {
-            named("unit of time", timeUnit, TimeUnit.names());
+            checkName("unit of time", timeUnit, TimeUnit.names());
         }
-        named(
-                "model",
-                model,
-                Stream.concat(ObjectType.names().stream(), Workload.names().stream())
-                        .distinct()
-                        .toList());
+        List<String> models = Stream.concat(ObjectType.names().stream(), Workload.names().stream())
+                .distinct()
+                .toList();
+        checkName("model", model, models);
         return new HistoryFile.As(
                 Stream.of(Format.values())
                         .filter(candidate -> candidate.text().equals(format))
@@ -392,7 +379,7 @@ public final class CheckCommand extends Subcommand {
     }
 
     /** Names the variants that the verdict does not cover, unless the user chose one. */
-    private void noteOthers(StoredResult stored) throws DamagedResultException {
+    private void noteOtherVariants(StoredResult stored) throws DamagedResultException {
         if (variant != null || stored.variants().size() < 2) {
             return;
         }
@@ -406,14 +393,13 @@ public final class CheckCommand extends Subcommand {
                 + (others.size() == 1 ? " to judge it." : " or another name to judge one."));
     }
 
-    private void named(String what, String name, List<String> possible) {
+    private void checkName(String what, String name, List<String> possible) {
         if (!possible.contains(name)) {
-            throw usage(
-                    "unknown " + what + " '" + name + "'" + Nearest.expectation(name, possible));
+            throw unknown(what, name, possible);
         }
     }
 
-    /** The file with the history. For a result, it is that of one variant. */
+    /** The file with the history. For a result, this is the history of one variant. */
     private Path file() throws DamagedResultException, IOException, IllFormedHistoryException {
         Path name = history.getFileName();
         boolean folder = Files.isDirectory(history);
@@ -425,9 +411,9 @@ public final class CheckCommand extends Subcommand {
             return history;
         }
         if (folder && !Files.exists(history.resolve(JepsenFolder.RESULT))) {
-            Path stored = ofJepsen();
+            Path stored = fileOfJepsen();
             if (stored != null) {
-                return stored.endsWith(JepsenFolder.RESULT) ? ofResult(stored) : stored;
+                return stored.endsWith(JepsenFolder.RESULT) ? fileOfResult(stored) : stored;
             }
         }
         Path parent = history.toAbsolutePath().normalize().getParent();
@@ -438,21 +424,21 @@ public final class CheckCommand extends Subcommand {
             throw usage(
                     history + " is a part of a result; expected the result and --variant " + name);
         }
-        return ofResult(history);
+        return fileOfResult(history);
     }
 
-    private Path ofResult(Path result) throws DamagedResultException {
+    private Path fileOfResult(Path result) throws DamagedResultException {
         StoredResult stored = StoredResult.read(result);
-        noteOthers(stored);
+        noteOtherVariants(stored);
         brokenInRun = stored.variant(variant).broken();
         Path operations = stored.historyFile(stored.variant(variant));
-        return !isOwn() && StoredTransactions.are(operations)
+        return !usesRecordedTransactions() && StoredTransactions.are(operations)
                 ? operations.resolveSibling("history.edn")
                 : operations;
     }
 
     /** Whether transactions of a run are judged as the run recorded them, and not in the words of other tools. */
-    private boolean isOwn() {
+    private boolean usesRecordedTransactions() {
         return List.of("auto", Format.ANACHRON.text()).contains(format)
                 && model.equals("auto")
                 && initial == null;
@@ -462,7 +448,7 @@ public final class CheckCommand extends Subcommand {
      * The history in a folder of Jepsen; null if this is none. A folder of Anachron also has a
      * history.edn.
      */
-    private @Nullable Path ofJepsen() throws IOException, IllFormedHistoryException {
+    private @Nullable Path fileOfJepsen() throws IOException, IllFormedHistoryException {
         return Files.exists(history.resolve("history.jsonl"))
                 ? null
                 : JepsenFolder.historyIn(history);

@@ -18,47 +18,47 @@ final class FailedChanges {
     private FailedChanges() {}
 
     /** The failed changes that would explain an answer, if no other change does. */
-    static List<Operation> shownBy(Operation seer, History history) {
-        if (!seer.ok() || !seer.command().answers()) {
+    static List<Operation> shownBy(Operation answer, History history) {
+        if (!answer.ok() || !answer.command().answers()) {
             return List.of();
         }
         List<Operation> changes = history.operations().stream()
                 .filter(operation ->
-                        operation.command().key().equals(seer.command().key()))
-                .filter(operation -> !operation.isRead() && !seer.precedes(operation))
+                        operation.command().key().equals(answer.command().key()))
+                .filter(operation -> !operation.isRead() && !answer.precedes(operation))
                 .toList();
         return changes.stream().allMatch(change -> change.command() instanceof Command.Add)
-                ? ofCounter(seer, changes)
-                : ofValues(seer, changes);
+                ? ofCounter(answer, changes)
+                : ofValues(answer, changes);
     }
 
-    private static List<Operation> ofValues(Operation seer, List<Operation> changes) {
-        Value found = seer.command() instanceof Command.CompareAndSet swap && seer.mayChange()
+    private static List<Operation> ofValues(Operation answer, List<Operation> changes) {
+        Value found = answer.command() instanceof Command.CompareAndSet swap && answer.mayChange()
                 ? swap.expected()
-                : seer.value();
+                : answer.value();
         Set<Value> unexplained = new HashSet<>(Value.items(found));
         unexplained.add(found);
         unexplained.remove(Value.NIL);
         changes.stream()
                 .filter(change -> !failed(change))
-                .forEach(change -> unexplained.remove(made(change.command())));
+                .forEach(change -> unexplained.remove(writtenValue(change.command())));
         return changes.stream()
-                .filter(change -> unexplained.contains(made(change.command())))
+                .filter(change -> unexplained.contains(writtenValue(change.command())))
                 .limit(1)
                 .toList();
     }
 
     /** One failed addition that is just what the sum has beyond the others, or else all of them if they are that together. */
-    private static List<Operation> ofCounter(Operation seer, List<Operation> additions) {
+    private static List<Operation> ofCounter(Operation answer, List<Operation> additions) {
         long least = 0;
         long most = 0;
         for (Operation addition : additions) {
             long delta = failed(addition) ? 0 : Operations.delta(addition);
-            boolean certain = addition.precedes(seer) || addition.equals(seer);
+            boolean certain = addition.precedes(answer) || addition.equals(answer);
             least += certain ? delta : Math.min(0, delta);
             most += certain ? delta : Math.max(0, delta);
         }
-        long sum = Operations.sum(seer);
+        long sum = Operations.sum(answer);
         if (sum >= least && sum <= most) {
             return List.of();
         }
@@ -77,7 +77,7 @@ final class FailedChanges {
     }
 
     /** The value or the item that a command writes; nil for others. */
-    static Value made(Command command) {
+    static Value writtenValue(Command command) {
         return switch (command) {
             case Command.Write write -> write.value();
             case Command.CompareAndSet swap -> swap.value();

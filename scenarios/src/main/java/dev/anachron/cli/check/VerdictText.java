@@ -31,7 +31,6 @@ import dev.anachron.history.Outcome;
 import dev.anachron.report.Findings;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.OverallVerdict;
-import dev.anachron.run.Judgement;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,10 +38,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntUnaryOperator;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Prints the verdicts on a history. */
@@ -107,37 +106,39 @@ final class VerdictText {
      * @param deciding the findings that decide the exit code
      */
     void print(List<String> notes, List<Finding> findings, List<Finding> deciding) {
-        line(conclusion(deciding));
+        terminal.say(conclusion(deciding));
         HistoryAnswer.lines(deciding, history != null && SerialOrder.isSmall(history))
-                .forEach(answer -> line("  " + answer));
-        warnings.forEach(warning ->
-                line(terminal.doubtful("Warning") + ": " + ControlCharacters.escaped(warning)));
-        terminal.out().println(terminal.bold(ControlCharacters.escaped(file)) + ":");
-        line("  " + contents);
+                .forEach(answer -> terminal.say("  " + answer));
+        warnings.forEach(warning -> terminal.say(
+                terminal.doubtful("Warning") + ": " + ControlCharacters.escaped(warning)));
+        terminal.line(terminal.bold(ControlCharacters.escaped(file)) + ":");
+        terminal.say("  " + contents);
         notes.stream()
                 .filter(note -> !warnings.contains(note))
-                .forEach(note -> line(ControlCharacters.escaped(note)));
+                .forEach(note -> terminal.say(ControlCharacters.escaped(note)));
         if (remark != null) {
-            line(remark);
+            terminal.say(remark);
         }
         if (versioned) {
-            line("Its values have versions; only the values are judged.");
+            terminal.say("Its values have versions; only the values are judged.");
         }
-        line("");
+        terminal.say("");
         Map<String, Verdict> verdicts = new LinkedHashMap<>();
         findings.forEach(finding -> verdicts.put(finding.checker(), finding.verdict()));
-        map(verdicts);
-        legend(findings);
-        if (mapped(verdicts)) {
-            line("");
-            line("Strongest that held: " + strongest(verdicts) + ".");
+        printMap(verdicts);
+        printLegend(findings);
+        if (hasMap(verdicts)) {
+            terminal.say("");
+            terminal.say("Strongest that held: " + strongest(verdicts) + ".");
         }
-        Stream.ofNullable(history).forEach(all -> order(all, verdicts));
+        if (history != null) {
+            printOrder(history, verdicts);
+        }
         // Only its reason tells what it means that this promise was kept.
         findings.stream()
                 .filter(finding -> finding.checker().equals(NothingLost.NAME)
                         && finding.status() == Status.VALID)
-                .forEach(finding -> reasons(List.of(finding)));
+                .forEach(finding -> printReasons(List.of(finding)));
         Map<String, List<Finding>> byReason = new LinkedHashMap<>();
         findings.stream()
                 .filter(finding -> finding.verdict().status() != Status.VALID)
@@ -146,27 +147,26 @@ final class VerdictText {
                 .forEach(
                         finding -> byReason.computeIfAbsent(reason(finding), _ -> new ArrayList<>())
                                 .add(finding));
-        byReason.values().forEach(this::reasons);
-        consequences(findings, verdicts);
+        byReason.values().forEach(this::printReasons);
+        printConsequences(findings, verdicts);
     }
 
-    private void order(History all, Map<String, Verdict> verdicts) {
-        SerialOrder.of(
-                        all,
-                        model -> verdicts.containsKey(model)
-                                && verdicts.get(model).status() == Status.VALID)
-                .ifPresent(order -> {
-                    line("");
-                    line(PromiseNouns.of(order.model()) + " " + terminal.good("holds") + ": "
-                            + order.meaning());
-                    for (int i = 0; i < order.operations().size(); i++) {
-                        Layout.wrapping(terminal)
-                                .line(
-                                        "  " + padded((i + 1) + ".", 4),
-                                        ControlCharacters.escaped(all.words()
-                                                .text(order.operations().get(i))));
-                    }
-                });
+    private void printOrder(History all, Map<String, Verdict> verdicts) {
+        Predicate<String> holds = model ->
+                verdicts.containsKey(model) && verdicts.get(model).status() == Status.VALID;
+        SerialOrder.of(all, holds).ifPresent(order -> {
+            terminal.say("");
+            terminal.say(PromiseNouns.of(order.model()) + " " + terminal.good("holds") + ": "
+                    + order.meaning());
+            for (int i = 0; i < order.operations().size(); i++) {
+                printItem((i + 1) + ".", 4, all.words().text(order.operations().get(i)));
+            }
+        });
+    }
+
+    private void printItem(String label, int labelWidth, String text) {
+        Layout.wrapping(terminal)
+                .line("  " + padded(label, labelWidth), ControlCharacters.escaped(text));
     }
 
     private String conclusion(List<Finding> deciding) {
@@ -203,13 +203,13 @@ final class VerdictText {
     }
 
     /** Whether there are several models, which are printed as a map of their relations. */
-    private boolean mapped(Map<String, Verdict> verdicts) {
+    private boolean hasMap(Map<String, Verdict> verdicts) {
         return verdicts.keySet().stream().filter(levels::has).count() > 1;
     }
 
-    private void map(Map<String, Verdict> verdicts) {
+    private void printMap(Map<String, Verdict> verdicts) {
         Map<String, String> names = new LinkedHashMap<>();
-        if (mapped(verdicts)) {
+        if (hasMap(verdicts)) {
             drawn(verdicts.keySet()).forEach((name, drawn) -> {
                 if (verdicts.containsKey(name)) {
                     names.put(name, drawn);
@@ -218,7 +218,7 @@ final class VerdictText {
         }
         verdicts.keySet().forEach(name -> names.putIfAbsent(name, name));
         int width = names.values().stream().mapToInt(String::length).max().orElse(0);
-        names.forEach((name, drawn) -> line("  " + padded(drawn, width) + "  "
+        names.forEach((name, drawn) -> terminal.say("  " + padded(drawn, width) + "  "
                 + word(Objects.requireNonNull(verdicts.get(name)))));
     }
 
@@ -231,22 +231,24 @@ final class VerdictText {
     }
 
     /** Explains terms on the map that are not obvious. */
-    private void legend(List<Finding> findings) {
+    private void printLegend(List<Finding> findings) {
         List<Verdict> verdicts = findings.stream().map(Finding::verdict).toList();
         if (verdicts.stream().anyMatch(VerdictText::untested)) {
-            line("");
-            line("untested: it held, but so it would with an older value in any one answer, as in a"
-                    + " history without reads. --json says of each model what was missing.");
+            terminal.say("");
+            terminal.say(
+                    "untested: it held, but so it would with an older value in any one answer, as in a"
+                            + " history without reads. --json says of each model what was missing.");
         }
         if (verdicts.stream().anyMatch(ReadsOfRegisters::notJudged)) {
-            line("");
-            line("not judged: a promise about registers, which are only read, written and deleted;"
-                    + " here is none.");
+            terminal.say("");
+            terminal.say(
+                    "not judged: a promise about registers, which are only read, written and deleted;"
+                            + " here is none.");
         }
     }
 
     /** Prints the violations that follow from those of weaker models. */
-    private void consequences(List<Finding> findings, Map<String, Verdict> verdicts) {
+    private void printConsequences(List<Finding> findings, Map<String, Verdict> verdicts) {
         Map<String, List<String>> byCause = new LinkedHashMap<>();
         Findings.names(findings, Status.INVALID).stream()
                 .filter(name -> levels.followsFromWeaker(verdicts, name))
@@ -254,10 +256,10 @@ final class VerdictText {
                         .ifPresent(cause -> byCause.computeIfAbsent(cause, _ -> new ArrayList<>())
                                 .add(name)));
         if (!byCause.isEmpty()) {
-            line("");
+            terminal.say("");
         }
-        byCause.forEach((cause, names) -> line(listed(names) + " "
-                + terminal.bad(Judgement.word(Status.INVALID)) + ", too, since "
+        byCause.forEach((cause, names) -> terminal.say(listed(names) + " "
+                + terminal.bad(Findings.word(Status.INVALID)) + ", too, since "
                 + (names.size() == 1 ? "it implies " : "each implies ") + PromiseNouns.of(cause)
                 + "."));
     }
@@ -273,7 +275,7 @@ final class VerdictText {
 
     private static String reason(Finding finding) {
         Verdict verdict = finding.verdict();
-        return Judgement.word(verdict.status()) + ": " + verdict.reason();
+        return Findings.word(verdict.status()) + ": " + verdict.reason();
     }
 
     private static String size(History history, ObjectType type) {
@@ -285,15 +287,15 @@ final class VerdictText {
 
     /** Counts the transactions of the file: those that were added have no line. */
     private static String size(Transactions transactions) {
-        int[] told = IntStream.range(0, transactions.size())
+        int[] ofFile = IntStream.range(0, transactions.size())
                 .filter(transaction -> transactions.line(transaction) > 0)
                 .toArray();
         long processes =
-                IntStream.of(told).map(transactions::session).distinct().count();
-        ToLongFunction<Outcome> count = outcome -> IntStream.of(told)
+                IntStream.of(ofFile).map(transactions::session).distinct().count();
+        ToLongFunction<Outcome> count = outcome -> IntStream.of(ofFile)
                 .filter(transaction -> transactions.outcome(transaction) == outcome)
                 .count();
-        return Counts.grouped(told.length, "transaction")
+        return Counts.grouped(ofFile.length, "transaction")
                 + size(processes, transactions.keys().size() - 1, count);
     }
 
@@ -309,15 +311,15 @@ final class VerdictText {
         if (notJudged(verdict)) {
             return terminal.faint("not judged");
         }
-        return terminal.coloured(verdict.status(), Judgement.word(verdict.status()))
+        return terminal.coloured(verdict.status(), Findings.word(verdict.status()))
                 + (untested(verdict) ? ", untested" : "");
     }
 
     /** Prints each reason once, with all models to which it applies. */
-    private void reasons(List<Finding> alike) {
+    private void printReasons(List<Finding> alike) {
         Verdict verdict = alike.getFirst().verdict();
-        line("");
-        line(alike.stream()
+        terminal.say("");
+        terminal.say(alike.stream()
                         .map(Finding::checker)
                         .map(PromiseNouns::of)
                         .collect(Collectors.joining(", "))
@@ -325,12 +327,9 @@ final class VerdictText {
         List<Evidence> all = verdict.evidence();
         all.stream()
                 .limit(EVIDENCE_AT_MOST)
-                .forEach(piece -> Layout.wrapping(terminal)
-                        .line(
-                                "  " + padded(place(piece), 12),
-                                ControlCharacters.escaped(piece.text())));
+                .forEach(piece -> printItem(place(piece), 12, piece.text()));
         if (all.size() > EVIDENCE_AT_MOST) {
-            line("  and " + (all.size() - EVIDENCE_AT_MOST) + " more; --json has all.");
+            terminal.say("  and " + (all.size() - EVIDENCE_AT_MOST) + " more; --json has all.");
         }
     }
 
@@ -344,9 +343,5 @@ final class VerdictText {
         }
         int line = lines.applyAsInt(piece.operation());
         return line > 0 ? "line " + line : levels == Isolation.MAP ? "no line" : "at first";
-    }
-
-    private void line(String text) {
-        Layout.wrapping(terminal).indented(text);
     }
 }

@@ -16,6 +16,7 @@ import dev.anachron.history.Operation;
 import dev.anachron.history.Outcome;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.run.HistoryJudgement;
+import dev.anachron.run.Judgement;
 import dev.anachron.run.Shell;
 
 import java.util.ArrayList;
@@ -61,10 +62,10 @@ final class ViolationHints {
         if (verdict.status() != Status.INVALID) {
             return finding;
         }
-        List<Operation> shown = shown(verdict);
-        String option = option(finding.checker(), shown);
+        List<Operation> shown = citedOperations(verdict);
+        String option = optionHint(finding.checker(), shown);
         List<Operation> failed = shown.stream()
-                .map(seer -> FailedChanges.shownBy(seer, read.history()))
+                .map(answer -> FailedChanges.shownBy(answer, read.history()))
                 .filter(some -> !some.isEmpty())
                 // A compare-and-set fails every day, so an initial value that explains all is
                 // likelier.
@@ -72,12 +73,12 @@ final class ViolationHints {
                         || !(some.getFirst().command() instanceof Command.CompareAndSet))
                 .findFirst()
                 .orElse(List.of());
-        String advice = failed.isEmpty() ? option : failure(failed);
+        String advice = failed.isEmpty() ? option : failureHint(failed);
         boolean proves = isProof(finding.checker(), shown);
         Optional<Verdict> weaker =
                 proves || !advice.isEmpty() ? Optional.empty() : weakerProof(finding.checker());
         if (weaker.isPresent()) {
-            return new Finding(finding.checker(), finding.promise(), weaker.get());
+            return Judgement.revised(finding, weaker.get());
         }
         String hint = advice
                 + (proves
@@ -89,9 +90,8 @@ final class ViolationHints {
                 .map(operation -> TimedEvidence.of(operation, read.history().words()));
         return hint.isEmpty()
                 ? finding
-                : new Finding(
-                        finding.checker(),
-                        finding.promise(),
+                : Judgement.revised(
+                        finding,
                         Verdict.invalid(
                                 verdict.reason() + hint,
                                 Stream.concat(cited, verdict.evidence().stream())
@@ -112,7 +112,7 @@ final class ViolationHints {
         return Lattice.MAP
                 .allBrokenBelow(verdicts, model)
                 .map(name -> Objects.requireNonNull(findings.get(name)))
-                .filter(finding -> isProof(finding.checker(), shown(finding.verdict())))
+                .filter(finding -> isProof(finding.checker(), citedOperations(finding.verdict())))
                 .findFirst()
                 .map(finding -> LevelMap.includesBroken(
                         finding.checker(), addedTo(finding).verdict()));
@@ -121,36 +121,21 @@ final class ViolationHints {
     /** Whether these operations alone violate the model. */
     private boolean isProof(String model, List<Operation> shown) {
         List<Operation> alone = new ArrayList<>();
-        for (Operation original : shown.stream()
+        shown.stream()
                 .distinct()
                 .sorted(Comparator.comparingInt(Operation::id))
-                .toList()) {
-            alone.add(new Operation(
-                    alone.size(),
-                    original.client(),
-                    original.process(),
-                    original.command(),
-                    original.invokedNanos(),
-                    original.returnedNanos(),
-                    original.outcome(),
-                    original.value(),
-                    original.version(),
-                    original.position(),
-                    original.servedBy()));
+                .forEachOrdered(original -> alone.add(original.numbered(alone.size())));
+        if (alone.isEmpty() || alone.size() == read.history().operations().size()) {
+            return true;
         }
         History excerpt = read.history().with(alone);
-        return alone.isEmpty()
-                || alone.size() == read.history().operations().size()
-                || Status.INVALID
-                        == (model.equals(NothingLost.NAME)
-                                        ? HistoryJudgement.kept(excerpt, read.kept())
-                                        : HistoryJudgement.of(
-                                                        excerpt, List.of(model), EXCERPT_BUDGET)
-                                                .getFirst())
-                                .status();
+        Finding finding = model.equals(NothingLost.NAME)
+                ? HistoryJudgement.kept(excerpt, read.kept())
+                : HistoryJudgement.of(excerpt, List.of(model), EXCERPT_BUDGET).getFirst();
+        return finding.status() == Status.INVALID;
     }
 
-    private String failure(List<Operation> failed) {
+    private String failureHint(List<Operation> failed) {
         Operation first = failed.getFirst();
         return " (The answer fits "
                 + (failed.size() == 1
@@ -160,7 +145,7 @@ final class ViolationHints {
                 + ", which failed. If an operation may have taken effect, as after a timeout, record it as :info, not :fail.)";
     }
 
-    private String option(String checker, List<Operation> shown) {
+    private String optionHint(String checker, List<Operation> shown) {
         if (read.type() == ObjectType.QUEUE) {
             // In class, a queue keeps its order.
             return read.format().fromClass()
@@ -171,10 +156,10 @@ final class ViolationHints {
         return shown.stream()
                 .filter(seen -> mayBeInitial(seen, checker))
                 .findFirst()
-                .filter(seen -> helps(edn(found(seen)), checker))
-                .map(seen -> " (If " + seen.command().key() + " held " + edn(found(seen))
+                .filter(seen -> initialValueHelps(edn(valueFound(seen)), checker))
+                .map(seen -> " (If " + seen.command().key() + " held " + edn(valueFound(seen))
                         + " before this history began, say --initial "
-                        + Shell.quoted(edn(found(seen))) + "." + orFailure(seen) + ")")
+                        + Shell.quoted(edn(valueFound(seen))) + "." + orFailure(seen) + ")")
                 .orElse("");
     }
 
@@ -186,21 +171,20 @@ final class ViolationHints {
     }
 
     /** The value that an operation read, or that a successful compare-and-set compared. */
-    private static Value found(Operation seen) {
+    private static Value valueFound(Operation seen) {
         if (seen.command() instanceof Command.CompareAndSet swap) {
             return seen.mayChange() ? swap.expected() : Value.NIL;
         }
         return seen.isRead() ? seen.value() : Value.NIL;
     }
 
-    private boolean helps(String initial, String checker) {
-        List<Finding> then = byInitial.computeIfAbsent(initial, judgeWithInitial);
-        return then.stream()
+    private boolean initialValueHelps(String initial, String checker) {
+        return byInitial.computeIfAbsent(initial, judgeWithInitial).stream()
                 .anyMatch(finding ->
                         finding.checker().equals(checker) && finding.status() != Status.INVALID);
     }
 
-    private List<Operation> shown(Verdict verdict) {
+    private List<Operation> citedOperations(Verdict verdict) {
         return verdict.evidence().stream()
                 .filter(piece -> piece.operation() >= 0)
                 .map(piece -> read.history().operation(piece.operation()))
@@ -219,16 +203,16 @@ final class ViolationHints {
      * had replaced. Only a model of real time takes a finished write for a replacement.
      */
     private boolean mayBeInitial(Operation seen, String checker) {
-        if (!seen.ok() || Value.isEmpty(found(seen))) {
+        if (!seen.ok() || Value.isEmpty(valueFound(seen))) {
             return false;
         }
-        Set<Value> values = new HashSet<>(Value.items(found(seen)));
-        values.add(found(seen));
+        Set<Value> values = new HashSet<>(Value.items(valueFound(seen)));
+        values.add(valueFound(seen));
         return changes(seen)
                 .noneMatch(other -> (!HistoryJudgement.ofProcesses(checker)
                                 && other.ok()
                                 && other.precedes(seen))
-                        || (values.contains(FailedChanges.made(other.command()))
+                        || (values.contains(FailedChanges.writtenValue(other.command()))
                                 && !seen.precedes(other)));
     }
 

@@ -26,6 +26,7 @@ final class MaelstromArguments {
     private static final long SECONDS_AT_MOST = 86_400;
     private static final long OPERATIONS_AT_MOST = 1_000_000;
     private static final long PARTITIONS_AT_MOST = 1_000;
+    private static final List<String> DISTRIBUTIONS = List.of("constant", "uniform", "exponential");
 
     @Option(
             names = {"-w", "--workload"},
@@ -146,11 +147,8 @@ final class MaelstromArguments {
             within("--rate", rate, 0.001, (double) OPERATIONS_AT_MOST / timeLimit);
         }
         within("--latency", latency, 0, 60_000);
-        within(
-                "--nemesis-interval",
-                interval,
-                Math.max(0.001, timeLimit / 2.0 / PARTITIONS_AT_MOST),
-                SECONDS_AT_MOST);
+        double leastInterval = Math.max(0.001, timeLimit / 2.0 / PARTITIONS_AT_MOST);
+        within("--nemesis-interval", interval, leastInterval, SECONDS_AT_MOST);
         long keys = keyCount != null ? keyCount : kind == MaelstromWorkload.LIN_KV ? 3 : 10;
         within("--key-count", keys, 1, 1_000);
         within("--max-txn-length", statements, 1, 1_000);
@@ -162,10 +160,7 @@ final class MaelstromArguments {
                 timeLimit * SimTime.SECOND,
                 rate,
                 latency,
-                oneOf(
-                        "--latency-dist",
-                        distribution,
-                        List.of("constant", "uniform", "exponential")),
+                oneOf("--latency-dist", distribution, DISTRIBUTIONS),
                 nemesis.isEmpty() ? 0 : Math.round(interval * SimTime.SECOND),
                 oneOf("--topology", topology, Topology.all()),
                 availability(),

@@ -211,22 +211,21 @@ public final class MaelstromCommand extends Subcommand {
             Judged judged = WorkLine.during(terminal(), "judging", () -> Judgement.check(runs))
                     .getFirst();
             if (readyNanos == 0 && program.readyNanos() > SimTime.MILLI) {
-                return run(
-                        test,
-                        testSeed,
-                        program.readyNanos()); // now with clients that wait for the slow start
+                // The run is repeated with clients that wait for the slow start.
+                return run(test, testSeed, program.readyNanos());
             }
             // The causes need further runs, which a valid one can do without.
-            Judged told = judged.met()
+            Judged explained = judged.met()
                     ? judged
                     : WorkLine.during(terminal(), "blaming", () -> StoryCauses.of(judged));
-            Report report = Runs.compose(loaded.scenario(), List.of(told), Shell.found(folder));
-            MaelstromText text = new MaelstromText(terminal(), told, report.summary());
-            MaelstromText.printLog(terminal(), told.run().trace().log(), levels());
+            Report report =
+                    Runs.compose(loaded.scenario(), List.of(explained), Shell.found(folder));
+            MaelstromText text = new MaelstromText(terminal(), explained, report.summary());
+            MaelstromText.printLog(terminal(), explained.run().trace().log(), logLevels());
             text.print();
             headline.works("writing the result");
             try {
-                ResultWriter.write(report, loaded, "", folder, rendering());
+                ResultWriter.write(report, loaded, folder, rendering());
             } finally {
                 headline.rests();
             }
@@ -236,24 +235,24 @@ public final class MaelstromCommand extends Subcommand {
             if (!(e.getCause() instanceof MisbehavedProgramException)) {
                 throw e;
             }
-            MaelstromText.printLog(terminal(), program.lastLines(), levels());
-            keep(loaded, e, folder);
+            MaelstromText.printLog(terminal(), program.lastLines(), logLevels());
+            writeCrash(loaded, e, folder);
             ("Invalid: " + e.getMessage())
                     .lines()
                     .map(MaelstromText::printable)
-                    .forEach(terminal().out()::println);
+                    .forEach(this::line);
             return Exit.NOT_MET;
         }
     }
 
     /** Writes a result in which the misbehaving node crashes. */
-    private void keep(Loaded loaded, SimulationException failure, Path folder)
+    private void writeCrash(Loaded loaded, SimulationException failure, Path folder)
             throws CannotWriteException, IOException, InvalidScenarioException {
         try (TraceStores stores = TraceStores.temporary()) {
             Optional<Specimen> crashed =
                     Specimen.crashing(EditableScenario.of(loaded.resolvedYaml()), failure, stores);
             if (crashed.isPresent()) {
-                crashed.get().write(folder, rendering(), Shell.found(folder));
+                crashed.get().write(folder, rendering());
                 line("Result: " + folder);
                 line(MaelstromText.howToShrink(folder));
             }
@@ -264,7 +263,7 @@ public final class MaelstromCommand extends Subcommand {
         return noReport ? Rendering.NOTHING : Rendering.PAGE;
     }
 
-    private List<String> levels() {
+    private List<String> logLevels() {
         List<String> levels = new ArrayList<>();
         if (logStderr) {
             levels.add(ProgramProtocol.STDERR);
@@ -279,7 +278,6 @@ public final class MaelstromCommand extends Subcommand {
     }
 
     private void note(String clause) {
-        terminal().err().println("Note: " + clause + ".");
-        terminal().err().flush();
+        terminal().remark("Note: " + clause + ".");
     }
 }

@@ -15,6 +15,7 @@ import dev.anachron.report.Judged;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.report.Report;
 import dev.anachron.report.RunSummary;
+import dev.anachron.report.SearchOutcome;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Shell;
 import dev.anachron.trace.LogLine;
@@ -53,9 +54,8 @@ final class MaelstromText {
     static void printLog(Terminal terminal, List<LogLine> log, List<String> levels) {
         log.stream()
                 .filter(line -> levels.contains(line.level()))
-                .forEach(line -> terminal.out()
-                        .println(SimTime.text(line.atNanos()) + " " + line.node() + " "
-                                + line.level() + " " + printable(line.text())));
+                .forEach(line -> terminal.line(SimTime.text(line.atNanos()) + " " + line.node()
+                        + " " + line.level() + " " + printable(line.text())));
     }
 
     void print() {
@@ -81,8 +81,8 @@ final class MaelstromText {
         layout.table(rows);
         layout.line("");
         Transcript parts = new Transcript(terminal, layout);
-        if (measure("server-messages-per-operation")
-                > 0) { // otherwise no partition can have an effect
+        // Without messages between servers, no partition can have an effect.
+        if (measure("server-messages-per-operation") > 0) {
             parts.remarks(judged, summary);
         }
         parts.unmet(judged);
@@ -101,17 +101,13 @@ final class MaelstromText {
     /** Prints where the result is, and the answer; returns the exit code. */
     int conclude(Report report, Path folder, boolean hasPage) {
         layout.line("");
-        terminal.out().println("Result: " + folder);
-        if (hasPage) {
-            terminal.out().println("Report: " + folder.resolve("report.html"));
-        }
-        Judgement.Outcome outcome = Judgement.outcome(report);
-        if (outcome == Judgement.Outcome.NOT_MET) {
-            terminal.out().println(howToShrink(folder));
+        terminal.result(folder, hasPage);
+        if (Judgement.outcome(report) == SearchOutcome.NOT_MET) {
+            terminal.line(howToShrink(folder));
             layout.line(terminal.bad("Invalid."));
             return Exit.NOT_MET;
         }
-        boolean tested = !judged.run().history().operations().isEmpty()
+        boolean tested = !judged.operations().isEmpty()
                 && promised.stream().map(Finding::verdict).allMatch(Verdict::tested);
         // As in Maelstrom, a program whose nodes need no messages withstands a partition.
         if (judged.refuted() || !tested) {
@@ -124,16 +120,14 @@ final class MaelstromText {
     }
 
     static String howToShrink(Path result) {
-        String scenario = Shell.quoted(result.resolve("scenario.yaml").toString());
-        return "The smallest such run: "
-                + Shell.command("anachron shrink " + scenario, List.of(), List.of());
+        return "The smallest such run: " + Shell.onResult("shrink", result);
     }
 
     private String number(String measure) {
         return Judgement.number(measure(measure), "");
     }
 
-    /** A test without requests lacks some. */
+    /** NaN for a measure that the run lacks, as a test without requests does. */
     private double measure(String name) {
         return judged.measures().stream()
                 .filter(measure -> measure.measure().equals(name))

@@ -1,5 +1,6 @@
 package dev.anachron.cli.option;
 
+import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.picture.render.Pictures;
 import dev.anachron.result.Rendering;
 import dev.anachron.text.Nearest;
@@ -45,7 +46,7 @@ public final class ChartArguments {
     }
 
     public Rendering rendering() {
-        charts.forEach(this::known);
+        charts.forEach(this::checkName);
         List<String> chosen = charts.isEmpty()
                 ? Rendering.USUAL.charts()
                 : Rendering.withComparisons(charts.contains(ALL) ? Rendering.names() : charts);
@@ -53,7 +54,7 @@ public final class ChartArguments {
     }
 
     /** Says why a chart that was asked for by name is not in a result. */
-    public void tellMissing(Path folder, List<String> variants) {
+    public void tellMissing(Path folder, List<String> variants, Terminal terminal) {
         for (String name : charts) {
             boolean written = Stream.concat(Stream.of(""), variants.stream())
                     .map(variant -> folder.resolve(variant).resolve("charts"))
@@ -61,25 +62,22 @@ public final class ChartArguments {
                             .anyMatch(file -> Files.exists(place.resolve(file + ".png"))
                                     || Files.exists(place.resolve(file + ".svg"))));
             if (!written && !List.of(ALL, NONE).contains(name)) {
-                spec.commandLine()
-                        .getErr()
-                        .println("Note: the chart '" + name + "' was not drawn: it needs "
-                                + Rendering.needs(name) + ".");
+                terminal.remark("Note: the chart '" + name + "' was not drawn: it needs "
+                        + Rendering.needs(name) + ".");
             }
         }
     }
 
     /** Says so if the pictures in the folder cannot show this text of the user. */
-    public void tellMissingLetters(Path folder, String text) {
+    public void tellMissingLetters(Path folder, String text, Terminal terminal) {
         if (!svg && Files.isDirectory(folder.resolve("charts"))) {
             Pictures.missingLetters(text)
-                    .ifPresent(notice -> spec.commandLine()
-                            .getErr()
-                            .println(notice + " --svg writes files that have them."));
+                    .ifPresent(notice ->
+                            terminal.remark(notice + " --svg writes files that have them."));
         }
     }
 
-    private void known(String name) {
+    private void checkName(String name) {
         List<String> names = new ArrayList<>(Rendering.names());
         names.add(ALL);
         names.add(NONE);

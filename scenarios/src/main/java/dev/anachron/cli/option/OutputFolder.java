@@ -43,11 +43,10 @@ public final class OutputFolder {
     /** Lets the command move the result of another file, or of a sweep with other options, out of its default folder. */
     public static void keepOtherExperiments(Source source, List<String> options)
             throws IOException {
-        InputFiles.setOrigin(
-                source.file()
-                        ? EarlierResults.nameOf(Path.of(source.name()), source.text())
-                        : source.name(),
-                options);
+        String origin = source.file()
+                ? EarlierResults.nameOf(Path.of(source.name()), source.text())
+                : source.name();
+        InputFiles.setOrigin(origin, options);
     }
 
     /** The usual folder, or a new one beside it if an input is in the usual folder or in an earlier change of it. */
@@ -61,9 +60,8 @@ public final class OutputFolder {
         for (int number = 2; Files.exists(free); number++) {
             free = Path.of(usual + CHANGED + "-" + number);
         }
-        terminal.err()
-                .println("anachron: notice: " + ofInput.get()
-                        + " holds the input and stays as it is; the result goes to " + free);
+        terminal.remark("anachron: notice: " + ofInput.get()
+                + " holds the input and stays as it is; the result goes to " + free);
         return free;
     }
 

@@ -60,15 +60,12 @@ public final class ScenarioArguments {
     private Source source = new Source("", "");
 
     public Loaded load() throws UnknownScenarioException, InvalidScenarioException {
-        return load(new Library().find(scenario));
-    }
-
-    private Loaded load(Source source) throws InvalidScenarioException {
+        source = new Library().find(scenario);
         Loaded loaded = ScenarioLoader.load(source, overrides());
         if (OwnProtocols.changeFor(loaded.scenario())) {
             loaded = ScenarioLoader.load(source, overrides());
         }
-        this.source = source;
+
         notices = loaded.notices();
         shipped = !source.file() && new Library().names().contains(scenario);
         title = ScenarioName.asWritten(source, loaded.scenario().name());
@@ -77,37 +74,34 @@ public final class ScenarioArguments {
 
     /** The variants of the whole scenario, or the loaded ones if the others cannot be loaded. */
     public List<Variant> whole(Loaded loaded) {
+        if (variants.isEmpty()) {
+            return loaded.scenario().variants();
+        }
         try {
-            return variants.isEmpty()
-                    ? loaded.scenario().variants()
-                    : ScenarioLoader.load(
-                                    source,
-                                    new Overrides(
-                                            overrides().sets(), overrides().seed(), List.of()))
-                            .scenario()
-                            .variants();
+            return ScenarioLoader.load(source, new Overrides(sets, seed, List.of()))
+                    .scenario()
+                    .variants();
         } catch (InvalidScenarioException e) {
             return loaded.scenario().variants();
         }
     }
 
-    /** Whether its slides are those of the catalogue, and not the user's. */
+    /** Whether the scenario's slides are those of the catalogue, and not the user's. */
     public boolean hasShippedSlides() {
         return shipped && sets.stream().noneMatch(set -> set.startsWith(ToldReader.SLIDES));
     }
 
     /** Loads the scenario for a command that stores this scenario in its result. */
     public Loaded loadToStore() throws UnknownScenarioException, InvalidScenarioException {
-        Source source = new Library().find(scenario);
-        Loaded loaded = load(source);
+        Loaded loaded = load();
         OutputFolder.allowRepeating(source, loaded);
         return loaded;
     }
 
-    /** The default folder for a result of the scenario that was loaded. */
-    public Path defaultFolder(Path usual, Terminal terminal) throws IOException {
+    /** The default folder for a result of the scenario that was loaded: usually {@code out/name/part}. */
+    public Path defaultFolder(String name, Object part, Terminal terminal) throws IOException {
         OutputFolder.keepOtherExperiments(source, List.of());
-        return OutputFolder.orBeside(usual, terminal);
+        return OutputFolder.orBeside(Path.of("out", name, part.toString()), terminal);
     }
 
     /** The variants as they are written, by name. */

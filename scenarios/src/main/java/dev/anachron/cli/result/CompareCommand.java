@@ -75,10 +75,7 @@ public final class CompareCommand extends Subcommand {
         if (open && out == null) {
             throw usage("--open needs a page: say --out FILE");
         }
-        List<StoredResult> stored = new ArrayList<>();
-        for (Path result : results) {
-            stored.add(ResultSearch.read(result, "compare"));
-        }
+        List<StoredResult> stored = ResultSearch.readAll(results, "compare");
         WholeFile file = out == null ? null : force.file(out, ReportPage.BEGINNING);
         SideBySide page = out == null ? null : new SideBySide(stored);
         List<Comparison> comparisons = new ArrayList<>();
@@ -110,8 +107,8 @@ public final class CompareCommand extends Subcommand {
         ComparisonText text = new ComparisonText(terminal());
         StoredResult.Variant first = comparison.first().variant();
         StoredResult.Variant second = comparison.second().variant();
-        text.side("A", first.name(), run(comparison.first().result()));
-        text.side("B", second.name(), run(comparison.second().result()));
+        text.side("A", first.name(), origin(comparison.first().result()));
+        text.side("B", second.name(), origin(comparison.second().result()));
         text.settings(comparison.settings());
         text.traces(comparison.parting(), first.traceHash(), second.traceHash());
         text.differences("verdicts", words(first.beside(second)), words(second.beside(first)));
@@ -131,7 +128,7 @@ public final class CompareCommand extends Subcommand {
                                 "These runs cannot be repeated here for a table; result.json has their numbers."));
     }
 
-    private static String run(StoredResult result) {
+    private static String origin(StoredResult result) {
         return result.scenario() + " · seed " + result.seed() + " · Anachron " + result.version()
                 + " · " + result.folder();
     }

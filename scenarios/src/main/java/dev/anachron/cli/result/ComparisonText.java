@@ -1,6 +1,5 @@
 package dev.anachron.cli.result;
 
-import dev.anachron.cli.terminal.Layout;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.result.TraceLine;
 import dev.anachron.run.replay.TraceDivergence;
@@ -13,44 +12,39 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Prints a comparison of two runs, A and B. */
-final class ComparisonText {
+record ComparisonText(Terminal terminal) {
     private static final String NOT_ASKED = "not asked";
 
-    private final Terminal terminal;
-
-    ComparisonText(Terminal terminal) {
-        this.terminal = terminal;
-    }
-
     void side(String letter, String variant, String rest) {
-        terminal.out().println(terminal.bold(letter + " " + variant) + " · " + rest);
+        terminal.line(terminal.bold(letter + " " + variant) + " · " + rest);
     }
 
     void settings(List<String> settings) {
-        line("  settings: " + (settings.isEmpty() ? "the same" : "A → B"));
-        settings.forEach(setting -> line("    " + setting));
+        terminal.say("  settings: " + (settings.isEmpty() ? "the same" : "A → B"));
+        settings.forEach(setting -> terminal.say("    " + setting));
     }
 
     /**
-     * Prints the first difference of their traces.
+     * Prints the first difference of the two traces.
      *
      * @param first the hash of A
      * @param second the hash of B
      */
     void traces(Optional<TraceDivergence> parting, String first, String second) {
         if (parting.isPresent()) {
-            line("  traces: "
+            terminal.say("  traces: "
                     + terminal.bold(
                             "first differ at " + TraceLine.instant(parting.get().atNanos()))
                     + ", after " + parting.get().event() + " identical events");
             new Partings(terminal, "A", "B").printFirst(parting.get());
         } else if (first.equals(second)) {
-            line("  traces: the same");
+            terminal.say("  traces: the same");
         } else {
-            line("  traces: the events read the same, but the hashes differ: by how often random"
-                    + " numbers were drawn, or by what the lines leave out");
-            line("    A  " + first);
-            line("    B  " + second);
+            terminal.say(
+                    "  traces: the events read the same, but the hashes differ: by how often random"
+                            + " numbers were drawn, or by what the lines leave out");
+            terminal.say("    A  " + first);
+            terminal.say("    B  " + second);
         }
     }
 
@@ -61,7 +55,7 @@ final class ComparisonText {
                 .filter(name -> !Objects.equals(first.get(name), second.get(name)))
                 .toList();
         if (names.isEmpty() && !first.isEmpty()) {
-            line("  " + title + ": the same");
+            terminal.say("  " + title + ": the same");
         }
         Map<String, String> byChange = new LinkedHashMap<>();
         names.forEach(name -> byChange.merge(
@@ -70,12 +64,8 @@ final class ComparisonText {
                 name,
                 (some, next) -> some + ", " + next));
         if (!names.isEmpty()) {
-            line("  " + title + ": A → B");
+            terminal.say("  " + title + ": A → B");
         }
-        byChange.forEach((change, same) -> line("    " + same + ": " + change));
-    }
-
-    void line(String text) {
-        Layout.wrapping(terminal).indented(text);
+        byChange.forEach((change, same) -> terminal.say("    " + same + ": " + change));
     }
 }

@@ -75,11 +75,10 @@ public final class ExportCommand extends Subcommand {
                     .getFirst()
                     .run();
             if (!run.trace().hash().equals(wanted.traceHash())) {
-                terminal.err()
-                        .println("anachron: warning: Anachron " + stored.version()
-                                + " made this result, and its run comes out differently now; this"
-                                + " version's run is exported, and 'anachron replay' shows the"
-                                + " difference");
+                terminal.remark("anachron: warning: Anachron " + stored.version()
+                        + " made this result, and its run comes out differently now; this"
+                        + " version's run is exported, and 'anachron replay' shows the"
+                        + " difference");
             }
             if (file == null) {
                 print(export.of(run), terminal.out());
@@ -95,11 +94,9 @@ public final class ExportCommand extends Subcommand {
         return Export.ALL.stream()
                 .filter(export -> export.name().equals(format))
                 .findFirst()
-                .orElseThrow(() -> usage(
-                        format.isEmpty()
-                                ? "missing --format; expected " + Nearest.oneOf(names)
-                                : "unknown format '" + format + "'"
-                                        + Nearest.expectation(format, names)));
+                .orElseThrow(() -> format.isEmpty()
+                        ? usage("missing --format; expected " + Nearest.oneOf(names))
+                        : unknown("format", format, names));
     }
 
     private static void print(Content content, PrintWriter to) throws CannotWriteException {

@@ -49,7 +49,7 @@ public final class ExportTestCommand extends Subcommand {
                             + String.join(", ", unmet)
                             + ". Its test passes anyway, as long as the run stays the same.");
         }
-        terminal().out().println("Test: " + folder);
+        line("Test: " + folder);
         return Exit.OK;
     }
 }

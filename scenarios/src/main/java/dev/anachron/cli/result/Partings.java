@@ -10,18 +10,10 @@ import java.util.List;
 /**
  * Prints the first difference between two traces: their common events once, then the continuation
  * of each.
+ *
+ * @param first the name of the first trace
  */
-final class Partings {
-    private final Terminal terminal;
-    private final String first;
-    private final String second;
-
-    /** Prepares the output with the names of both traces. */
-    Partings(Terminal terminal, String first, String second) {
-        this.terminal = terminal;
-        this.first = first;
-        this.second = second;
-    }
+record Partings(Terminal terminal, String first, String second) {
 
     void print(TraceDivergence parting) {
         int width = Math.max(first.length(), second.length());
@@ -54,6 +46,6 @@ final class Partings {
     }
 
     private void line(String who, String text) {
-        terminal.out().println("    " + who + "  " + text);
+        terminal.line("    " + who + "  " + text);
     }
 }

@@ -5,7 +5,6 @@ import dev.anachron.cli.run.ShortTranscript;
 import dev.anachron.cli.terminal.Exit;
 import dev.anachron.cli.terminal.Headline;
 import dev.anachron.cli.terminal.Subcommand;
-import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.load.Loaded;
 import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.report.JarChecksum;
@@ -40,7 +39,7 @@ public final class ReplayCommand extends Subcommand {
 
     @Override
     public Integer call() throws Exception {
-        StoredResult stored = ResultSearch.from(result);
+        StoredResult stored = ResultSearch.enclosing(result);
         warnOfOtherBuild(stored);
         Loaded loaded = Replay.load(stored);
         try (TraceStores stores = TraceStores.temporary()) {
@@ -82,10 +81,10 @@ public final class ReplayCommand extends Subcommand {
     }
 
     private void warnOfOtherBuild(StoredResult stored) {
-        Terminal terminal = terminal();
+
         if (!stored.version().equals(Version.text())) {
-            terminal.err()
-                    .println("anachron: warning: Anachron " + stored.version()
+            terminal()
+                    .remark("anachron: warning: Anachron " + stored.version()
                             + " made this result, this is " + Version.text()
                             + "; a difference may come from that; " + TestText.UPGRADING);
         }
@@ -93,8 +92,8 @@ public final class ReplayCommand extends Subcommand {
             if (!OwnProtocols.jars().contains(jar)) {
                 boolean changed = OwnProtocols.jars().stream()
                         .anyMatch(given -> given.name().equals(jar.name()));
-                terminal.err()
-                        .println("anachron: warning: this result was made with " + jar.name()
+                terminal()
+                        .remark("anachron: warning: this result was made with " + jar.name()
                                 + (changed
                                         ? " of another checksum"
                                         : ", which --with does not name")

@@ -5,6 +5,7 @@ import dev.anachron.cli.option.ForceArgument;
 import dev.anachron.cli.terminal.Exit;
 import dev.anachron.cli.terminal.Subcommand;
 import dev.anachron.cli.terminal.WorkLine;
+import dev.anachron.page.PageView;
 import dev.anachron.page.ReportPage;
 import dev.anachron.result.RenderedFiles;
 import dev.anachron.result.ReportJson;
@@ -61,30 +62,25 @@ public final class ReportCommand extends Subcommand {
             throw usage(
                     "--charts and --svg are for charts in the result; --out writes the page alone");
         }
-        List<StoredResult> stored = new ArrayList<>();
-        for (Path result : results) {
-            stored.add(ResultSearch.read(result, "report"));
-        }
+        List<StoredResult> stored = ResultSearch.readAll(results, "report");
         Path page = stored.size() == 1 ? single(stored.getFirst()) : several(stored);
         SideBySide.present(page, open, terminal());
         return Exit.OK;
     }
 
     private Path single(StoredResult stored) throws Exception {
-        ReportJson.Stored page =
-                WorkLine.during(terminal(), "writing the page", () -> written(stored));
-        if (out == null) {
-            charts.tellMissing(
-                    stored.folder(),
-                    stored.variants().stream().map(variant -> variant.name()).toList());
-            charts.tellMissingLetters(
-                    stored.folder(), page.page().question() + page.page().bareAnswer());
-            return stored.folder().resolve("report.html");
+        PageView page = WorkLine.during(terminal(), "writing the page", () -> writePage(stored));
+        if (out != null) {
+            return out;
         }
-        return out;
+        List<String> variants =
+                stored.variants().stream().map(StoredResult.Variant::name).toList();
+        charts.tellMissing(stored.folder(), variants, terminal());
+        charts.tellMissingLetters(stored.folder(), page.question() + page.bareAnswer(), terminal());
+        return stored.folder().resolve("report.html");
     }
 
-    private ReportJson.Stored written(StoredResult stored) throws Exception {
+    private PageView writePage(StoredResult stored) throws Exception {
         WholeFile file = out == null ? null : force.file(out, ReportPage.BEGINNING);
         ReportJson.Stored page = ReportJson.stored(stored);
         String request = Embedded.ofStored(page.request(), stored);
@@ -93,7 +89,7 @@ public final class ReportCommand extends Subcommand {
         } else {
             file.write(RenderedFiles.html(page.page(), request, charts.lesson));
         }
-        return page;
+        return page.page();
     }
 
     private Path several(List<StoredResult> stored) throws Exception {

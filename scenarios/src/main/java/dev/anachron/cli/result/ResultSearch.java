@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -27,6 +28,15 @@ public final class ResultSearch {
         return StoredResult.read(given);
     }
 
+    static List<StoredResult> readAll(List<Path> given, String command)
+            throws DamagedResultException {
+        List<StoredResult> results = new ArrayList<>();
+        for (Path path : given) {
+            results.add(read(path, command));
+        }
+        return results;
+    }
+
     /** Points to the result of a scenario that was named in its place. */
     public static void refuseScenario(Path given, String command) throws DamagedResultException {
         if (isName(given)) {
@@ -34,14 +44,15 @@ public final class ResultSearch {
         }
     }
 
-    /** Whether it is no file, but the name of a scenario in the catalogue or with results. */
+    /** Whether the path is no file, but the name of a scenario in the catalogue or with results. */
     private static boolean isName(Path given) {
         return !Files.exists(given)
                 && (new Library().names().contains(given.toString())
                         || !resultsIn(Path.of("out").resolve(given)).isEmpty());
     }
 
-    static StoredResult from(Path given) throws DamagedResultException {
+    /** Reads the result that this path is, or is a part of. */
+    static StoredResult enclosing(Path given) throws DamagedResultException {
         StoredResult stored;
         try {
             stored = StoredResult.read(given);

@@ -42,7 +42,7 @@ final class SideBySide {
 
     /** Prints the path of the page, and opens it on request. */
     static void present(Path file, boolean open, Terminal terminal) {
-        terminal.out().println("Report: " + file);
+        terminal.line("Report: " + file);
         if (open) {
             Browser.open(file, terminal);
         }
@@ -55,26 +55,26 @@ final class SideBySide {
                 name(comparison.second()),
                 comparison.settings(),
                 parting.map(divergence -> divergence.atNanos() / 1e9).orElse(Double.NaN),
-                parting.map(divergence -> told(divergence, comparison))
+                parting.map(divergence -> describe(divergence, comparison))
                         .orElse(List.of(
                                 comparison.same()
                                         ? "They are the same."
                                         : "Their events read the same.")));
     }
 
-    private List<String> told(TraceDivergence parting, Comparison comparison) {
-        List<String> told = new ArrayList<>();
-        told.add(parting.sentence());
-        parting.common().forEach(line -> told.add("both: " + line));
-        add(told, name(comparison.first()), parting.first());
-        add(told, name(comparison.second()), parting.second());
-        return told;
+    private List<String> describe(TraceDivergence parting, Comparison comparison) {
+        List<String> text = new ArrayList<>();
+        text.add(parting.sentence());
+        parting.common().forEach(line -> text.add("both: " + line));
+        add(text, name(comparison.first()), parting.first());
+        add(text, name(comparison.second()), parting.second());
+        return text;
     }
 
-    private static void add(List<String> told, String name, List<TraceLine> lines) {
-        lines.forEach(line -> told.add(name + ": " + line));
+    private static void add(List<String> text, String name, List<TraceLine> lines) {
+        lines.forEach(line -> text.add(name + ": " + line));
         if (lines.isEmpty()) {
-            told.add(name + ": (the trace ends here)");
+            text.add(name + ": (the trace ends here)");
         }
     }
 

@@ -50,7 +50,7 @@ public final class TestCommand extends Subcommand {
      *
      * @param name the test's path within the folder of all tests
      * @param version the version of Anachron that wrote the test
-     * @param compared the comparisons by variant; empty if it could not be run
+     * @param compared the comparisons by variant; empty if the test could not be run
      * @param broken the reason why it could not be run; empty if it was
      */
     record TestResult(
@@ -83,7 +83,7 @@ public final class TestCommand extends Subcommand {
         TestText text = new TestText(terminal(), details);
         List<TestResult> all = new ArrayList<>();
         for (Path test : tests) {
-            all.add(results(test));
+            all.add(run(test));
             text.print(all.getLast());
         }
         text.sum(all);
@@ -94,7 +94,7 @@ public final class TestCommand extends Subcommand {
     }
 
     /** Runs a test. If this is impossible, the other tests still run. */
-    private TestResult results(Path test) throws IOException {
+    private TestResult run(Path test) throws IOException {
         String inside = folder.relativize(test).toString();
         String name = inside.isEmpty() ? folder.toString() : inside;
         try {

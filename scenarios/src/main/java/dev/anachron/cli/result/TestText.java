@@ -14,20 +14,12 @@ import dev.anachron.run.replay.Regression.VariantComparison;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Prints the results of tests, and converts them for build servers. */
-final class TestText {
+record TestText(Terminal terminal, boolean details) {
     static final String UPGRADING = "see 'Upgrading' in the manual";
-
-    private final Terminal terminal;
-    private final boolean details;
-
-    TestText(Terminal terminal, boolean details) {
-        this.terminal = terminal;
-        this.details = details;
-    }
 
     void print(TestResult results) {
         String word = results.same()
@@ -37,40 +29,35 @@ final class TestText {
                 : results.broken().isEmpty()
                         ? terminal.bad("differs") + "  "
                         : terminal.bad("broken") + "   ";
-        line(word + results.name());
-        results.broken().forEach(problem -> line("  " + problem));
+        terminal.line(word + results.name());
+        results.broken().forEach(problem -> terminal.line("  " + problem));
         for (VariantComparison compared : results.compared()) {
             if (!compared.passes() || !results.version().equals(Version.text())) {
                 outcome("  ", compared, results.folder());
             }
             compared.untested()
-                    .forEach(expect -> line("  " + terminal.bold(compared.variant())
+                    .forEach(expect -> terminal.line("  " + terminal.bold(compared.variant())
                             + ": nothing tested '" + expect + "'."));
         }
         if (results.broken().isEmpty() && !results.same()) {
             if (!results.version().equals(Version.text())) {
-                line("  Anachron " + results.version() + " kept it, this is " + Version.text()
-                        + "; " + UPGRADING + ".");
+                terminal.line("  Anachron " + results.version() + " kept it, this is "
+                        + Version.text() + "; " + UPGRADING + ".");
             }
-            line("  If that is as it should be, keep what comes out now:");
+            terminal.line("  If that is as it should be, keep what comes out now:");
             Path folder = results.folder();
-            line(Shell.command(
-                            "    anachron run "
-                                    + Shell.quoted(
-                                            folder.resolve("scenario.yaml").toString()),
-                            List.of(),
-                            List.of())
-                    + " --no-report --out RESULT");
-            line("    anachron export-test RESULT --out " + Shell.quoted(folder.toString())
+            terminal.line("    " + Shell.onResult("run", folder) + " --no-report --out RESULT");
+            terminal.line("    anachron export-test RESULT --out " + Shell.quoted(folder.toString())
                     + " --force");
         }
     }
 
     void outcome(String indent, VariantComparison compared, Path folder) {
-        line(indent + terminal.bold(compared.variant()) + ": " + OutcomeText.sentence(compared));
-        OutcomeText.search(compared, folder).ifPresent(command -> line(indent + command));
+        terminal.line(
+                indent + terminal.bold(compared.variant()) + ": " + OutcomeText.sentence(compared));
+        OutcomeText.search(compared, folder).ifPresent(command -> terminal.line(indent + command));
         if (details && !compared.passes()) {
-            line(indent + "  " + events(compared));
+            terminal.line(indent + "  " + events(compared));
             details(compared);
         }
     }
@@ -78,8 +65,8 @@ final class TestText {
     private void details(VariantComparison compared) {
         compared.firstDifference().ifPresent(new Partings(terminal, "then", "now")::print);
 
-        compared.changedVerdicts().forEach(changed -> line("    " + sentence(changed)));
-        compared.changedNumbers().forEach(changed -> line("    " + sentence(changed)));
+        Stream.concat(compared.changedVerdicts().stream(), compared.changedNumbers().stream())
+                .forEach(changed -> terminal.line("    " + sentence(changed)));
     }
 
     private static String events(VariantComparison compared) {
@@ -100,7 +87,7 @@ final class TestText {
 
     void sum(List<TestResult> all) {
         long same = all.stream().filter(TestResult::same).count();
-        line(Counts.of(all.size(), "test") + ", " + same + " the same"
+        terminal.line(Counts.of(all.size(), "test") + ", " + same + " the same"
                 + (details || same == all.size() ? "" : "; --details shows the events"));
     }
 
@@ -145,10 +132,6 @@ final class TestText {
                             "untested",
                             List.of())));
         }
-        return Collections.unmodifiableList(tests);
-    }
-
-    private void line(String text) {
-        terminal.out().println(text);
+        return tests;
     }
 }

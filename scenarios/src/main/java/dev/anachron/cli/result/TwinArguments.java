@@ -12,6 +12,7 @@ import dev.anachron.load.Loaded;
 import dev.anachron.load.Overrides;
 import dev.anachron.load.ScenarioLoader;
 import dev.anachron.load.Source;
+import dev.anachron.report.Findings;
 import dev.anachron.report.Judged;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Version;
@@ -72,7 +73,7 @@ final class TwinArguments {
     boolean compare(Terminal terminal) throws Exception {
         Loaded written = load(List.of());
         Loaded changed = load(sets);
-        changed.notices().forEach(terminal.err()::println);
+        changed.notices().forEach(terminal::remark);
         Twin twin = Twin.of(
                 written, changed, FittedTable.room(terminal, true), new Headline(terminal, false));
         ComparisonText text = new ComparisonText(terminal);
@@ -91,13 +92,11 @@ final class TwinArguments {
                 verdicts(twin.second(), twin.first()));
         text.differences("numbers", measures(twin, Effect::first), measures(twin, Effect::second));
         FittedTable.print(twin.table(), terminal);
-        text.line("One seed proves no cure, since any change can shift the timing. To try many:");
-        terminal.out()
-                .println("  "
-                        + OutcomeText.sweep(
-                                String.valueOf(scenario),
-                                twin.second().variant().name(),
-                                sets));
+        terminal.say(
+                "One seed proves no cure, since any change can shift the timing. To try many:");
+        terminal.line("  "
+                + OutcomeText.sweep(
+                        String.valueOf(scenario), twin.second().variant().name(), sets));
         return twin.same();
     }
 
@@ -116,16 +115,14 @@ final class TwinArguments {
         judged.verdicts().forEach((checker, verdict) -> {
             boolean tested =
                     verdict.tested() || other.verdict(checker).status() == Verdict.Status.INVALID;
-            words.put(checker, tested ? Judgement.word(verdict.status()) : "untested");
+            words.put(checker, tested ? Findings.word(verdict.status()) : "untested");
         });
         return words;
     }
 
     private static Map<String, String> measures(Twin twin, Function<Effect, Measurement> side) {
         Map<String, String> shown = new LinkedHashMap<>();
-        for (Effect effect : twin.effects().stream()
-                .filter(difference -> twin.first().variant().expects(difference.measure()))
-                .toList()) {
+        for (Effect effect : twin.effects()) {
             Measurement result = side.apply(effect);
             shown.put(
                     effect.measure(),

@@ -45,36 +45,31 @@ public final class VerifyCommand extends Subcommand {
             print(compared, compared.difference().get(), terminal);
             return;
         }
-        terminal.out()
-                .println(compared.variant() + ": " + terminal.good("same")
-                        + (Verification.processes() == 1
-                                ? " three times "
-                                : " in " + (Verification.processes() + 1) + " processes ")
-                        + compared.hash());
+        terminal.line(compared.variant() + ": " + terminal.good("same")
+                + (Verification.processes() == 1
+                        ? " three times "
+                        : " in " + (Verification.processes() + 1) + " processes ")
+                + compared.hash());
     }
 
     private static void print(
             Verification.Compared compared, Verification.Difference difference, Terminal terminal) {
-        terminal.out()
-                .println(compared.variant() + ": " + terminal.bad("differs")
-                        + (difference.here() ? " in the same Java" : " in a fresh Java"));
-        terminal.out().println("  first   " + compared.hash());
-        terminal.out().println("  second  " + difference.hash());
-        difference
-                .parting()
-                .ifPresentOrElse(
-                        parting -> {
-                            terminal.out().println("  " + parting.sentence());
-                            new Partings(terminal, "first", "second").print(parting);
-                        },
-                        () -> terminal.out()
-                                .println("  The events read the same"
-                                        + (difference.draws().isEmpty()
-                                                ? "; what differs is not in their text."
-                                                : ".")));
+        terminal.line(compared.variant() + ": " + terminal.bad("differs")
+                + (difference.here() ? " in the same Java" : " in a fresh Java"));
+        terminal.line("  first   " + compared.hash());
+        terminal.line("  second  " + difference.hash());
+        if (difference.parting().isPresent()) {
+            terminal.line("  " + difference.parting().get().sentence());
+            new Partings(terminal, "first", "second").print(difference.parting().get());
+        } else {
+            terminal.line("  The events read the same"
+                    + (difference.draws().isEmpty()
+                            ? "; what differs is not in their text."
+                            : "."));
+        }
         if (!difference.draws().isEmpty()) {
-            terminal.out().println("  Draws from random streams, first → second:");
-            difference.draws().forEach(line -> terminal.out().println("    " + line));
+            terminal.line("  Draws from random streams, first → second:");
+            difference.draws().forEach(line -> terminal.line("    " + line));
         }
     }
 }

@@ -35,14 +35,12 @@ final class ChartPaths {
                                 .equals(List.of(
                                         name(report, two.failure()), name(report, two.cure())))))
                 .orElseGet(() -> Rivals.ofCost(report).noneMatch(Rivals::haveSameFaults));
+        String pairLabel = cure ? "Failure and cure: " : "Two variants: ";
         return Stream.of(
                         line("Curve: ", VisibilityComparison.NAME, folder),
                         line("Overview: ", "overview", folder),
                         line("Slide: ", "why", folder),
-                        line(
-                                cure ? "Failure and cure: " : "Two variants: ",
-                                "side-by-side",
-                                folder))
+                        line(pairLabel, "side-by-side", folder))
                 .flatMap(some -> some)
                 .toList();
     }
@@ -58,20 +56,16 @@ final class ChartPaths {
 
     /** In a slide, the scenario as written has an empty name. */
     private static String name(Report report, Judged judged) {
-        return judged.variant()
-                        .name()
-                        .equals(report.variants().getFirst().variant().name())
-                ? ""
-                : judged.variant().name();
+        String name = judged.variant().name();
+        return name.equals(report.variants().getFirst().variant().name()) ? "" : name;
     }
 
     /** The table of steps is a picture of one variant. */
     static Stream<String> steps(Report report, Path folder) {
-        boolean several = report.variants().size() > 1;
-        return line(
-                "Steps: ",
-                "steps",
-                several ? folder.resolve(report.main().variant().name()) : folder);
+        Path ofMain = report.variants().size() > 1
+                ? folder.resolve(report.main().variant().name())
+                : folder;
+        return line("Steps: ", "steps", ofMain);
     }
 
     /** What these pictures may show of the user's own words. */

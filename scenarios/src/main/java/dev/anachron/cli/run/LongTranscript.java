@@ -41,7 +41,7 @@ public final class LongTranscript {
         parts.conclusion(report).ifPresent(layout::line);
         SlideLines.automatic(report).ifPresent(line -> {
             layout.line("To aim a slide, copy this choice of arrows into the file and change it:");
-            terminal.out().println(line);
+            terminal.line(line);
         });
         answer.print(() -> {
             if (repeatsQuestion) {

@@ -141,29 +141,27 @@ public final class RunCommand extends Subcommand {
             headline.rests();
             earlier.tellInterrupted(terminal().err());
         });
-        try (TraceStores stores = stores(folder)) {
+        // Long traces go to the disk of the result, which needs the space anyway.
+        try (TraceStores stores = TraceStores.exclusive(ResultFolder.nearest(folder))) {
             List<Simulated> runs =
                     Runs.simulate(loaded.scenario(), simulator(loaded, stores), headline);
             try (ResultDraft draft =
                     ResultFolder.draft(folder, loaded.scenario().name())) {
                 ResultWriter.start(runs, draft);
+                Runs.Maker made = new Runs.Maker(
+                        Version.text(),
+                        command(loaded, arguments.variants),
+                        command(loaded, List.of()),
+                        OwnProtocols.jars());
                 Report report = Runs.report(
-                                loaded.scenario(),
-                                runs,
-                                headline,
-                                this::explained,
-                                new Runs.Maker(
-                                        Version.text(),
-                                        command(loaded, arguments.variants),
-                                        command(loaded, List.of()),
-                                        OwnProtocols.jars()))
+                                loaded.scenario(), runs, headline, this::explained, made)
                         .among(whole);
-                tell(report);
+                printResults(report);
                 Report shown =
                         write(report, loaded, noReport ? "" : page.request(), headline, draft);
                 interrupted.remove();
                 earlier.tellReplaced(terminal().err());
-                return tellPaths(shown, loaded, draft.folder());
+                return printPaths(shown, loaded, draft.folder());
             }
         } finally {
             interrupted.remove();
@@ -209,11 +207,6 @@ public final class RunCommand extends Subcommand {
         rendering();
     }
 
-    /** Keeps long traces on the disk of the result, which needs the space anyway. */
-    private static TraceStores stores(Path folder) throws CannotWriteException {
-        return TraceStores.exclusive(ResultFolder.nearest(folder));
-    }
-
     /** Adds explanations that need further runs, if they are requested. */
     private Judged explained(Judged judged) {
         Judged blamed = blame || blameMessages ? Blaming.of(judged) : judged;
@@ -227,7 +220,7 @@ public final class RunCommand extends Subcommand {
                 + (odds ? " --odds" : "");
     }
 
-    /** Returns the report with what its page shows. */
+    /** Writes the result, and returns the report with what its page shows. */
     private Report write(
             Report report, Loaded loaded, String request, Headline headline, ResultDraft draft)
             throws CannotWriteException {
@@ -243,8 +236,8 @@ public final class RunCommand extends Subcommand {
         }
     }
 
-    /** Returns the exit code. */
-    private int tellPaths(Report report, Loaded loaded, Path folder)
+    /** Prints the paths of the result and the notes on its pictures; returns the exit code. */
+    private int printPaths(Report report, Loaded loaded, Path folder)
             throws InvalidScenarioException, IOException {
         PrintWriter out = terminal().out();
         if (json) {
@@ -265,18 +258,13 @@ public final class RunCommand extends Subcommand {
         if (!noReport && details) {
             SlideLines.tellCrowded(report, folder, terminal());
         }
-        charts.tellMissing(
-                folder,
-                report.variants().stream()
-                        .map(variant -> variant.variant().name())
-                        .toList());
-        charts.tellMissingLetters(folder, ChartPaths.textOfUser(report));
+        List<String> variants = report.variants().stream()
+                .map(judged -> judged.variant().name())
+                .toList();
+        charts.tellMissing(folder, variants, terminal());
+        charts.tellMissingLetters(folder, ChartPaths.textOfUser(report), terminal());
         present(folder);
-        return switch (Judgement.outcome(report)) {
-            case MET -> Exit.OK;
-            case NOT_MET -> Exit.NOT_MET;
-            case UNDECIDED -> Exit.UNDECIDED;
-        };
+        return Exit.of(Judgement.outcome(report));
     }
 
     /**
@@ -292,7 +280,7 @@ public final class RunCommand extends Subcommand {
         } catch (OutOfMemoryError e) {
             draft.close();
             Path folder = draft.folder();
-            ResultWriter.write(report, loaded, "", folder, Rendering.NOTHING);
+            ResultWriter.write(report, loaded, folder, Rendering.NOTHING);
             throw new CannotWriteException("the report needs " + Terminal.tooMuchMemory()
                     + ". The rest of the result is in " + folder
                     + ". Give Java more, for example ANACHRON_JAVA_OPTS=-Xmx8g ./anachron …, or leave"
@@ -301,20 +289,20 @@ public final class RunCommand extends Subcommand {
     }
 
     /** The results come first: drawing the pictures takes longer than finding them. */
-    private void tell(Report report) {
+    private void printResults(Report report) {
         if (json) {
             return;
         } else if (details) {
             new LongTranscript(terminal(), report.withSets(arguments.sets)).print();
             line("");
-            SimilarScenarios.hint(report, true).ifPresent(terminal().out()::println);
+            SimilarScenarios.hint(report, true).ifPresent(this::line);
         } else {
             new ShortTranscript(terminal(), report.withSets(arguments.sets)).print();
         }
 
         terminal().out().flush();
         if (!OwnProtocols.inUse().isEmpty() && notesNothing(report)) {
-            spec.commandLine().getErr().println(NO_FACTS);
+            terminal().remark(NO_FACTS);
         }
     }
 
@@ -334,7 +322,7 @@ public final class RunCommand extends Subcommand {
         }
         Path page = folder.resolve("report.html");
         if (!json) {
-            terminal().out().println("Report: " + page + (details ? "" : ChartPaths.count(folder)));
+            line("Report: " + page + (details ? "" : ChartPaths.count(folder)));
         }
         tellLauncher(page);
         if (open) {
@@ -358,8 +346,7 @@ public final class RunCommand extends Subcommand {
 
     private Path chosenFolder(Scenario scenario) throws IOException {
         if (out == null) {
-            return arguments.defaultFolder(
-                    Path.of("out", scenario.name(), Long.toString(scenario.seed())), terminal());
+            return arguments.defaultFolder(scenario.name(), scenario.seed(), terminal());
         }
         return out.toString().isEmpty() ? Path.of(".") : out;
     }

@@ -54,7 +54,7 @@ final class RunOnReal {
         Loaded loaded = options.arguments.load();
         Scenario scenario = loaded.scenario();
         Path folder = options.out == null
-                ? options.arguments.defaultFolder(Path.of("out", scenario.name(), "real"), terminal)
+                ? options.arguments.defaultFolder(scenario.name(), "real", terminal)
                 : options.out;
         options.mayReplace(folder);
         HistoryFolder.check(folder, scenario.name());
@@ -131,8 +131,7 @@ final class RunOnReal {
             servers.version(variant.profile().name());
         }
         if (!others.isEmpty()) {
-            terminal.err()
-                    .println("Not run: " + String.join(", ", others) + ", since " + needs + ".");
+            terminal.remark("Not run: " + String.join(", ", others) + ", since " + needs + ".");
         }
         return runnable;
     }
@@ -141,10 +140,8 @@ final class RunOnReal {
             throws RealServersException, InterruptedException {
         List<RealComparison.RealRun> real = new ArrayList<>();
         for (int i = 0; i < runs; i++) {
-            terminal.err()
-                    .println(variant.variant().name() + ": real run " + (i + 1) + " of " + runs
-                            + ", for " + SimTime.span(variant.variant().setup().durationNanos()));
-            terminal.err().flush();
+            terminal.remark(variant.variant().name() + ": real run " + (i + 1) + " of " + runs
+                    + ", for " + SimTime.span(variant.variant().setup().durationNanos()));
             real.add(variant.runReal(seed + i, made));
         }
         RealComparison.Variant compared = variant.compare(real, seed);
@@ -166,9 +163,9 @@ final class RunOnReal {
                         options.details ? RealView.otherPromises(variant).stream() : Stream.empty())
                 .forEach(row -> table.add(List.of(
                         row.name(), row.real(), row.simulated(), row.agreement().word())));
-        terminal.out().println();
+        terminal.line("");
         Layout.unlimited(terminal).table(table);
-        RealView.expectations(variant).forEach(terminal.out()::println);
+        RealView.expectations(variant).forEach(terminal::line);
         terminal.out().flush();
     }
 
@@ -179,8 +176,8 @@ final class RunOnReal {
         if (options.json) {
             terminal.out().print(RealFiles.json(comparison));
         } else {
-            terminal.out().println();
-            terminal.out().println(options.noReport ? "Result: " + folder : "Report: " + page);
+            terminal.line("");
+            terminal.line(options.noReport ? "Result: " + folder : "Report: " + page);
             Layout.wrapping(terminal)
                     .line(RealView.answer(comparison) + " " + RealView.UNREPEATABLE);
         }

@@ -58,7 +58,7 @@ public final class ShortTranscript {
         FittedTable.printBriefly(RunTable.of(report, FittedTable.room(terminal, false)), terminal);
         new ClosingAnswer(terminal, report).print(() -> {});
         layout.line("");
-        SimilarScenarios.hint(report, false).ifPresent(terminal.out()::println);
+        SimilarScenarios.hint(report, false).ifPresent(terminal::line);
         layout.line(parts.conclusion(report).map(text -> text + " ").orElse("")
                 + terminal.faint("--details shows more."));
         // A reader who changes a setting is usually trying a remedy.

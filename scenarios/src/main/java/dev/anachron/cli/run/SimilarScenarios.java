@@ -44,7 +44,7 @@ final class SimilarScenarios {
     /** An author who names a subject or an expectation has a result to read, and a notable outage is a result, too. */
     private static boolean showsNothing(Judged judged) {
         return judged.expectations().isEmpty()
-                && judged.variant().setup().measuring().about().isEmpty()
+                && judged.setup().measuring().about().isEmpty()
                 && !LongestOutage.isNotable(judged)
                 && judged.verdicts().values().stream()
                         .noneMatch(verdict -> verdict.status() == Verdict.Status.INVALID);
@@ -52,9 +52,9 @@ final class SimilarScenarios {
 
     /** A pause at a fixed time rarely comes between a client's check of its lease and its write. */
     private static String missedHolder(Judged judged) {
-        boolean missed = judged.run().history().operations().stream()
+        boolean missed = judged.operations().stream()
                         .anyMatch(operation -> operation.command().locks())
-                && judged.variant().setup().faults().stream()
+                && judged.setup().faults().stream()
                         .map(PlannedFault::fault)
                         .anyMatch(fault -> fault instanceof Pause pause && !pause.withinHandler());
         return missed
@@ -107,6 +107,6 @@ final class SimilarScenarios {
     }
 
     private static String protocol(Judged judged) {
-        return judged.variant().setup().cluster().protocol().name();
+        return judged.setup().cluster().protocol().name();
     }
 }

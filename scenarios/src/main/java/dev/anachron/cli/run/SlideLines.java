@@ -35,21 +35,20 @@ final class SlideLines {
                     .map(Path::toString)
                     .toList();
             if (!json && slide.drawn() && !files.isEmpty()) {
-                terminal.out().println(slide.title() + ": " + String.join(", ", files));
-                slide.found().forEach(found -> terminal.out().println("  " + line(slide, found)));
-                remarks(slide, folder).forEach(line -> terminal.out().println("  " + line));
+                terminal.line(slide.title() + ": " + String.join(", ", files));
+                slide.found().forEach(found -> terminal.line("  " + line(slide, found)));
+                remarks(slide, folder).forEach(line -> terminal.line("  " + line));
                 terminal.out().flush();
             }
             String start = "Note: " + slide.file() + (slide.drawn() ? ": " : " was not drawn: ");
-            slide.notices().forEach(notice -> terminal.err().println(start + notice));
+            slide.notices().forEach(notice -> terminal.remark(start + notice));
         }
     }
 
     static void tellCrowded(Report report, Path folder, Terminal terminal) {
         crowded(report, SlideContent.of(report), folder)
-                .ifPresent(name -> terminal.err()
-                        .println("Note: " + name
-                                + ".png is crowded. Choose its requests with 'slides:'."));
+                .ifPresent(name -> terminal.remark(
+                        "Note: " + name + ".png is crowded. Choose its requests with 'slides:'."));
     }
 
     /** The first automatic diagram that was written, is crowded, and has no aimed slide in its place. */

@@ -48,26 +48,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Prints all results of a run. {@link ShortTranscript} prints some of its parts. */
-public final class Transcript {
+public record Transcript(Terminal terminal, Layout layout) {
     /** The width of the left column, whose longest text is {@code as expected}. */
     private static final int WIDTH = 11;
 
     /** The steps that have room on one screen. */
     private static final int STEPS_AT_MOST = 10;
 
-    private final Terminal terminal;
-    private final Layout layout;
-
-    public Transcript(Terminal terminal, Layout layout) {
-        this.terminal = terminal;
-        this.layout = layout;
-    }
-
     /** Prints all results of a variant. Its main story is among them, even if no expectation names it. */
     void variant(Judged judged, RunSummary summary, String settings) {
-        line("");
-        line(terminal.bold(judged.variant().name()) + changes(judged));
-        judged.variant().story().strip().lines().forEach(line -> line("  " + line));
+        layout.line("");
+        layout.line(terminal.bold(judged.variant().name()) + changes(judged));
+        judged.variant().story().strip().lines().forEach(line -> layout.line("  " + line));
         if (!settings.isEmpty()) {
             field("set-up", settings);
         }
@@ -95,10 +87,10 @@ public final class Transcript {
         field("trace", judged.run().trace().hash());
         Set<List<StepResult>> stories = reasons(judged);
         Story.ofFinding(judged, summary)
-                .filter(story -> !stories.contains(told(story.steps())))
+                .filter(story -> !stories.contains(asSteps(story.steps())))
                 .ifPresent(story -> {
                     layout.line("  ", story.heading());
-                    steps(told(story.steps()));
+                    steps(asSteps(story.steps()));
                 });
     }
 
@@ -132,7 +124,7 @@ public final class Transcript {
         Set<String> open = new LinkedHashSet<>();
         Map<Verdict, List<Finding>> alike = new LinkedHashMap<>();
         judged.findings().stream()
-                .filter(finding -> isTold(finding, verdicts, open))
+                .filter(finding -> needsReason(finding, verdicts, open))
                 .forEach(finding -> alike.computeIfAbsent(finding.verdict(), _ -> new ArrayList<>())
                         .add(finding));
         Finding first = Stream.concat(
@@ -160,7 +152,7 @@ public final class Transcript {
 
     private void why(Judged judged, Finding number) {
         Measured measured = judged.measured(number.checker());
-        line("  why "
+        layout.line("  why "
                 + MeasureSentences.clause(
                         number.checker(), measured.value(), measured.unit(), judged.dossier())
                 + ":");
@@ -180,7 +172,7 @@ public final class Transcript {
         return same.stream().filter(judged.stories()::explains).findFirst();
     }
 
-    private static boolean isTold(
+    private static boolean needsReason(
             Finding finding, Map<String, Verdict> verdicts, Set<String> open) {
         Status status = finding.verdict().status();
         return status == Status.INVALID
@@ -216,7 +208,7 @@ public final class Transcript {
                 ? weakest(all, judged.verdicts())
                 : String.join(", ", all);
         if (!names.isEmpty()) {
-            field(Judgement.word(status), terminal.coloured(status, names));
+            field(Findings.word(status), terminal.coloured(status, names));
         }
     }
 
@@ -237,7 +229,7 @@ public final class Transcript {
         if (judged.run().trace().visibility().isEmpty()) {
             return;
         }
-        String fresh = judged.variant().setup().probing().freshAtNanos().stream()
+        String fresh = judged.setup().probing().freshAtNanos().stream()
                 .map(FreshReads::new)
                 .map(at -> Judgement.shown(judged.measure(at.name()), "%") + " " + at.when() + ", ")
                 .collect(Collectors.joining());
@@ -265,7 +257,7 @@ public final class Transcript {
     /** Prints a reason once, with all promises to which it applies. */
     private void reason(List<Finding> alike) {
         Verdict verdict = alike.getFirst().verdict();
-        String word = terminal.coloured(verdict.status(), Judgement.word(verdict.status()));
+        String word = terminal.coloured(verdict.status(), Findings.word(verdict.status()));
         String names = alike.stream().map(Finding::checker).collect(Collectors.joining(", "));
         layout.line("  ", names + " " + word + ": " + verdict.reason());
     }
@@ -274,7 +266,7 @@ public final class Transcript {
     private void stepByStep(Judged judged) {
         List<StepResult> steps = Steps.of(judged);
         if (!steps.isEmpty()) {
-            line("  step by step:");
+            layout.line("  step by step:");
             steps(steps);
         }
     }
@@ -290,7 +282,7 @@ public final class Transcript {
         if (!story.heading().isEmpty()) {
             layout.line("  ", story.heading());
         }
-        List<StepResult> own = told(story.steps());
+        List<StepResult> own = asSteps(story.steps());
         List<StepResult> noted = Steps.among(own, judged).stream()
                 .filter(step -> own.contains(step) || !step.caption().isEmpty())
                 .map(step -> noteAlone(step, judged))
@@ -301,7 +293,7 @@ public final class Transcript {
         }
     }
 
-    /** Prints the first steps of a run that has no story. Those without a note are in the table of its script. */
+    /** Prints the first steps of a run that has no story. Operations without a note are in the table of its script. */
     void fewSteps(Judged judged) {
         List<StepResult> steps = Steps.of(judged).stream()
                 .filter(step -> step.operation() < 0 || !step.caption().isEmpty())
@@ -310,13 +302,13 @@ public final class Transcript {
         int shown = steps.size() > STEPS_AT_MOST ? STEPS_AT_MOST - 1 : steps.size();
         moments(steps.subList(0, shown));
         if (shown < steps.size()) {
-            line("  " + Counts.grouped(steps.size() - shown, "more step") + " followed.");
+            layout.line("  " + Counts.grouped(steps.size() - shown, "more step") + " followed.");
         }
     }
 
-    /** The table of a short script has the results. */
+    /** Leaves out the result of a step with a note, if the table of a short script has that result. */
     private static StepResult noteAlone(StepResult step, Judged judged) {
-        return !step.caption().isEmpty() && Steps.isShort(judged.variant().setup())
+        return !step.caption().isEmpty() && Steps.isShort(judged.setup())
                 ? step.withoutResult()
                 : step;
     }
@@ -339,10 +331,10 @@ public final class Transcript {
     }
 
     private static List<StepResult> story(Judged judged, Finding finding) {
-        return told(judged.stories().steps(finding));
+        return asSteps(judged.stories().steps(finding));
     }
 
-    private static List<StepResult> told(List<Verdict.Evidence> steps) {
+    private static List<StepResult> asSteps(List<Verdict.Evidence> steps) {
         return steps.stream()
                 .map(step -> new StepResult(step.atNanos(), step.operation(), "", step.text()))
                 .toList();
@@ -371,7 +363,7 @@ public final class Transcript {
         for (Met outcome : judged.expectations()) {
             if (outcome.refuted()) {
                 String text = "expected " + outcome.expectation().written().infinitive() + ", but "
-                        + came(judged, outcome);
+                        + actualResult(judged, outcome);
                 field(
                         Judgement.undecided(judged, outcome) ? "open" : "not met",
                         Judgement.undecided(judged, outcome)
@@ -397,7 +389,7 @@ public final class Transcript {
                 .forEach(source -> field("source", source));
     }
 
-    private static String came(Judged judged, Met met) {
+    private static String actualResult(Judged judged, Met met) {
         String subject = met.expectation().subject();
         if (met.expectation().demand().aboutNumber()) {
             boolean nothing = Double.isNaN(judged.measure(subject));
@@ -423,21 +415,18 @@ public final class Transcript {
 
     /** How many expectations were met; empty if there were none. */
     Optional<String> conclusion(Report report) {
-        long all = report.variants().stream()
-                .mapToLong(v -> v.expectations().size())
-                .sum();
-        long met = report.variants().stream()
+        List<Met> outcomes = report.variants().stream()
                 .flatMap(judged -> judged.expectations().stream())
-                .filter(Met::met)
-                .count();
+                .toList();
+        long all = outcomes.size();
+        long met = outcomes.stream().filter(Met::met).count();
         if (all == 0) {
             return Optional.empty();
         }
         long untested = report.variants().stream()
                 .mapToLong(judged -> judged.vacuity().untested().size())
                 .sum();
-        long open = report.variants().stream()
-                .flatMap(judged -> judged.expectations().stream())
+        long open = outcomes.stream()
                 .filter(outcome -> !outcome.met() && !outcome.refuted())
                 .count();
         String count = (met - untested) + " of " + all + " expectations of the scenario met"
@@ -455,9 +444,5 @@ public final class Transcript {
 
     private void field(String name, String text) {
         layout.line("  " + Layout.padded(name, WIDTH) + "  ", text);
-    }
-
-    private void line(String text) {
-        layout.line(text);
     }
 }

@@ -53,18 +53,17 @@ public final class ListCommand extends Subcommand {
         List<Heading> found = CatalogueSearch.find(query, tagged);
         Terminal terminal = terminal();
         if (tag != null && tagged.isEmpty()) {
-            terminal.err().println("no scenario has the tag " + hinted(tag.strip(), all));
+            terminal.remark("no scenario has the tag " + hinted(tag.strip(), all));
         } else if (found.isEmpty()) {
-            terminal.err().println("no scenario matches " + hinted(query, tagged));
+            terminal.remark("no scenario matches " + hinted(query, tagged));
         } else {
             CatalogueSearch.unmatched(query, tagged)
-                    .forEach(word -> terminal.err()
-                            .println("no scenario has the word '" + word
-                                    + "'; these match the other words"));
+                    .forEach(word -> terminal.remark("no scenario has the word '" + word
+                            + "'; these match the other words"));
         }
         boolean whole = tag == null && words.isEmpty();
         if (json) {
-            line(Array.of(found));
+            line(json(found));
         } else if (whole) {
             byTopic(library, all, terminal);
         } else {
@@ -104,17 +103,14 @@ public final class ListCommand extends Subcommand {
         Layout.wrapping(terminal).table(rows);
     }
 
-    /** A heading ends with a colon, which no name has. */
+    /** Prints the whole catalogue. Its headings end with a colon, which tells them from names. */
     private static void byTopic(Library library, List<Heading> all, Terminal terminal) {
         Layout layout = Layout.wrapping(terminal);
         layout.line("Start with:");
-        table(
-                FIRST.stream()
-                        .flatMap(name ->
-                                all.stream().filter(heading -> heading.name().equals(name)))
-                        .toList(),
-                false,
-                terminal);
+        List<Heading> first = FIRST.stream()
+                .flatMap(name -> all.stream().filter(heading -> heading.name().equals(name)))
+                .toList();
+        table(first, false, terminal);
         all.stream()
                 .filter(heading -> !FIRST.contains(heading.name()))
                 .collect(Collectors.groupingBy(
@@ -132,18 +128,14 @@ public final class ListCommand extends Subcommand {
         layout.line("To begin: anachron run " + FIRST.getFirst());
     }
 
-    /** A class of its own, so that only {@code --json} loads Jackson. */
-    private static final class Array {
-        static String of(List<Heading> found) {
-            JsonArray array = new JsonArray();
-            for (Heading scenario : found) {
-                JsonObject json = array.addObject();
-                json.put("name", scenario.name());
-                json.put("question", scenario.question());
-                JsonArray tags = json.putArray("tags");
-                scenario.tags().forEach(tags::add);
-            }
-            return array.line();
+    private static String json(List<Heading> found) {
+        JsonArray array = new JsonArray();
+        for (Heading scenario : found) {
+            JsonObject object = array.addObject()
+                    .put("name", scenario.name())
+                    .put("question", scenario.question());
+            scenario.tags().forEach(object.putArray("tags")::add);
         }
+        return array.line();
     }
 }

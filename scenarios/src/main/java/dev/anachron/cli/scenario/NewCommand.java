@@ -78,42 +78,41 @@ public final class NewCommand extends Subcommand {
             kind = SCENARIO;
         }
         if (!kinds.contains(kind)) {
-            throw usage("unknown kind '" + kind + "'" + Nearest.expectation(kind, kinds));
+            throw unknown("kind", kind, kinds);
         }
         name = name.isEmpty() ? "my-" + kind : name;
         if (!NAME.matcher(name).matches()) {
             throw usage("'" + name + "' is no name of a " + kind
-                    + "; expected small letters, digits and" + " dashes, for example my-store");
+                    + "; expected small letters, digits and dashes, for example my-store");
         }
         if (kind.equals(SCENARIO)) {
-            scenario();
+            writeScenario();
         } else {
-            protocol();
+            writeProtocol();
         }
         return Exit.OK;
     }
 
     /** A schema with other content may be edited or in use, so the new one then gets a number. */
-    private void scenario() throws CannotWriteException {
+    private void writeScenario() throws CannotWriteException {
         Path scenario = out.resolve(name + ".yaml");
         if (Files.exists(scenario)) {
             throw new CannotWriteException(
                     "there is '" + scenario + "' already; expected another name");
         }
         WholeFile file = WholeFile.at(scenario, "", false);
-        String schema =
-                String.valueOf(WholeFile.add(out.resolve(SCHEMA), Content.of(ScenarioSchema.text()))
-                        .getFileName());
+        Path schemaFile = WholeFile.add(out.resolve(SCHEMA), Content.of(ScenarioSchema.text()));
+        String schema = String.valueOf(schemaFile.getFileName());
         file.write(Content.of(filled("scenario.yaml").replace(SCHEMA, schema)));
         line("Wrote " + scenario + ", and " + schema + " for editors. Run it:");
         line("  anachron run " + Shell.quoted(scenario.toString()));
     }
 
-    private void protocol() throws CannotWriteException {
+    private void writeProtocol() throws CannotWriteException {
         if (Protocols.known().stream().anyMatch(other -> other.name().equals(name))) {
             throw usage("there is a protocol '" + name + "' already; expected another name");
         }
-        String type = type();
+        String type = className();
         Path folder = out.resolve(name);
         Path scenario = folder.resolve(name + ".yaml");
         Path source = folder.resolve(type + ".java");
@@ -122,10 +121,8 @@ public final class NewCommand extends Subcommand {
             write("Template.java", source);
             write("TemplateTest.java", folder.resolve(type + "Test.java"));
             write("template.yaml", scenario);
-            write(
-                    "CrashTest.java",
-                    Files.createDirectories(folder.resolve("src/test/java"))
-                            .resolve("CrashTest.java"));
+            Path tests = Files.createDirectories(folder.resolve("src/test/java"));
+            write("CrashTest.java", tests.resolve("CrashTest.java"));
             Files.writeString(
                     folder.resolve("pom.xml"),
                     filled("pom.xml")
@@ -159,7 +156,7 @@ public final class NewCommand extends Subcommand {
      * The name of the class: MyStoreProtocol for my-store. The suffix avoids names that protocols
      * use for other classes.
      */
-    private String type() {
+    private String className() {
         StringBuilder type = new StringBuilder();
         for (String word : name.split("-", -1)) {
             type.append(Character.toUpperCase(word.charAt(0))).append(word, 1, word.length());
@@ -173,7 +170,7 @@ public final class NewCommand extends Subcommand {
 
     private String filled(String template) {
         return Resources.text(NewCommand.class, "own/" + template + ".txt")
-                .replace(TEMPLATE, type())
+                .replace(TEMPLATE, className())
                 .replace("template", name);
     }
 }

@@ -50,9 +50,8 @@ public final class BlameCommand extends Subcommand {
         Loaded loaded = arguments.load();
         try (TraceStores stores = TraceStores.temporary()) {
             for (Broken broken : promise.run(arguments, loaded, stores, terminal())) {
-                print(
-                        WorkLine.during(terminal(), "blaming", () -> blamed(broken)),
-                        broken.finding());
+                Judged blamed = WorkLine.during(terminal(), "blaming", () -> blamed(broken));
+                print(blamed, broken.finding());
             }
         }
         return Exit.OK;
@@ -74,7 +73,7 @@ public final class BlameCommand extends Subcommand {
             boolean always =
                     blame.enough().stream().allMatch(way -> way.isEmpty() || way.contains(index));
             String role = !blame.needs(suspect) ? "innocent " : always ? "needed   " : "one of   ";
-            say("    " + role + " " + told(blame.suspects().get(suspect).fault()));
+            say("    " + role + " " + withTimes(blame.suspects().get(suspect).fault()));
         }
         Missed missed = blame.missed();
         if (missed != null) {
@@ -88,11 +87,11 @@ public final class BlameCommand extends Subcommand {
                     + " in which messages came through.");
         }
         if (missed != null && missed.messages().size() == 1) {
-            line("  The same with it: " + with(missed.messages().getFirst(), judged));
+            line("  The same with it: " + commandSparing(missed.messages().getFirst(), judged));
         }
     }
 
-    private String with(Missed.Message message, Judged judged) {
+    private String commandSparing(Missed.Message message, Judged judged) {
         List<String> sets = new ArrayList<>(arguments.sets);
         sets.add("faults.+=" + message.spared());
         return Shell.command(
@@ -102,7 +101,7 @@ public final class BlameCommand extends Subcommand {
                 sets);
     }
 
-    private static String told(FaultReport fault) {
+    private static String withTimes(FaultReport fault) {
         String until = fault.untilNanos() == fault.atNanos()
                 ? ""
                 : " until " + SimTime.span(fault.untilNanos());

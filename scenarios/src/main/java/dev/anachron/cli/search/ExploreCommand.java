@@ -19,8 +19,8 @@ import dev.anachron.report.Judged.Finding;
 import dev.anachron.result.MadeBy;
 import dev.anachron.result.Rendering;
 import dev.anachron.result.ResultFolder;
-import dev.anachron.run.Shell;
 import dev.anachron.run.Version;
+import dev.anachron.scenario.Scenario;
 import dev.anachron.scenario.Setup;
 import dev.anachron.search.explore.Bounds;
 import dev.anachron.search.explore.Bounds.Order;
@@ -33,6 +33,7 @@ import dev.anachron.search.shrink.Specimen;
 import dev.anachron.store.TraceStores;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -141,7 +142,9 @@ public final class ExploreCommand extends Subcommand {
             throw usage("one variant is explored at a time; expected one --variant");
         }
         Loaded loaded = arguments.load();
-        Path folder = folder(loaded);
+        Path folder = out != null
+                ? out
+                : arguments.defaultFolder(name(loaded), loaded.scenario().seed(), terminal());
         mayReplace(folder);
         ResultFolder.check(folder, name(loaded));
         if (!json) {
@@ -153,10 +156,10 @@ public final class ExploreCommand extends Subcommand {
         VersionMix doubtful = null;
         for (VersionMix step : mixes(loaded)) {
             if (explored != null && !json) {
-                tell(explored, loaded);
+                print(explored, loaded);
             }
             mix = step;
-            explored = explored(step.yaml());
+            explored = explore(step.yaml());
             if (explored.end() == Explored.End.BROKEN) {
                 break;
             }
@@ -166,7 +169,7 @@ public final class ExploreCommand extends Subcommand {
             }
         }
         if (explored == null) {
-            explored = explored(yaml(loaded));
+            explored = explore(yaml(loaded));
         }
         if (json && undecided != null && explored.end() == Explored.End.COMPLETE) {
             explored = undecided; // the result says no more than its least certain step
@@ -175,22 +178,16 @@ public final class ExploreCommand extends Subcommand {
         Counterexample found = explored.counterexample();
         Specimen specimen = found == null ? null : specimen(found, name(loaded));
         if (specimen != null) {
-            specimen.write(
-                    folder, noReport ? Rendering.NOTHING : Rendering.USUAL, Shell.found(folder));
+            specimen.write(folder, noReport ? Rendering.NOTHING : Rendering.USUAL);
         }
         if (json) {
-            line(Json.of(this, loaded, explored, specimen == null ? null : folder));
+            line(json(loaded, explored, specimen == null ? null : folder));
         } else {
-            tell(explored, loaded);
+            print(explored, loaded);
             if (found != null) {
-                tell(found, specimen, folder);
+                print(found, specimen, folder);
             } else {
-                say("Answers to clients are not checked.");
-                new SearchLimits(terminal(), arguments)
-                        .print(
-                                explored.tested() ? Guard.PROMISES : List.of(),
-                                loaded.scenario(),
-                                loaded.scenario().variants().getFirst());
+                printLimits(explored, loaded.scenario());
             }
         }
         return switch (explored.end()) {
@@ -209,7 +206,7 @@ public final class ExploreCommand extends Subcommand {
         return Objects.requireNonNull(loaded.drawnYamls().get(variant(loaded)));
     }
 
-    private Explored explored(String yaml) {
+    private Explored explore(String yaml) {
         Bounds bounds = new Bounds(timeouts, crashes, depth, states, order);
         ProgressLine line = new ProgressLine(terminal());
         // A full bar means that the search gives up.
@@ -255,16 +252,9 @@ public final class ExploreCommand extends Subcommand {
         return loaded.scenario().name() + "-counterexample";
     }
 
-    private Path folder(Loaded loaded) throws IOException {
-        String seed = Long.toString(loaded.scenario().seed());
-        return out == null
-                ? arguments.defaultFolder(Path.of("out", name(loaded), seed), terminal())
-                : out;
-    }
-
     // Output
 
-    private void tell(Explored explored, Loaded loaded) {
+    private void print(Explored explored, Loaded loaded) {
         line("");
         say(terminal().bold(variant(loaded)) + ", everything that can happen with at most "
                 + Counts.of(timeouts, "timeout") + " and " + Counts.of(crashes, "crash", "crashes")
@@ -272,6 +262,8 @@ public final class ExploreCommand extends Subcommand {
                 + (mix == null ? "" : " " + mix.text()) + ":");
         String met = Counts.of(explored.states(), "state") + ", up to "
                 + Counts.of(explored.depth(), "step") + " from the first";
+        String unfinished = terminal().doubtful("not explored to the end")
+                + ": no rule about nodes is violated in " + met;
         say(
                 switch (explored.end()) {
                     case COMPLETE ->
@@ -282,14 +274,8 @@ public final class ExploreCommand extends Subcommand {
                     case BROKEN ->
                         Objects.requireNonNull(explored.counterexample()).promise() + " is "
                                 + terminal().bad("violated") + "; found after " + met;
-                    case DEPTH ->
-                        terminal().doubtful("not explored to the end")
-                                + ": no rule about nodes is violated" + " in " + met
-                                + ", and --depth allows no more steps";
-                    case STATES ->
-                        terminal().doubtful("not explored to the end")
-                                + ": no rule about nodes is violated" + " in " + met
-                                + ", and --states allows no more states";
+                    case DEPTH -> unfinished + ", and --depth allows no more steps";
+                    case STATES -> unfinished + ", and --states allows no more states";
                 });
         Setup.Cluster cluster = loaded.scenario().variants().getFirst().setup().cluster();
         if (!explored.tested()
@@ -306,7 +292,14 @@ public final class ExploreCommand extends Subcommand {
         }
     }
 
-    private void tell(Counterexample found, @Nullable Specimen specimen, Path folder) {
+    private void printLimits(Explored explored, Scenario scenario) throws IOException {
+        say("Answers to clients are not checked.");
+        Collection<String> judged = explored.tested() ? Guard.PROMISES : List.of();
+        new SearchLimits(terminal(), arguments)
+                .print(judged, scenario, scenario.variants().getFirst());
+    }
+
+    private void print(Counterexample found, @Nullable Specimen specimen, Path folder) {
         List<String> steps = found.steps();
         for (int i = 0; i < steps.size(); i++) {
             line(String.format(Locale.ROOT, "%4d  %s", i + 1, steps.get(i)));
@@ -319,39 +312,34 @@ public final class ExploreCommand extends Subcommand {
         terminal().result(folder, !noReport);
     }
 
-    /** A class of its own, so that only {@code --json} loads Jackson. */
-    private static final class Json {
-        static String of(
-                ExploreCommand command, Loaded loaded, Explored explored, @Nullable Path folder) {
-            JsonObject node = new JsonObject();
-            node.put("format", 1);
-            MadeBy.put(node, Version.text());
-            node.put("scenario", loaded.scenario().name());
-            node.put("variant", variant(loaded));
-            node.put("seed", loaded.scenario().seed());
-            node.put("afterMillis", Digits.millis(command.after));
-            node.put("timeouts", command.timeouts);
-            node.put("crashes", command.crashes);
-            VersionMix mix = command.mix;
-            if (mix != null) {
-                JsonArray upgraded = node.put("version", mix.version()).putArray("upgraded");
-                mix.upgraded().forEach(nodeId -> upgraded.add(nodeId.name()));
-            }
-            node.put("end", explored.end().name().toLowerCase(Locale.ROOT));
-            node.put("states", explored.states());
-            node.put("steps", explored.steps());
-            node.put("depth", explored.depth());
-            node.put("tested", explored.tested());
-            Counterexample found = explored.counterexample();
-            if (found != null) {
-                JsonObject example = node.putObject("counterexample");
-                example.put("promise", found.promise());
-                JsonArray steps = example.putArray("steps");
-                found.steps().forEach(steps::add);
-                example.put("result", folder == null ? null : folder.toString());
-            }
-            return node.pretty().stripTrailing();
+    private String json(Loaded loaded, Explored explored, @Nullable Path folder) {
+        JsonObject node = new JsonObject();
+        node.put("format", 1);
+        MadeBy.put(node, Version.text());
+        node.put("scenario", loaded.scenario().name());
+        node.put("variant", variant(loaded));
+        node.put("seed", loaded.scenario().seed());
+        node.put("afterMillis", Digits.millis(after));
+        node.put("timeouts", timeouts);
+        node.put("crashes", crashes);
+
+        if (mix != null) {
+            JsonArray upgraded = node.put("version", mix.version()).putArray("upgraded");
+            mix.upgraded().forEach(nodeId -> upgraded.add(nodeId.name()));
         }
+        node.put("end", explored.end().name().toLowerCase(Locale.ROOT));
+        node.put("states", explored.states());
+        node.put("steps", explored.steps());
+        node.put("depth", explored.depth());
+        node.put("tested", explored.tested());
+        Counterexample found = explored.counterexample();
+        if (found != null) {
+            JsonObject example = node.putObject("counterexample");
+            example.put("promise", found.promise());
+            found.steps().forEach(example.putArray("steps")::add);
+            example.put("result", folder == null ? null : folder.toString());
+        }
+        return node.pretty().stripTrailing();
     }
 
     // Options

@@ -14,7 +14,6 @@ import dev.anachron.result.Content;
 import dev.anachron.result.Rendering;
 import dev.anachron.result.ResultFolder;
 import dev.anachron.result.WholeFile;
-import dev.anachron.run.Shell;
 import dev.anachron.scenario.Scenario;
 import dev.anachron.search.hunt.FailedRun;
 import dev.anachron.search.hunt.Hunt;
@@ -78,26 +77,22 @@ public final class HuntCommand extends Subcommand {
     public Integer call() throws Exception {
         OwnProtocols.checkAssertions();
         Loaded loaded = arguments.load();
-        loaded.notices().forEach(terminal().err()::println);
+        loaded.notices().forEach(terminal()::remark);
         Scenario scenario = loaded.scenario();
         String name = Shrink.name(scenario.name());
-        String part = SweepArguments.suffix(hunting.part);
-        Path usual = Path.of(
-                "out", name, "hunt-" + scenario.seed() + (hunting.all ? "-all" : "") + part);
-        Path root = out == null ? arguments.defaultFolder(usual, terminal()) : out;
+        String part = "hunt-" + scenario.seed() + (hunting.all ? "-all" : "")
+                + SweepArguments.suffix(hunting.part);
+        Path root = out == null ? arguments.defaultFolder(name, part, terminal()) : out;
         Map<Scenario.Variant, Hunt> hunts = new LinkedHashMap<>();
         for (Scenario.Variant variant : scenario.variants()) {
-            check(folder(root, scenario, variant, 1), name);
+            checkWritable(folder(root, scenario, variant, 1), name);
             for (int finding = 2;
                     hunting.all && Files.exists(folder(root, scenario, variant, finding));
                     finding++) {
-                check(folder(root, scenario, variant, finding), name);
+                checkWritable(folder(root, scenario, variant, finding), name);
             }
-            hunts.put(
-                    variant,
-                    new Hunt(
-                            EditableScenario.of(loaded.variantYaml(variant.name())),
-                            hunting.scope()));
+            EditableScenario written = EditableScenario.of(loaded.variantYaml(variant.name()));
+            hunts.put(variant, new Hunt(written, hunting.scope()));
         }
         SearchOutcome outcome = SearchOutcome.MET;
         for (Map.Entry<Scenario.Variant, Hunt> hunt : hunts.entrySet()) {
@@ -114,7 +109,8 @@ public final class HuntCommand extends Subcommand {
         return hunting.all ? ofVariant.resolve(Integer.toString(finding)) : ofVariant;
     }
 
-    private static void check(Path folder, String name) throws CannotWriteException, IOException {
+    private static void checkWritable(Path folder, String name)
+            throws CannotWriteException, IOException {
         if (Files.isDirectory(folder) && !isResult(folder)) {
             try (Stream<Path> below = Files.list(folder)) {
                 if (below.anyMatch(HuntCommand::isResult)) {
@@ -159,29 +155,26 @@ public final class HuntCommand extends Subcommand {
                 if (!lookalike) {
                     text.found(failedRun);
                 }
-                EditableScenario smallest =
-                        lookalike && reported.stream().anyMatch(failedRun::repeats)
-                                ? null
-                                : smallest(hunt, failedRun, progress);
+                if (lookalike && reported.stream().anyMatch(failedRun::repeats)) {
+                    progress.written(failedRun);
+                    continue;
+                }
+                EditableScenario smallest = hunt.smallest(
+                        failedRun,
+                        ThisMachine.jobs(jobs),
+                        (runs, yaml) -> progress.shrunk(failedRun, runs, yaml));
+                FailedRun reduced = failedRun.reducedTo(smallest);
                 // Once reduced, the run may need no other kinds of faults than a reported run.
-                if (smallest == null
-                        || (lookalike
-                                && reported.stream()
-                                        .anyMatch(failedRun.reducedTo(smallest)::repeats))) {
+                if (lookalike && reported.stream().anyMatch(reduced::repeats)) {
                     progress.written(failedRun);
                     continue;
                 }
                 if (lookalike) {
                     text.foundAgain(failedRun);
                 }
-                reported.add(failedRun.reducedTo(smallest));
-                report(
-                        hunt,
-                        failedRun,
-                        smallest,
-                        folder(root, scenario, variant, reported.size()),
-                        progress,
-                        text);
+                reported.add(reduced);
+                Path folder = folder(root, scenario, variant, reported.size());
+                report(hunt, failedRun, smallest, folder, progress, text);
             }
             int number = reported.size();
             Path unused = folder(root, scenario, variant, number + 1);
@@ -189,21 +182,14 @@ public final class HuntCommand extends Subcommand {
                 text.earlier(unused);
             }
             if (all.isEmpty()) {
-                new SearchLimits(terminal(), arguments)
-                        .print(result.statistics().tested().keySet(), scenario, variant).stream()
-                                .findFirst()
-                                .ifPresent(promise ->
-                                        say("To hunt for that, add --promise " + promise + "."));
+                List<String> unjudged = new SearchLimits(terminal(), arguments)
+                        .print(result.statistics().tested().keySet(), scenario, variant);
+                if (!unjudged.isEmpty()) {
+                    say("To hunt for that, add --promise " + unjudged.getFirst() + ".");
+                }
             }
             return result.outcome();
         }
-    }
-
-    private EditableScenario smallest(Hunt hunt, FailedRun failedRun, HuntProgress progress) {
-        return hunt.smallest(
-                failedRun,
-                ThisMachine.jobs(jobs),
-                (runs, yaml) -> progress.shrunk(failedRun, runs, yaml));
     }
 
     private void report(
@@ -218,7 +204,7 @@ public final class HuntCommand extends Subcommand {
             Optional<Specimen> told = hunt.told(failedRun, smallest, stores);
             if (told.isPresent()) {
                 mayReplace(folder);
-                told.get().write(folder, Rendering.USUAL, Shell.found(folder));
+                told.get().write(folder, Rendering.USUAL);
                 progress.written(failedRun);
                 hunt.firstWrongStep(failedRun, smallest)
                         .ifPresent(step -> text.wrongStep(step.getKey(), step.getValue()));

@@ -76,7 +76,7 @@ record HuntText(Terminal terminal, boolean details) {
     }
 
     void earlier(Path folder) {
-        terminal.out().println(folder + " is from an earlier hunt.");
+        terminal.line(folder + " is from an earlier hunt.");
     }
 
     void statistics(HuntStatistics statistics, int findings) {
@@ -176,17 +176,14 @@ record HuntText(Terminal terminal, boolean details) {
     void smallest(Specimen specimen, Path folder) {
         line("The smallest scenario for it has " + ShrinkCommand.size(specimen.judged()) + ":");
         line("");
-        specimen.loaded()
-                .resolvedYaml()
-                .lines()
-                .forEach(line -> terminal.out().println("  " + line));
+        specimen.loaded().resolvedYaml().lines().forEach(line -> terminal.line("  " + line));
         line("");
         terminal.result(folder, true);
     }
 
     void aborted(FailedRun failedRun, Path file) {
         line(ControlCharacters.escaped(failedRun.symptom().reason()));
-        terminal.out().println("Such a run has no page. Its scenario: " + file);
+        terminal.line("Such a run has no page. Its scenario: " + file);
     }
 
     private static String counts(Map<String, Long> byName) {

@@ -68,12 +68,9 @@ public final class OddsCommand extends Subcommand {
             throw usage("--futures is 1 or more");
         }
         Loaded loaded = arguments.load();
-        Path picture = out == null
-                ? Path.of(
-                        "out",
-                        loaded.scenario().name(),
-                        "odds-" + loaded.scenario().seed() + ".png")
-                : out;
+        Path usual = Path.of(
+                "out", loaded.scenario().name(), "odds-" + loaded.scenario().seed() + ".png");
+        Path picture = out == null ? usual : out;
         if (!picture.toString().endsWith(".svg") && !Pictures.canPaint()) {
             picture = Path.of(picture.toString().replaceFirst("(\\.png)?$", ".svg"));
         }

@@ -52,12 +52,8 @@ record SearchLimits(Terminal terminal, ScenarioArguments arguments) {
         }
         if (broken.filter(List::isEmpty).isEmpty()) {
             boolean named = scenario.variants().size() > 1 || !arguments.variants.isEmpty();
-            terminal.out()
-                    .println("  "
-                            + arguments.command(
-                                    "run",
-                                    scenario.seed(),
-                                    named ? List.of(variant.name()) : List.of()));
+            List<String> selected = named ? List.of(variant.name()) : List.of();
+            terminal.line("  " + arguments.command("run", scenario.seed(), selected));
         }
         return unjudged;
     }

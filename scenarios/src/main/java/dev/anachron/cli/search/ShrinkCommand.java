@@ -15,7 +15,6 @@ import dev.anachron.load.Loaded;
 import dev.anachron.report.Judged;
 import dev.anachron.result.Rendering;
 import dev.anachron.result.ResultFolder;
-import dev.anachron.run.Shell;
 import dev.anachron.scenario.Setup;
 import dev.anachron.search.parallel.ThisMachine;
 import dev.anachron.search.shrink.Shrink;
@@ -82,8 +81,7 @@ public final class ShrinkCommand extends Subcommand {
         Loaded loaded = arguments.load();
         String name = Shrink.name(loaded.scenario().name());
         Path folder = out == null
-                ? arguments.defaultFolder(
-                        Path.of("out", name, Long.toString(loaded.scenario().seed())), terminal())
+                ? arguments.defaultFolder(name, loaded.scenario().seed(), terminal())
                 : out;
         mayReplace(folder);
         ResultFolder.check(folder, name);
@@ -127,13 +125,13 @@ public final class ShrinkCommand extends Subcommand {
         Specimen smallest = Specimen.told(
                 EditableScenario.of(shrunk.yaml()), broken.finding().checker(), stores);
         Judged judged = smallest.judged();
-        smallest.write(folder, Rendering.USUAL, Shell.found(folder));
+        smallest.write(folder, Rendering.USUAL);
         say("It still is with " + size(judged) + ":");
         line("");
         smallest.loaded().resolvedYaml().lines().forEach(line -> line("  " + line));
         line("");
         replacements(broken.judged(), judged).forEach(this::say);
-        List<String> left = unscripted(judged.variant().setup());
+        List<String> left = unscripted(judged.setup());
         left.forEach(this::say);
         say("Tried " + shrunk.runs() + " scenarios"
                 + (!shrunk.complete()
@@ -167,18 +165,12 @@ public final class ShrinkCommand extends Subcommand {
     /** The search mostly removes things, so it says what it has put in their place. */
     private static List<String> replacements(Judged given, Judged smallest) {
         List<FaultType> added = new ArrayList<>();
-        smallest.variant()
-                .setup()
-                .faults()
-                .forEach(fault -> added.add(fault.fault().type()));
-        given.variant()
-                .setup()
-                .faults()
-                .forEach(fault -> added.remove(fault.fault().type()));
+        smallest.setup().faults().forEach(fault -> added.add(fault.fault().type()));
+        given.setup().faults().forEach(fault -> added.remove(fault.fault().type()));
         List<String> sentences = new ArrayList<>();
         if (!added.isEmpty()) {
             sentences.add("New faults replace "
-                    + (given.variant().setup().faults().isEmpty()
+                    + (given.setup().faults().isEmpty()
                             ? "the run's chance timing"
                             : "faults or chance timing of the run")
                     + ": "
@@ -194,11 +186,11 @@ public final class ShrinkCommand extends Subcommand {
 
     /** {@code 3 nodes, 2 clients, 4 operations and 1 fault, within 602ms}. */
     static String size(Judged judged) {
-        Setup setup = judged.variant().setup();
-        List<String> counts = new ArrayList<>(List.of(
+        Setup setup = judged.setup();
+        List<String> counts = List.of(
                 Counts.of(setup.cluster().nodes().size(), "node"),
                 Counts.of(setup.clients().size(), "client"),
-                Counts.of(judged.run().history().operations().size(), "operation")));
+                Counts.of(judged.operations().size(), "operation"));
         return String.join(", ", counts) + " and " + Counts.of(setup.faults().size(), "fault")
                 + ", within " + SimTime.span(setup.durationNanos());
     }

@@ -53,11 +53,9 @@ final class SweepOutput {
             new SweepText(terminal, summary).print(title, folder, details);
         }
         Pictures.missingLetters(summary.variables().question())
-                .ifPresent(
-                        notice -> terminal.err()
-                                .println(
-                                        notice
-                                                + " The SVG files beside them, as --svg writes them for a run, have them."));
+                .map(notice -> notice
+                        + " The SVG files beside them, as --svg writes them for a run, have them.")
+                .ifPresent(terminal::remark);
         if (junit != null) {
             force.file(junit, JUnitXml.BEGINNING).write(SweepFiles.junit(summary));
         }

@@ -55,14 +55,10 @@ final class SweepText {
                     .map(entry -> List.of(terminal.bold(entry.variant()), entry.words()))
                     .toList());
         }
+        String story =
+                summary.design().story().text().strip().replace("`", "").replaceAll("\\s+", " ");
         Stream.of(
-                        Optional.of(summary.design()
-                                        .story()
-                                        .text()
-                                        .strip()
-                                        .replace("`", "")
-                                        .replaceAll("\\s+", " "))
-                                .filter(text -> !text.isEmpty()),
+                        Optional.of(story).filter(text -> !text.isEmpty()),
                         answer.facts().map(terminal::bold))
                 .flatMap(Optional::stream)
                 .forEach(text -> {
@@ -89,23 +85,20 @@ final class SweepText {
         if (!details) {
             layout.line(terminal.faint("--details shows more."));
         }
-        terminal.out().println("Report: " + folder.resolve(SweepFolder.PAGE));
+        terminal.line("Report: " + folder.resolve(SweepFolder.PAGE));
         Stream.of(SweepCharts.first(summary), SweepCharts.OVERVIEW, SweepCharts.CURVE)
                 .map(name -> folder.resolve(SweepFolder.CHARTS).resolve(name + ".png"))
                 .filter(Files::exists)
                 .findFirst()
-                .ifPresent(chart -> terminal.out().println("Chart: " + chart));
-        terminal.out()
-                .println("Table: "
-                        + folder.resolve(
-                                summary.table().rows().isEmpty()
-                                        ? SweepFolder.TABLE
-                                        : SweepFolder.COMPARISON));
+                .ifPresent(chart -> terminal.line("Chart: " + chart));
+        String tableFile =
+                summary.table().rows().isEmpty() ? SweepFolder.TABLE : SweepFolder.COMPARISON;
+        terminal.line("Table: " + folder.resolve(tableFile));
     }
 
     private void print(SweepAnswer.Replay replay) {
         layout.line(replay.introduction());
-        terminal.out().println("  " + replay.command());
+        terminal.line("  " + replay.command());
     }
 
     private void expectations() {
@@ -169,8 +162,6 @@ final class SweepText {
 
     private void withExample(Tally tally, String text, Seeds seeds) {
         layout.line("  ", answer.name(tally) + ": " + text + (seeds.count() > 0 ? "; see" : ""));
-        seeds.first().stream()
-                .limit(1)
-                .forEach(run -> terminal.out().println("    " + run.replay()));
+        seeds.first().stream().limit(1).forEach(run -> terminal.line("    " + run.replay()));
     }
 }

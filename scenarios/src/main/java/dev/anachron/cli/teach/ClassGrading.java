@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -70,14 +69,12 @@ record ClassGrading(Lab lab, List<String> arguments, Path out, Consumer<String> 
                     ? ""
                     : results.path("output").asString("").strip().replaceAll("\\R\\s*", " ");
             String points = results.path("score").asString("");
-            table.append(Csv.row(Stream.concat(
-                            Stream.of(Csv.text(student), points, remark, Csv.text(failure)),
-                            IntStream.range(0, lab.tasks().size())
-                                    .mapToObj(task -> results.path("tests")
-                                            .path(task)
-                                            .path("score")
-                                            .asString("")))
-                    .toList()));
+            List<String> row =
+                    new ArrayList<>(List.of(Csv.text(student), points, remark, Csv.text(failure)));
+            for (int task = 0; task < lab.tasks().size(); task++) {
+                row.add(results.path("tests").path(task).path("score").asString(""));
+            }
+            table.append(Csv.row(row));
             // Excel needs a byte order mark for accents; plain tables spare other readers that.
             String mark = table.chars().allMatch(c -> c < 128) ? "" : "\uFEFF";
             all.write(GradeFiles.TABLE, Content.of(mark + table));
@@ -107,7 +104,7 @@ record ClassGrading(Lab lab, List<String> arguments, Path out, Consumer<String> 
         return Files.isDirectory(code) ? name : name.replaceFirst("\\.\\w+$", "");
     }
 
-    /** The exit code; -1 if it took too long. */
+    /** Grades one submission in a new process, and returns its exit code; -1 if it took too long. */
     private int run(Path code, String student, Path folder, Path log)
             throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(

@@ -120,9 +120,7 @@ public final class GradeCommand extends Subcommand {
             return LabReader.read(file).isForPractice()
                     ? new Safeguards.Practice()
                     : new Safeguards.Secret(
-                            file.toRealPath().resolveSibling(""),
-                            out == null ? USUAL : out,
-                            hidden);
+                            file.toRealPath().resolveSibling(""), outOrUsual(), hidden);
         } catch (InvalidScenarioException | UnreadableFileException | IOException e) {
             throw new CommandLine.ExecutionException(command, String.valueOf(e.getMessage()), e);
         }
@@ -142,6 +140,10 @@ public final class GradeCommand extends Subcommand {
                 | ParameterException e) {
             notWritten(e);
         }
+    }
+
+    private Path outOrUsual() {
+        return out == null ? USUAL : out;
     }
 
     private GradeFiles files() {
@@ -195,21 +197,16 @@ public final class GradeCommand extends Subcommand {
                         + "'; expected one");
             }
         }
-        ClassGrading grading = new ClassGrading(
-                lab,
-                Stream.concat(
-                                Stream.of(
-                                        file.toString(),
-                                        "--trusted=" + trusted,
-                                        "--hide=" + folder,
-                                        "--hide=" + (out == null ? USUAL : out)),
-                                tasks.stream().map(task -> "--task=" + task))
-                        .toList(),
-                out == null ? USUAL : out,
-                text -> {
-                    indented(text);
-                    terminal().out().flush();
-                });
+        List<String> shared = new ArrayList<>(List.of(
+                file.toString(),
+                "--trusted=" + trusted,
+                "--hide=" + folder,
+                "--hide=" + outOrUsual()));
+        tasks.forEach(task -> shared.add("--task=" + task));
+        ClassGrading grading = new ClassGrading(lab, shared, outOrUsual(), text -> {
+            indented(text);
+            terminal().out().flush();
+        });
         line(lab.name() + " · " + Counts.of(all.size(), "submission"));
         terminal().out().flush();
         mayReplace(grading.out());
@@ -250,7 +247,7 @@ public final class GradeCommand extends Subcommand {
     }
 
     private void notWritten(Exception e) {
-        terminal().err().println("Note: not all files were written: " + e.getMessage());
+        terminal().remark("Note: not all files were written: " + e.getMessage());
     }
 
     private void print(Grade.Mark mark) {

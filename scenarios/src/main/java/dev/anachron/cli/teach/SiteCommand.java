@@ -20,11 +20,11 @@ import dev.anachron.load.course.SyllabusReader;
 import dev.anachron.page.ManualPage;
 import dev.anachron.page.ReportPage;
 import dev.anachron.program.process.DaemonThreads;
+import dev.anachron.report.SearchOutcome;
 import dev.anachron.result.Content;
 import dev.anachron.result.ResultFolder;
 import dev.anachron.result.SiteFolder;
 import dev.anachron.run.Embedded;
-import dev.anachron.run.Judgement;
 import dev.anachron.run.Shell;
 import dev.anachron.run.Version;
 import dev.anachron.search.sweep.Experiment;
@@ -69,7 +69,7 @@ public final class SiteCommand extends Subcommand {
                     "Names from 'anachron list' or YAML files; by default the whole catalogue.")
     List<String> scenarios = new ArrayList<>();
 
-    /** Maps each scenario to its text. */
+    /** The text of each scenario, by its name. */
     private final Map<String, Source> sources = new HashMap<>();
 
     /** Experiments are kept by their names on the command line. */
@@ -115,14 +115,14 @@ public final class SiteCommand extends Subcommand {
         String address = address();
         List<Site.Part> parts = parts();
         Syllabus course = course(parts);
-        parts.forEach(part -> notices(part.loaded(), course).forEach(terminal().err()::println));
+        parts.forEach(part -> notices(part.loaded(), course).forEach(terminal()::remark));
         if (courseOnly) {
             keepCourse(course, parts);
         }
         List<Practice> practices = practices(course);
         SiteMap map = new SiteMap(
                 course,
-                parts.stream().map(part -> part.loaded().scenario().name()).toList(),
+                parts.stream().map(Site.Part::name).toList(),
                 practices.stream().map(practice -> practice.lesson().scenario()).toList(),
                 challenges(course),
                 scripts(course));
@@ -139,39 +139,51 @@ public final class SiteCommand extends Subcommand {
             for (ChallengePage page : map.challenges()) {
                 site.writing(page.part(Version.text()), page.file()).call();
             }
-            int begun = 0;
-            for (var experiment : experiments.entrySet()) {
-                begun++;
-                terminal()
-                        .remark("sweeping " + experiment.getKey() + " (" + begun + " of "
-                                + experiments.size() + ")");
-                site.write(experiment.getKey(), experiment.getValue());
-            }
-            List<Judgement.Outcome> outcomes =
-                    new ArrayList<>(pages.stream().map(Site.Written::outcome).toList());
-            for (var script : map.scripts().entrySet()) {
-                Judgement.Outcome outcome = site.write(script.getKey(), script.getValue());
-                outcomes.add(outcome);
-                if (outcome == Judgement.Outcome.NOT_MET) {
-                    terminal()
-                            .err()
-                            .println("The scenario of the lesson '"
-                                    + script.getValue().title() + "' misses its expectations.");
-                }
-            }
-            for (var file : Manual.inSite(
-                            ManualSources.shipped(), Version.text(), map.lessonLinks())
-                    .entrySet()) {
-                folder.add(ManualPage.FOLDER + file.getKey(), file.getValue());
-            }
-            if (syllabus == null) {
-                for (var old : map.retired(scenarios.isEmpty()).entrySet()) {
-                    folder.add(old.getKey(), Content.of(ReportPage.retired(old.getValue())));
-                }
-            }
+            writeExperiments(site);
+            SearchOutcome outcome = pages.stream()
+                    .map(Site.Written::outcome)
+                    .reduce(writeLessons(site, map), SearchOutcome::and);
+            addManualAndRedirects(folder, map);
             site.finish(pages, playground(site, parts));
             line("Site: " + out.resolve("index.html"));
-            return exit(outcomes);
+            return Exit.of(outcome);
+        }
+    }
+
+    private void writeExperiments(Site site) throws Exception {
+        int begun = 0;
+        for (var experiment : experiments.entrySet()) {
+            begun++;
+            terminal()
+                    .remark("sweeping " + experiment.getKey() + " (" + begun + " of "
+                            + experiments.size() + ")");
+            site.write(experiment.getKey(), experiment.getValue());
+        }
+    }
+
+    private SearchOutcome writeLessons(Site site, SiteMap map) throws Exception {
+        SearchOutcome worst = SearchOutcome.MET;
+        for (var script : map.scripts().entrySet()) {
+            SearchOutcome outcome = site.write(script.getKey(), script.getValue());
+            if (outcome == SearchOutcome.NOT_MET) {
+                terminal()
+                        .remark("The scenario of the lesson '"
+                                + script.getValue().title() + "' misses its expectations.");
+            }
+            worst = worst.and(outcome);
+        }
+        return worst;
+    }
+
+    private void addManualAndRedirects(SiteFolder folder, SiteMap map) throws Exception {
+        var manual = Manual.inSite(ManualSources.shipped(), Version.text(), map.lessonLinks());
+        for (var file : manual.entrySet()) {
+            folder.add(ManualPage.FOLDER + file.getKey(), file.getValue());
+        }
+        if (syllabus == null) {
+            for (var old : map.retired(scenarios.isEmpty()).entrySet()) {
+                folder.add(old.getKey(), Content.of(ReportPage.retired(old.getValue())));
+            }
         }
     }
 
@@ -181,7 +193,7 @@ public final class SiteCommand extends Subcommand {
                                 course.lessons().stream().map(Lesson::scenario),
                                 course.challenges().stream().map(Challenge::scenario))
                         .toList());
-        parts.removeIf(part -> !sources.containsKey(part.loaded().scenario().name()));
+        parts.removeIf(part -> !sources.containsKey(part.name()));
     }
 
     /** The scripted lessons by their scenarios. The experiments that they show join the site. */
@@ -191,21 +203,14 @@ public final class SiteCommand extends Subcommand {
         for (Lesson lesson : course.lessons()) {
             Source steps = lesson.steps();
             if (steps != null
-                    && fitting().containsKey(lesson.scenario())
+                    && courseSources().containsKey(lesson.scenario())
                     && !sources.containsKey("lesson-" + lesson.scenario())) {
                 LessonScript script = LessonScript.read(steps);
-                script.notices().forEach(terminal().err()::println);
+                script.notices().forEach(terminal()::remark);
                 scripts.put(lesson.scenario(), script);
                 for (LessonScript.Step step : script.steps()) {
                     String name = step.experiment();
-                    if (!name.isEmpty()
-                            && experiments.values().stream()
-                                    .noneMatch(experiment -> experiment
-                                            .trials()
-                                            .loaded()
-                                            .scenario()
-                                            .name()
-                                            .equals(name))) {
+                    if (!name.isEmpty() && !hasExperiment(name)) {
                         experiments.put(name, Experiment.of(new Library().find(name)));
                     }
                 }
@@ -214,8 +219,14 @@ public final class SiteCommand extends Subcommand {
         return scripts;
     }
 
-    /** The built-in course would not fit a user's scenario that has a name of the catalogue. */
-    private Map<String, Source> fitting() {
+    private boolean hasExperiment(String scenario) {
+        return experiments.values().stream()
+                .anyMatch(experiment ->
+                        experiment.trials().loaded().scenario().name().equals(scenario));
+    }
+
+    /** The scenarios that the course may use. The built-in course would not fit a user's scenario that has a name of the catalogue. */
+    private Map<String, Source> courseSources() {
         Map<String, Source> fitting = new HashMap<>(sources);
         fitting.values().removeIf(source -> syllabus == null && source.file());
         return fitting;
@@ -244,12 +255,11 @@ public final class SiteCommand extends Subcommand {
                 + " https://example.org/course/");
     }
 
-    /** The scenarios of the site may have lessons, and those of the catalogue. */
+    /** Reads the syllabus, whose lessons may name the scenarios of the site and of the catalogue. */
     private Syllabus course(List<Site.Part> parts)
             throws InvalidScenarioException, UnreadableFileException, IOException {
         List<String> names = Stream.concat(
-                        new Library().names().stream(),
-                        parts.stream().map(part -> part.loaded().scenario().name()))
+                        new Library().names().stream(), parts.stream().map(Site.Part::name))
                 .distinct()
                 .toList();
         if (syllabus == null) {
@@ -288,7 +298,7 @@ public final class SiteCommand extends Subcommand {
     /** Tries and lists the "Break it" exercises. A scenario keeps its page if an exercise has the same name. */
     private List<ChallengePage> challenges(Syllabus course) throws InvalidScenarioException {
         List<ChallengePage> pages = new ArrayList<>();
-        for (ChallengePage page : ChallengePage.all(course, fitting())) {
+        for (ChallengePage page : ChallengePage.all(course, courseSources())) {
             String flaw = syllabus == null ? "" : page.flaw();
             if (!flaw.isEmpty()) {
                 throw usage(syllabus + ": " + page.challenge().scenario() + ": " + flaw);
@@ -297,8 +307,8 @@ public final class SiteCommand extends Subcommand {
                 ChallengePage attacked = page.withCounterattacks();
                 pages.add(attacked);
                 if (syllabus != null) {
-                    terminal().err().println(attacked.unbeaten());
-                    attacked.refusal().ifPresent(terminal().err()::println);
+                    terminal().remark(attacked.unbeaten());
+                    attacked.refusal().ifPresent(terminal()::remark);
                 }
             }
         }
@@ -315,9 +325,8 @@ public final class SiteCommand extends Subcommand {
             return null;
         }
         Site.Part playground = Playground.part(Version.text());
-        String name = playground.loaded().scenario().name();
-        boolean taken = parts.stream()
-                .anyMatch(part -> part.loaded().scenario().name().equalsIgnoreCase(name));
+        boolean taken =
+                parts.stream().map(Site.Part::name).anyMatch(playground.name()::equalsIgnoreCase);
         return taken ? null : site.writing(playground).call();
     }
 
@@ -366,9 +375,9 @@ public final class SiteCommand extends Subcommand {
                     .map(practice -> site.writing(practice.part(), Courses.file(practice.lesson())))
                     .map(workers::submit)
                     .toList();
-            List<Site.Written> written = collected(parts, pages);
+            List<Site.Written> written = awaitAll(parts, pages);
             for (Future<Site.Written> page : exercises) {
-                result(page);
+                await(page);
             }
             return written;
         } finally {
@@ -377,20 +386,19 @@ public final class SiteCommand extends Subcommand {
     }
 
     /** The pages in the order of the scenarios, not in that of completion. */
-    private List<Site.Written> collected(List<Site.Part> parts, List<Future<Site.Written>> pages)
+    private List<Site.Written> awaitAll(List<Site.Part> parts, List<Future<Site.Written>> pages)
             throws Exception {
         ProgressLine progress = new ProgressLine(terminal());
         List<Site.Written> written = new ArrayList<>();
         for (int i = 0; i < parts.size(); i++) {
-            String name = parts.get(i).loaded().scenario().name();
-            progress.starts(i, parts.size(), name);
-            written.add(result(pages.get(i)));
+            progress.starts(i, parts.size(), parts.get(i).name());
+            written.add(await(pages.get(i)));
         }
         progress.erase();
         return written;
     }
 
-    private static Site.Written result(Future<Site.Written> page) throws Exception {
+    private static Site.Written await(Future<Site.Written> page) throws Exception {
         try {
             return page.get();
         } catch (ExecutionException e) {
@@ -399,12 +407,5 @@ public final class SiteCommand extends Subcommand {
             }
             throw e.getCause() instanceof Exception cause ? cause : e;
         }
-    }
-
-    private static int exit(List<Judgement.Outcome> outcomes) {
-        if (outcomes.contains(Judgement.Outcome.NOT_MET)) {
-            return Exit.NOT_MET;
-        }
-        return outcomes.contains(Judgement.Outcome.UNDECIDED) ? Exit.UNDECIDED : Exit.OK;
     }
 }

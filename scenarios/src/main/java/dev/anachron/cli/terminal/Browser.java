@@ -16,7 +16,7 @@ public final class Browser {
     /** Opens the page, and prints a remark if no browser does. */
     public static void open(Path page, Terminal terminal) {
         if (!opens(page)) {
-            terminal.err().println("anachron: found no browser to open " + page);
+            terminal.remark("anachron: found no browser to open " + page);
         }
     }
 

@@ -54,8 +54,8 @@ public record EarlierFiles(
                         EarlierResults.placeBeside(folder));
             }
         } catch (IOException | UncheckedIOException e) {
-            return new EarlierFiles(
-                    named, named, "", List.of(), List.of(), named); // there is no earlier result
+            // There is no earlier result.
+            return new EarlierFiles(named, named, "", List.of(), List.of(), named);
         }
     }
 
@@ -67,7 +67,7 @@ public record EarlierFiles(
         to.flush();
     }
 
-    /** A removed folder is listed without its files. */
+    /** Says what the command has moved, replaced or removed. A removed folder is listed without its files. */
     public void tellReplaced(PrintWriter to) {
         if (!identity.isEmpty() && Files.exists(aside)) {
             to.println("anachron: notice: " + named + " held another experiment, which is now in "

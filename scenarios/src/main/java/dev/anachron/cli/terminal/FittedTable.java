@@ -185,18 +185,18 @@ public final class FittedTable {
     /** @param indent not empty if the first cells are printed above their rows */
     private void printRows(List<Integer> columns, String indent) {
         int[] widths = widths(columns, width - indent.length());
-        terminal.out().println();
+        terminal.line("");
         lines(table.headings(), columns, widths, column -> false, true)
-                .forEach(line -> terminal.out().println(indent + terminal.faint(line)));
+                .forEach(line -> terminal.line(indent + terminal.faint(line)));
         for (int i = 0; i < table.rows().size(); i++) {
             int index = i;
             List<String> row = table.rows().get(i);
             if (!indent.isEmpty() && !row.getFirst().isEmpty()) {
-                lines(row.getFirst(), width).forEach(terminal.out()::println);
+                lines(row.getFirst(), width).forEach(terminal::line);
             }
             lines(row, columns, widths, column -> table.showsHarm(index, column), false).stream()
                     .filter(line -> !line.isEmpty())
-                    .forEach(line -> terminal.out().println(indent + line));
+                    .forEach(line -> terminal.line(indent + line));
         }
     }
 

@@ -73,7 +73,7 @@ public final class Headline implements Progress {
 
     /** Prints the notices and the data for a repetition. */
     public void withoutQuestion(Scenario scenario) {
-        notices.forEach(terminal.err()::println);
+        notices.forEach(terminal::remark);
         RunSize.warn(
                 scenario.variants().stream()
                         .mapToDouble(variant -> RunSize.requests(variant.setup()))

@@ -1,5 +1,6 @@
 package dev.anachron.cli.terminal;
 
+import dev.anachron.text.Nearest;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +38,12 @@ public abstract class Subcommand implements Callable<Integer> {
 
     /** Prints sentences, and breaks them to fit the terminal. */
     public final void say(String text) {
-        Layout.wrapping(terminal()).indented(text);
+        terminal().say(text);
+    }
+
+    /** The error for a name that is none of the possible ones, with the nearest of them. */
+    public final ParameterException unknown(String what, String name, List<String> possible) {
+        return usage("unknown " + what + " '" + name + "'" + Nearest.expectation(name, possible));
     }
 
     /** The error for wrong arguments. */

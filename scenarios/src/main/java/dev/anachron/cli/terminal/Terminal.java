@@ -16,12 +16,22 @@ import picocli.CommandLine.Help.Ansi.Style;
  */
 public record Terminal(PrintWriter out, PrintWriter err, boolean colours) {
     public static Terminal of(CommandLine command) {
-        return new Terminal(command.getOut(), command.getErr(), obeys());
+        return new Terminal(command.getOut(), command.getErr(), showsColours());
     }
 
     /** Whether escape sequences work. The shell of an editor sets {@code TERM=dumb}. */
-    public static boolean obeys() {
+    public static boolean showsColours() {
         return Ansi.AUTO.enabled() && !"dumb".equals(System.getenv("TERM"));
+    }
+
+    /** Prints a line on standard output. */
+    public void line(String text) {
+        out.println(text);
+    }
+
+    /** Prints sentences, and breaks them to fit the terminal. */
+    public void say(String text) {
+        Layout.wrapping(this).indented(text);
     }
 
     /** Prints a line on standard error at once. */

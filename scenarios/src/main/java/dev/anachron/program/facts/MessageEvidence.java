@@ -17,12 +17,12 @@ public final class MessageEvidence {
     private final Map<NodeId, Map<NodeId, Long>> clocks = new HashMap<>();
     /** For a candidacy or an entry, the step that began it. */
     private final Map<Object, Step> origins = new HashMap<>();
-    /** For each of them, the first step of each node that voted for it or stored it. */
+    /** For a candidacy or an entry, the first step of each node that voted for it or stored it. */
     private final Map<Object, Map<NodeId, Step>> supporters = new HashMap<>();
 
     private final Map<NodeId, Map<Long, Version>> logs = new HashMap<>();
     private long committed;
-    /** After such a step, the broken rule tells more than its consequences. */
+    /** Whether the facts of some step lacked a quorum. That broken rule tells more than its consequences. */
     private boolean lackedQuorum;
 
     private record Candidacy(NodeId node, long term) {}
@@ -65,10 +65,9 @@ public final class MessageEvidence {
             case Fact.Commit commit
             when commit.index() > committed -> {
                 committed = commit.index();
-                if (lacksMessages(
-                        logs.getOrDefault(node, Map.of()).getOrDefault(committed, Version.NONE),
-                        node,
-                        nodes)) {
+                Version entry =
+                        logs.getOrDefault(node, Map.of()).getOrDefault(committed, Version.NONE);
+                if (lacksMessages(entry, node, nodes)) {
                     throw new MisbehavedProgramException(
                             "the program commits index " + committed
                                     + " before a majority has got that entry and confirmed it, by messages");
@@ -91,12 +90,13 @@ public final class MessageEvidence {
         boolean unasked =
                 origin != null && subject instanceof Candidacy && !origin.node.equals(leader);
         lackedQuorum |= steps.size() <= nodes / 2;
-        return origin != null
-                && !lackedQuorum
-                && steps.stream()
-                                .filter(step -> (unasked || origin.precedes(step.clock))
-                                        && step.precedes(clock(leader)))
-                                .count()
-                        <= nodes / 2;
+        if (origin == null || lackedQuorum) {
+            return false;
+        }
+        long byMessages = steps.stream()
+                .filter(step ->
+                        (unasked || origin.precedes(step.clock)) && step.precedes(clock(leader)))
+                .count();
+        return byMessages <= nodes / 2;
     }
 }

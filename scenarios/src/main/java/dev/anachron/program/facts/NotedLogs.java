@@ -135,7 +135,7 @@ public final class NotedLogs {
         lastCommitted = Math.max(lastCommitted, position);
     }
 
-    /** Whether it has been at a position up to which the log is committed. */
+    /** Whether the request has been at a position up to which the log is committed. */
     public boolean isCommitted(Request request) {
         return firstPositions.getOrDefault(ClientEntry.of(request), Long.MAX_VALUE)
                 <= lastCommitted;

@@ -35,7 +35,7 @@ public final class ForkServer {
     }
 
     /**
-     * Starts one; null if this program cannot be forked.
+     * Starts a server; null if this program cannot be forked.
      *
      * @param command the interpreter, the script and its arguments
      * @param library the compiled library of {@link VirtualClock}

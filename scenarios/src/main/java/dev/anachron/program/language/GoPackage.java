@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The sources of a program in Go: a folder with a package, or one file. The user's own {@code go} builds them. */
 public record GoPackage(Path place, Launcher launcher) {
-    /** The releases with which it was tested. */
+    /** The releases of Go with which virtual time was tested. */
     static final String KNOWN = "1.23 to 1.26";
 
     private static final String KNOWN_VERSIONS = "go1\\.2[3-6](\\D.*)?";
@@ -40,28 +40,19 @@ public record GoPackage(Path place, Launcher launcher) {
     }
 
     /**
-     * Builds it, and returns the executable file. Go's cache makes this quick from the second time on.
+     * Builds the program, and returns the executable file. Go's cache makes this quick from the second time on.
      *
      * @param temporary an empty folder
-     * @param stepped whether it needs no change of Go's runtime
+     * @param stepped whether the program needs no change of Go's runtime
      * @param remarks takes sentences for the user
      */
     public Path build(Path temporary, boolean stepped, Consumer<String> remarks)
             throws IOException {
         Path folder = Files.createDirectory(launcher.shared(temporary, "build"));
         Path toolchain = launcher.confines() ? offeredToolchain(temporary) : null;
-        List<String> facts = go(
-                        toolchain,
-                        List.of(
-                                "env",
-                                "GOROOT",
-                                "GOVERSION",
-                                "GOHOSTOS",
-                                "GOHOSTARCH",
-                                "GOMOD",
-                                "GOMODCACHE"))
-                .lines()
-                .toList();
+        List<String> question = List.of(
+                "env", "GOROOT", "GOVERSION", "GOHOSTOS", "GOHOSTARCH", "GOMOD", "GOMODCACHE");
+        List<String> facts = go(toolchain, question).lines().toList();
         String version = facts.get(1);
         Path executable = folder.resolve(facts.get(2).equals("windows") ? "node.exe" : "node");
         // Go links again each time, and faster without data for debuggers.
@@ -80,10 +71,8 @@ public record GoPackage(Path place, Launcher launcher) {
             link = facts.size() > 5 && root.startsWith(facts.get(5))
                     ? Files.createSymbolicLink(folder.resolve("root"), root)
                     : toolchain;
-            words.addAll(List.of(
-                    "-tags=faketime",
-                    "-overlay="
-                            + new GoOverlay(link == null ? root : link, version).writeTo(folder)));
+            Path overlay = new GoOverlay(link == null ? root : link, version).writeTo(folder);
+            words.addAll(List.of("-tags=faketime", "-overlay=" + overlay));
             if (!version.matches(KNOWN_VERSIONS)) {
                 remarks.accept("virtual time was tested with Go " + KNOWN + ", and this is "
                         + version + "; 'anachron verify' shows whether runs repeat");
@@ -116,15 +105,17 @@ public record GoPackage(Path place, Launcher launcher) {
         return root;
     }
 
-    /** @param root another path to the toolchain; null for none */
+    /**
+     * Runs the command {@code go}, and returns its output.
+     *
+     * @param root another path to the toolchain; null for none
+     */
     private String go(@Nullable Path root, List<String> words) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(Stream.concat(
-                        Stream.of(
-                                root == null
-                                        ? System.getProperty("anachron.go", "go")
-                                        : root.resolve("bin/go").toString()),
-                        words.stream())
-                .toList());
+        String go = root == null
+                ? System.getProperty("anachron.go", "go")
+                : root.resolve("bin/go").toString();
+        ProcessBuilder builder = new ProcessBuilder(go);
+        builder.command().addAll(words);
         Path absolute = place.toAbsolutePath();
         builder.directory(
                 (Files.isDirectory(absolute) ? absolute : absolute.resolveSibling(".")).toFile());

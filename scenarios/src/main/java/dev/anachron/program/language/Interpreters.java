@@ -6,11 +6,13 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -21,15 +23,13 @@ public final class Interpreters {
     private static final String PYTHON = "python3";
 
     /** The arguments with which an interpreter prints its own path. */
-    private static final Map<String, String[]> QUESTIONS = Map.of(
+    private static final Map<String, List<String>> QUESTIONS = Map.of(
             PYTHON,
-            new String[] {
-                "-c", "import os, sys; sys.stdout.buffer.write(os.fsencode(sys.executable))"
-            },
+            List.of("-c", "import os, sys; sys.stdout.buffer.write(os.fsencode(sys.executable))"),
             "node",
-            new String[] {"-p", "process.execPath"},
+            List.of("-p", "process.execPath"),
             "ruby",
-            new String[] {"-e", "puts RbConfig.ruby"});
+            List.of("-e", "puts RbConfig.ruby"));
 
     private static final int SECONDS = 20;
 
@@ -43,11 +43,9 @@ public final class Interpreters {
     }
 
     private static String find(String name) {
-        String[] question = QUESTIONS.get(name);
-        if (question == null
-                || onPath(name)
-                        .filter(first -> !FileStart.begin(first).startsWith("#!"))
-                        .isPresent()) {
+        List<String> question = QUESTIONS.get(name);
+        Predicate<Path> isBinary = file -> !FileStart.begin(file).startsWith("#!");
+        if (question == null || onPath(name).filter(isBinary).isPresent()) {
             return name;
         }
         // On Windows, python3 is at best a link to the store (docs.python.org, "Using Python on
@@ -63,9 +61,9 @@ public final class Interpreters {
         return ask(command, Objects.requireNonNull(QUESTIONS.get(PYTHON))).isPresent();
     }
 
-    private static Optional<String> ask(String name, String[] question) {
+    private static Optional<String> ask(String name, List<String> question) {
         try {
-            Process asked = new ProcessBuilder(name, question[0], question[1])
+            Process asked = new ProcessBuilder(name, question.get(0), question.get(1))
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
             String path = new String(asked.getInputStream().readAllBytes(), StandardCharsets.UTF_8)

@@ -2,6 +2,7 @@ package dev.anachron.program.maelstrom;
 
 import dev.anachron.base.Command;
 import dev.anachron.guest.MisbehavedProgramException;
+import dev.anachron.program.maelstrom.MaelstromWorkload.End;
 
 import java.util.List;
 import java.util.Map;
@@ -31,21 +32,17 @@ public final class MaelstromReplies {
     private MaelstromReplies() {}
 
     /** The result in Maelstrom of a reply that has this result in a scenario. */
-    public static MaelstromWorkload.End counted(
-            MaelstromWorkload.End end,
-            MaelstromWorkload workload,
-            Command command,
-            ProgramMessage reply) {
+    public static End counted(
+            End end, MaelstromWorkload workload, Command command, ProgramMessage reply) {
         if (!reply.type().equals("error")) {
             checkFields(workload, reply);
             return end;
         } else if (WITHOUT_FAILURES.contains(workload) && !command.readsOnly()) {
-            return new MaelstromWorkload.End.Unknown();
+            return new End.Unknown();
         }
-        return end instanceof MaelstromWorkload.End.Refused
-                        || (end instanceof MaelstromWorkload.End.Unknown && !command.readsOnly())
+        return end instanceof End.Refused || (end instanceof End.Unknown && !command.readsOnly())
                 ? end
-                : new MaelstromWorkload.End.Refused("error " + reply.body().raw("code"));
+                : new End.Refused("error " + reply.body().raw("code"));
     }
 
     public static void checkFields(MaelstromWorkload workload, ProgramMessage reply) {

@@ -21,8 +21,7 @@ public enum MaelstromWorkload {
     /** Registers. */
     LIN_KV("lin-kv", "register", "") {
         @Override
-        @Nullable
-        public JsonObject ask(Command command, WireNames names) {
+        public @Nullable JsonObject ask(Command command, WireNames names) {
             JsonValue key = names.key(command.key());
             return switch (command) {
                 case Command.Read _ -> body("read").set("key", key);
@@ -40,8 +39,7 @@ public enum MaelstromWorkload {
     /** A set that all nodes should receive. */
     BROADCAST("broadcast", "cart", "removals: 0%") {
         @Override
-        @Nullable
-        public JsonObject ask(Command command, WireNames names) {
+        public @Nullable JsonObject ask(Command command, WireNames names) {
             return command instanceof Command.Insert insert
                     ? body("broadcast").set("message", json(insert.item()))
                     : readAll(command);
@@ -60,8 +58,7 @@ public enum MaelstromWorkload {
     /** A set that only grows. */
     G_SET("g-set", "cart", "removals: 0%") {
         @Override
-        @Nullable
-        public JsonObject ask(Command command, WireNames names) {
+        public @Nullable JsonObject ask(Command command, WireNames names) {
             return command instanceof Command.Insert insert
                     ? body("add").set("element", json(insert.item()))
                     : readAll(command);
@@ -75,8 +72,7 @@ public enum MaelstromWorkload {
     /** A counter that only grows. */
     G_COUNTER("g-counter", "counter", "sums: false") {
         @Override
-        @Nullable
-        public JsonObject ask(Command command, WireNames names) {
+        public @Nullable JsonObject ask(Command command, WireNames names) {
             return command instanceof Command.Add add && add.delta() < 0
                     ? null
                     : PN_COUNTER.ask(command, names);
@@ -90,8 +86,7 @@ public enum MaelstromWorkload {
     /** A counter that also shrinks. */
     PN_COUNTER("pn-counter", "counter", "sums: false") {
         @Override
-        @Nullable
-        public JsonObject ask(Command command, WireNames names) {
+        public @Nullable JsonObject ask(Command command, WireNames names) {
             return command instanceof Command.Add add && !add.answers()
                     ? body("add").put("delta", add.delta())
                     : readAll(command);
@@ -110,8 +105,7 @@ public enum MaelstromWorkload {
     /** Ids of any type. */
     UNIQUE_IDS("unique-ids", "unique-ids", "") {
         @Override
-        @Nullable
-        public JsonObject ask(Command command, WireNames names) {
+        public @Nullable JsonObject ask(Command command, WireNames names) {
             return command instanceof Command.Generate ? body("generate") : null;
         }
 
@@ -123,8 +117,7 @@ public enum MaelstromWorkload {
     /** Append-only logs. */
     KAFKA("kafka", "kafka", "") {
         @Override
-        @Nullable
-        public JsonObject ask(Command command, WireNames names) {
+        public @Nullable JsonObject ask(Command command, WireNames names) {
             return command instanceof LogRequest request ? WireLogs.ask(request, names) : null;
         }
 
@@ -136,8 +129,7 @@ public enum MaelstromWorkload {
     /** Transactions on registers. */
     TXN_RW_REGISTER("txn-rw-register", "rw-register", "") {
         @Override
-        @Nullable
-        public JsonObject ask(Command command, WireNames names) {
+        public @Nullable JsonObject ask(Command command, WireNames names) {
             return WireTransactions.REGISTERS.ask(command, names);
         }
 
@@ -149,8 +141,7 @@ public enum MaelstromWorkload {
     /** Transactions on lists. */
     TXN_LIST_APPEND("txn-list-append", "list-append", "") {
         @Override
-        @Nullable
-        public JsonObject ask(Command command, WireNames names) {
+        public @Nullable JsonObject ask(Command command, WireNames names) {
             return WireTransactions.LISTS.ask(command, names);
         }
 
@@ -162,8 +153,7 @@ public enum MaelstromWorkload {
     /** Every answer repeats the request. */
     ECHO("echo", "register", "reads: 0%") {
         @Override
-        @Nullable
-        public JsonObject ask(Command command, WireNames names) {
+        public @Nullable JsonObject ask(Command command, WireNames names) {
             return command instanceof Command.Write write
                     ? body("echo").set("echo", said(write))
                     : null;
@@ -207,19 +197,19 @@ public enum MaelstromWorkload {
     /** The workload with one of the names of {@link #all}. */
     public static MaelstromWorkload of(String text) {
         return Arrays.stream(values())
-                .filter(speech -> speech.text.equals(text))
+                .filter(kind -> kind.text.equals(text))
                 .findFirst()
                 .orElseThrow();
     }
 
-    /** Whether its requests are transactions. */
+    /** Whether the workload's requests are transactions. */
     public boolean transactions() {
         return this == TXN_LIST_APPEND || this == TXN_RW_REGISTER;
     }
 
-    /** The names of all. */
+    /** The names of all workloads. */
     public static List<String> all() {
-        return Arrays.stream(values()).map(speech -> speech.text).toList();
+        return Arrays.stream(values()).map(kind -> kind.text).toList();
     }
 
     /** The body of the request, without its number; null if there is none for this command. */

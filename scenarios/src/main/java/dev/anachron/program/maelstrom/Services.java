@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -127,13 +127,8 @@ public final class Services {
             long clock;
         }
 
-        private final List<Replica> replicas = new ArrayList<>();
-
-        Eventual() {
-            for (int i = 0; i < REPLICAS; i++) {
-                replicas.add(new Replica());
-            }
-        }
+        private final List<Replica> replicas =
+                Stream.generate(Replica::new).limit(REPLICAS).toList();
 
         JsonObject answer(RawObject request, RandomStream random) {
             merge(any(random), any(random));
@@ -153,7 +148,7 @@ public final class Services {
         }
 
         private Replica any(RandomStream random) {
-            return Objects.requireNonNull(replicas.get((int) random.nextLong(REPLICAS)));
+            return replicas.get((int) random.nextLong(REPLICAS));
         }
 
         private static void merge(Replica from, Replica into) {

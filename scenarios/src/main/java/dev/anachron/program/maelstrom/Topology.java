@@ -5,7 +5,6 @@ import dev.anachron.codec.json.JsonArray;
 import dev.anachron.codec.json.JsonObject;
 import dev.anachron.spi.Spelling;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -28,9 +27,9 @@ public enum Topology {
         return Spelling.of(this);
     }
 
-    /** The names of all. */
+    /** The names of all topologies. */
     public static List<String> all() {
-        return Arrays.stream(values()).map(Topology::text).toList();
+        return Spelling.all(values());
     }
 
     private boolean near(int node, int other, int count) {
@@ -57,12 +56,11 @@ public enum Topology {
         JsonObject neighbours = new JsonObject();
         for (int i = 0; i < nodes.size(); i++) {
             int node = i;
-            neighbours.set(
-                    nodes.get(i).name(),
-                    names(IntStream.range(0, nodes.size())
-                            .filter(other -> topology.near(node, other, nodes.size()))
-                            .mapToObj(nodes::get)
-                            .toList()));
+            List<NodeId> near = IntStream.range(0, nodes.size())
+                    .filter(other -> topology.near(node, other, nodes.size()))
+                    .mapToObj(nodes::get)
+                    .toList();
+            neighbours.set(nodes.get(i).name(), names(near));
         }
         return MaelstromWorkload.body("topology").set("topology", neighbours);
     }

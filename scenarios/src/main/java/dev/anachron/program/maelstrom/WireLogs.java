@@ -21,19 +21,23 @@ final class WireLogs {
     private WireLogs() {}
 
     static JsonObject ask(LogRequest request, WireNames names) {
-        if (request instanceof LogRequest.Send send) {
-            return body("send")
-                    .put("key", names.log(send.key()))
-                    .set("msg", WireValues.json(send.message()));
-        } else if (request instanceof LogRequest.AtOffsets at) {
-            JsonObject offsets = new JsonObject();
-            at.offsets().forEach((key, offset) -> offsets.put(names.log(key), offset));
-            return body(at instanceof LogRequest.Poll ? "poll" : "commit_offsets")
-                    .set(OFFSETS, offsets);
-        }
-        JsonArray keys = new JsonArray();
-        ((LogRequest.ListOffsets) request).keys().forEach(key -> keys.add(names.log(key)));
-        return body("list_committed_offsets").set("keys", keys);
+        return switch (request) {
+            case LogRequest.Send send ->
+                body("send")
+                        .put("key", names.log(send.key()))
+                        .set("msg", WireValues.json(send.message()));
+            case LogRequest.AtOffsets at -> {
+                JsonObject offsets = new JsonObject();
+                at.offsets().forEach((key, offset) -> offsets.put(names.log(key), offset));
+                yield body(at instanceof LogRequest.Poll ? "poll" : "commit_offsets")
+                        .set(OFFSETS, offsets);
+            }
+            case LogRequest.ListOffsets list -> {
+                JsonArray keys = new JsonArray();
+                list.keys().forEach(key -> keys.add(names.log(key)));
+                yield body("list_committed_offsets").set("keys", keys);
+            }
+        };
     }
 
     static Value result(LogRequest request, RawObject answer, WireNames names) {
@@ -62,10 +66,8 @@ final class WireLogs {
                 if (parts == null || parts.size() != 2) {
                     throw WireValues.malformed(answer, MESSAGES, PAIRS);
                 }
-                entries.add(new Entry(
-                        key,
-                        offset(parts.get(0), answer, MESSAGES),
-                        WireValues.value(parts.get(1))));
+                long offset = offset(parts.get(0), answer, MESSAGES);
+                entries.add(new Entry(key, offset, WireValues.value(parts.get(1))));
             }
         });
         return entries;

@@ -22,7 +22,7 @@ enum WireTransactions {
     /** A program does not say whose write it read. An empty name would mean the initial value. */
     private static final String SOME_WRITER = "?";
 
-    /** Null if the workload has no such transaction. */
+    /** The body of the request; null if the workload has no such transaction. */
     @Nullable
     JsonObject ask(Command command, WireNames names) {
         if (!(command instanceof Command.Transaction transaction)) {
@@ -67,13 +67,11 @@ enum WireTransactions {
             if (told == null
                     || told.size() != 3
                     || !told.subList(0, same).equals(asked.subList(0, same))) {
+                RawObject request = RawObject.of(Objects.requireNonNull(ask(transaction, names)));
                 throw WireValues.malformed(
                         answer,
                         FIELD,
-                        "the request's "
-                                + RawObject.of(Objects.requireNonNull(ask(transaction, names)))
-                                        .raw(FIELD)
-                                + " with the values that were read");
+                        "the request's " + request.raw(FIELD) + " with the values that were read");
             }
             actions.add(action(statement, told.get(2), answer, names));
         }
@@ -82,12 +80,8 @@ enum WireTransactions {
 
     private Action action(Statement statement, String raw, RawObject answer, WireNames names) {
         if (statement.writes()) {
-            return new Action(
-                    this == LISTS ? Action.Kind.APPEND : Action.Kind.WRITE,
-                    statement.target(),
-                    WireValues.value(raw),
-                    0,
-                    "");
+            Action.Kind kind = this == LISTS ? Action.Kind.APPEND : Action.Kind.WRITE;
+            return new Action(kind, statement.target(), WireValues.value(raw), 0, "");
         }
         Value value = this == REGISTERS
                 ? WireValues.value(raw)

@@ -32,7 +32,7 @@ public final class Blaming {
         Disturbed disturbed = Disturbed.of(judged);
         Counterfactual question = Counterfactual.of(finding, judged, disturbed);
         MinimalFaultSets sets = new MinimalFaultSets(
-                disturbed.size(), kept -> question.of(disturbed.with(kept)), RUNS_AT_MOST);
+                disturbed.size(), kept -> question.answerFor(disturbed.with(kept)), RUNS_AT_MOST);
         List<BitSet> without =
                 sets.enough.getFirst().isEmpty() ? sets.prevented() : sets.preventing();
         List<Suspect> suspects = new ArrayList<>();
@@ -63,12 +63,13 @@ public final class Blaming {
      * cause.
      */
     private static Suspect clock(NodeId node, Run run) {
+        String what = "wrong clock of " + node;
         return new Suspect(
                 Suspect.NO_REPORT,
                 new FaultReport(
                         0,
                         run.simulatedNanos(),
-                        "wrong clock of " + node,
+                        what,
                         List.of(node),
                         Collections.emptySortedMap()));
     }

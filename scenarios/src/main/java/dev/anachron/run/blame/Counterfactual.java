@@ -38,7 +38,6 @@ import java.io.UncheckedIOException;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -124,32 +123,25 @@ public record Counterfactual(
      */
     private Counterfactual ofTheSameOutage(Judged judged) {
         String subject = symptom.promise();
-        Waits.Wait told = limit == null || !Waits.isAbout(subject) || Waits.isLatency(subject)
+        Waits.Wait outage = limit == null || !Waits.isAbout(subject) || Waits.isLatency(subject)
                 ? null
                 : Waits.longest(subject, Waits.worstPart(subject, judged.dossier()))
                         .orElse(null);
-        if (told == null || told.client() == null) {
+        if (outage == null || outage.client() == null) {
             return this;
         }
-        long lateNanos = told.toNanos() - told.nanos() / 4;
-        long struckNanos = judged.dossier().timeline().faults().stream()
+        long lateNanos = outage.toNanos() - outage.nanos() / 4;
+        long struckNanos = judged.timeline().faults().stream()
                 .filter(strike ->
                         strike.fromNanos() < lateNanos && judged.run().hadEffect(strike.began()))
                 .mapToLong(Span::fromNanos)
-                .reduce(told.fromNanos(), Math::max);
+                .reduce(outage.fromNanos(), Math::max);
         Predicate<Waits.Wait> same = wait ->
-                2 * told.time().overlapNanos(wait.fromNanos(), wait.toNanos()) >= told.nanos()
-                        && wait.fromNanos() <= told.fromNanos() + told.nanos() / 4
-                        && wait.toNanos() >= struckNanos + (told.toNanos() - struckNanos) / 2;
-        return new Counterfactual(
-                symptom,
-                limit,
-                asBad,
-                run -> Waits.waits(subject, Waits.worstPart(subject, run)).stream()
-                        .anyMatch(same),
-                proof,
-                seed,
-                events);
+                2 * outage.time().overlapNanos(wait.fromNanos(), wait.toNanos()) >= outage.nanos()
+                        && wait.fromNanos() <= outage.fromNanos() + outage.nanos() / 4
+                        && wait.toNanos() >= struckNanos + (outage.toNanos() - struckNanos) / 2;
+        return alikeIf(run ->
+                Waits.waits(subject, Waits.worstPart(subject, run)).stream().anyMatch(same));
     }
 
     /**
@@ -171,20 +163,15 @@ public record Counterfactual(
         }
         double least = extent.measure(judged.dossier()) / Findings.CLEARLY_WORSE;
         double anyway = number(extent, disturbed.with(new BitSet()));
-        return anyway > 0 && anyway < least
-                ? new Counterfactual(
-                        symptom,
-                        limit,
-                        asBad,
-                        run -> extent.measure(run) >= least,
-                        proof,
-                        seed,
-                        events)
-                : this;
+        return anyway > 0 && anyway < least ? alikeIf(run -> extent.measure(run) >= least) : this;
     }
 
     private Counterfactual asBadAs(DoublePredicate other) {
         return new Counterfactual(symptom, limit, other, alike, proof, seed, events);
+    }
+
+    private Counterfactual alikeIf(Predicate<Dossier> other) {
+        return new Counterfactual(symptom, limit, asBad, other, proof, seed, events);
     }
 
     /** Whether a number is further from what the limit allows than another one that breaks it, too. */
@@ -197,17 +184,12 @@ public record Counterfactual(
 
     /** A measure in a run of another set-up; NaN if it is not known. */
     private double number(Measure measure, Setup setup) {
-        return ask(
-                        setup,
-                        List.of(),
-                        Recording::whole,
-                        ended -> measure.measure(
-                                new Dossier(ended.run().history(), ended.run().trace())))
+        return ask(setup, List.of(), Recording::whole, ended -> measure.measure(ended.dossier()))
                 .orElse(Double.NaN);
     }
 
     /** Asks the same question for another seed. */
-    public Counterfactual from(long other) {
+    public Counterfactual withSeed(long other) {
         return new Counterfactual(symptom, limit, asBad, alike, proof, other, events);
     }
 
@@ -222,15 +204,8 @@ public record Counterfactual(
         }
         long waitedNanos = Math.min(QUIET_NANOS, Waits.longestNanos(subject, judged.dossier()));
         Set<Object> kinds = kinds(subject, judged.dossier());
-        return new Counterfactual(
-                symptom,
-                limit,
-                asBad,
-                run -> Waits.longestNanos(subject, run) >= waitedNanos
-                        && (kinds.isEmpty() || !Collections.disjoint(kinds, kinds(subject, run))),
-                proof,
-                seed,
-                events);
+        return alikeIf(run -> Waits.longestNanos(subject, run) >= waitedNanos
+                && (kinds.isEmpty() || !Collections.disjoint(kinds, kinds(subject, run))));
     }
 
     /** What the longest outage of a run mostly consists of, without parties and times. */
@@ -258,28 +233,27 @@ public record Counterfactual(
         UNDECIDED
     }
 
-    public Answer of(Setup setup) {
+    public Answer answerFor(Setup setup) {
         return answer(setup, Recording::whole);
     }
 
     /** Whether another set-up has the violation, and its story shows the same mechanism as this one. */
     public boolean isBrokenAsIn(List<Claim> story, Setup setup) {
         if (limit != null || mechanism(story).isEmpty()) {
-            return of(setup) == Answer.BROKEN;
+            return answerFor(setup) == Answer.BROKEN;
         }
         return ask(
                         setup,
                         List.of(symptom.promise()),
                         Recording::whole,
-                        ended -> answer(ended.verdicts(), ended.run()) == Answer.BROKEN
-                                && mechanism(story)
-                                        .equals(mechanism(Explanation.of(
-                                                Objects.requireNonNull(
-                                                        ended.verdicts().get(symptom.promise())),
-                                                new Dossier(
-                                                        ended.run().history(),
-                                                        ended.run().trace())))))
+                        ended -> answer(ended) == Answer.BROKEN
+                                && mechanism(story).equals(mechanism(ended)))
                 .orElse(false);
+    }
+
+    private Optional<Class<?>> mechanism(Assessment ended) {
+        Verdict verdict = Objects.requireNonNull(ended.verdicts().get(symptom.promise()));
+        return mechanism(Explanation.of(verdict, ended.dossier()));
     }
 
     private static Optional<Class<?>> mechanism(List<Claim> story) {
@@ -287,7 +261,7 @@ public record Counterfactual(
     }
 
     /** The answer for a run that is equal up to a moment, with new random choices from there on. */
-    public Answer of(Setup setup, Turn turn) {
+    public Answer answerFor(Setup setup, Turn turn) {
         return answer(
                 setup,
                 stores -> (same, from, overseer) -> Simulation.of(same, from)
@@ -298,12 +272,8 @@ public record Counterfactual(
     }
 
     private Answer answer(Setup setup, Function<TraceStores, Recording> recording) {
-        return ask(
-                        setup,
-                        limit == null ? List.of(symptom.promise()) : List.of(),
-                        recording,
-                        ended -> answer(ended.verdicts(), ended.run()))
-                .orElse(Answer.UNDECIDED);
+        List<String> promises = limit == null ? List.of(symptom.promise()) : List.of();
+        return ask(setup, promises, recording, this::answer).orElse(Answer.UNDECIDED);
     }
 
     /** Asks about a run while its trace can be read; empty if it did not come to an end. */
@@ -322,9 +292,10 @@ public record Counterfactual(
         }
     }
 
-    private Answer answer(Map<String, Verdict> verdicts, Run run) {
+    private Answer answer(Assessment ended) {
+        Run run = ended.run();
         if (limit != null) {
-            Dossier dossier = new Dossier(run.history(), run.trace());
+            Dossier dossier = ended.dossier();
             double number = limit.measure().measure(dossier);
             if (Double.isNaN(number) || limit.kept().test(number)) {
                 return run.trace().aftermath().storm() == null
@@ -334,11 +305,11 @@ public record Counterfactual(
             }
             return asBad.test(number) && alike.test(dossier) ? Answer.BROKEN : Answer.OTHERWISE;
         }
-        Verdict verdict = Objects.requireNonNull(verdicts.get(symptom.promise()));
+        Verdict verdict = Objects.requireNonNull(ended.verdicts().get(symptom.promise()));
         boolean same = verdict.status() == Verdict.Status.INVALID
                 && (symptom.isLike(FailureSignature.of(symptom.promise(), verdict, run))
                         || (!proof.isEmpty() && run.history().operations().containsAll(proof)));
-        if (same && alike.test(new Dossier(run.history(), run.trace()))) {
+        if (same && alike.test(ended.dossier())) {
             return Answer.BROKEN;
         }
         return switch (verdict.status()) {

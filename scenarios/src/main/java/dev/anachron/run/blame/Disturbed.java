@@ -21,14 +21,10 @@ import java.util.stream.Stream;
  * @param clocks the nodes whose clocks were wrong
  */
 record Disturbed(Setup setup, List<Integer> faults, List<NodeId> clocks) {
-    Disturbed {
-        faults = List.copyOf(faults);
-        clocks = List.copyOf(clocks);
-    }
 
     /** All faults that struck, and all wrong clocks. */
     static Disturbed of(Judged judged) {
-        Setup setup = judged.variant().setup();
+        Setup setup = judged.setup();
         List<Integer> struck = judged.run().faults().stream()
                 .map(FaultReport::planned)
                 .filter(fault -> fault < setup.faults().size())

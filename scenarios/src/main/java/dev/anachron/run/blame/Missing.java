@@ -62,11 +62,11 @@ public final class Missing {
 
     private static Missed missed(Judged judged, Finding finding) {
         Run run = judged.run();
-        Setup whole = judged.variant().setup();
+        Setup whole = judged.setup();
         Counterfactual counterfactual = Counterfactual.of(finding, judged);
         long provedNanos = Math.min(proved(run, finding), whole.durationNanos());
         Setup until = whole.lasting(provedNanos);
-        boolean early = counterfactual.of(until) == Answer.BROKEN;
+        boolean early = counterfactual.answerFor(until) == Answer.BROKEN;
         Missing missing = new Missing(counterfactual, early ? until : whole, run);
         long endNanos = early ? provedNanos : whole.durationNanos();
 
@@ -151,6 +151,6 @@ public final class Missing {
                 latecomer -> places.put(latecomer.place(), latecomer.message().usualNanos()));
         List<PlannedFault> faults = new ArrayList<>(setup.faults());
         faults.add(new PlannedFault(0, SimTime.NEVER, new ForcedDeliveries(places)));
-        return counterfactual.of(setup.with(faults));
+        return counterfactual.answerFor(setup.with(faults));
     }
 }

@@ -19,6 +19,7 @@ import dev.anachron.scenario.Scenario;
 import dev.anachron.spi.Protocol;
 import dev.anachron.trace.Span;
 import dev.anachron.trace.TraceEvent.FaultChanged;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,53 +38,53 @@ public final class StoryCauses {
 
     private StoryCauses() {}
 
-    /** Adds these runs for each violation with a story, if they are quick. */
+    /** Adds runs without some faults for each violation with a story, if such runs are quick. */
     public static Judged of(Judged judged) {
         return of(judged, judged.stories().explained());
     }
 
     /** Adds runs without some faults for each story, including the one that a generated answer sums up. */
     public static Judged of(Judged judged, Scenario scenario) {
+        Stream<Finding> summedUp = Stream.ofNullable(judged.selected())
+                .filter(_ -> scenario.told().answer().isEmpty());
         return of(
                 judged,
-                Stream.concat(
-                                judged.stories().explained().stream(),
-                                Stream.ofNullable(judged.selected())
-                                        .filter(finding ->
-                                                scenario.told().answer().isEmpty()))
+                Stream.concat(judged.stories().explained().stream(), summedUp)
                         .distinct()
                         .toList());
     }
 
-    private static Judged of(Judged judged, List<Finding> told) {
+    private static Judged of(Judged judged, List<Finding> findings) {
         Disturbed disturbed = Disturbed.of(judged);
         Run run = judged.run();
         long runs = EVENTS_AT_MOST / Math.max(1, run.events());
-        boolean repeats = judged.variant().setup().cluster().protocol().repeatability()
-                != Protocol.Repeatability.NONE;
+        boolean repeats =
+                judged.setup().cluster().protocol().repeatability() != Protocol.Repeatability.NONE;
         if (!repeats
-                || told.isEmpty()
+                || findings.isEmpty()
                 || disturbed.size() == 0
                 || disturbed.size() > DISTURBANCES_AT_MOST
                 || disturbed.size() >= runs) {
             return judged;
         }
         List<FaultChanged> strikes =
-                judged.dossier().timeline().faults().stream().map(Span::began).toList();
+                judged.timeline().faults().stream().map(Span::began).toList();
         List<List<Rerun>> results = IntStream.range(disturbed.size() > 1 ? -1 : 0, disturbed.size())
                 .boxed()
                 .toList()
                 .parallelStream()
-                .map(omitted -> without(omitted, disturbed, strikes, told, judged))
+                .map(omitted -> without(omitted, disturbed, strikes, findings, judged))
                 .flatMap(Optional::stream)
                 .toList();
         Map<String, Causes> found = new LinkedHashMap<>();
-        IntStream.range(0, told.size())
-                .forEach(i -> found.put(
-                        told.get(i).checker(),
-                        new Causes(
-                                measure(told.get(i), judged),
-                                results.stream().map(result -> result.get(i)).toList())));
+        for (int i = 0; i < findings.size(); i++) {
+            int index = i;
+            List<Rerun> reruns =
+                    results.stream().map(result -> result.get(index)).toList();
+            found.put(
+                    findings.get(i).checker(),
+                    new Causes(measure(findings.get(i), judged), reruns));
+        }
         return judged.with(found);
     }
 
@@ -98,7 +99,7 @@ public final class StoryCauses {
             int omitted,
             Disturbed all,
             List<FaultChanged> strikes,
-            List<Finding> told,
+            List<Finding> findings,
             Judged judged) {
         BitSet kept = new BitSet();
         if (omitted >= 0) {
@@ -114,33 +115,28 @@ public final class StoryCauses {
         List<NodeId> clocks = all.clocks().stream()
                 .filter(node -> !kept.get(all.faults().size() + all.clocks().indexOf(node)))
                 .toList();
-        List<String> promises = told.stream()
+        List<String> promises = findings.stream()
                 .filter(judged.findings()::contains)
                 .map(Finding::checker)
                 .toList();
-        return Counterfactual.of(told.getFirst(), judged)
+        return Counterfactual.of(findings.getFirst(), judged)
                 .ask(all.with(kept), promises, Recording::onDemand, ended -> {
-                    Dossier other =
-                            new Dossier(ended.run().history(), ended.run().trace());
-                    return told.stream()
-                            .map(finding -> {
-                                double number = Measures.named(measure(finding, judged))
-                                        .map(measure -> measure.measure(other))
-                                        .orElse(Double.NaN);
-                                return new Rerun(
-                                        faults,
-                                        clocks,
-                                        status(
-                                                Counterfactual.of(finding, judged)
-                                                        .limit(),
-                                                number,
-                                                other,
-                                                ended.verdicts().get(finding.checker())),
-                                        shown(measure(finding, judged), number, other));
-                            })
-                            .toList();
+                    Dossier other = ended.dossier();
+                    List<Rerun> reruns = new ArrayList<>();
+                    for (Finding finding : findings) {
+                        String measure = measure(finding, judged);
+                        double number = Measures.named(measure)
+                                .map(limited -> limited.measure(other))
+                                .orElse(Double.NaN);
+                        Limit limit = Counterfactual.of(finding, judged).limit();
+                        Status status = status(
+                                limit, number, other, ended.verdicts().get(finding.checker()));
+                        reruns.add(
+                                new Rerun(faults, clocks, status, shown(measure, number, other)));
+                    }
+                    return reruns;
                 })
-                .filter(some -> faults.size() + clocks.size() > 0);
+                .filter(_ -> faults.size() + clocks.size() > 0);
     }
 
     private static Measurement shown(String measure, double number, Dossier run) {

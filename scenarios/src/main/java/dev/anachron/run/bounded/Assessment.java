@@ -1,5 +1,6 @@
 package dev.anachron.run.bounded;
 
+import dev.anachron.check.Dossier;
 import dev.anachron.check.Verdict;
 import dev.anachron.engine.Run;
 import dev.anachron.report.Judged;
@@ -20,6 +21,15 @@ public record Assessment(
         Map<String, Verdict> verdicts,
         @Nullable FailureSignature observed,
         @Nullable Judged judged) {
+    /** A run whose verdicts show all its failures. */
+    public Assessment(Run run, Map<String, Verdict> verdicts) {
+        this(run, verdicts, null, null);
+    }
+
+    /** A new dossier of the run. */
+    public Dossier dossier() {
+        return new Dossier(run.history(), run.trace());
+    }
 
     /** The main failure; null for none. A storm counts whatever was promised, and comes first since it causes others. */
     @Nullable

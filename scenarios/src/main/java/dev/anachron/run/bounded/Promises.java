@@ -24,7 +24,7 @@ public interface Promises {
             Map<String, Verdict> all = verdicts(names, run);
             Map<String, Verdict> asked = new LinkedHashMap<>();
             names.forEach(name -> asked.put(name, all.get(name)));
-            return new Assessment(run, asked, null, null);
+            return new Assessment(run, asked);
         };
     }
 

@@ -37,7 +37,7 @@ public sealed interface RunResult {
     /**
      * The run exceeded a limit, or a promise could not be decided.
      *
-     * @param limit the one that it exceeded; null if there is an assessment
+     * @param limit the limit that the run exceeded; null if there is an assessment
      */
     record OutOfBudget(
             RunLimits.@Nullable Kind limit, @Nullable Assessment assessment) implements RunResult {}

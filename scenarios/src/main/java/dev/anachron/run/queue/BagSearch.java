@@ -99,7 +99,7 @@ final class BagSearch {
         return SearchResult.FITS;
     }
 
-    /** If none is ready, these wait for each other. */
+    /** The steps that still wait for others. If no step is ready, they wait for each other. */
     private List<BagStep> unmade() {
         return IntStream.range(0, steps.size())
                 .filter(step -> waitsFor[step] > 0)

@@ -1,5 +1,6 @@
 package dev.anachron.run.queue;
 
+import dev.anachron.base.RandomStream;
 import dev.anachron.run.queue.BagStep.Item;
 import dev.anachron.run.queue.BagStep.Kind;
 
@@ -76,12 +77,9 @@ final class Bags {
         }
     }
 
-    /** The finaliser of SplitMix64 (Steele, Lea and Flood, 2014). */
+    /** The pseudo-random weight of the count or step with this number. */
     private static long weight(long number) {
-        long mixed = (number + 1) * 0x9e3779b97f4a7c15L;
-        mixed = (mixed ^ (mixed >>> 30)) * 0xbf58476d1ce4e5b9L;
-        mixed = (mixed ^ (mixed >>> 27)) * 0x94d049bb133111ebL;
-        return mixed ^ (mixed >>> 31);
+        return RandomStream.splitMix((number + 1) * 0x9e3779b97f4a7c15L);
     }
 
     /** Tells the contents and the steps so far from all others. */
@@ -164,7 +162,7 @@ final class Bags {
                 hold(
                         queue,
                         item,
-                        made.takesAll() ? -item.held.value : -Math.min(1, item.held.value));
+                        -(made.takesAll() ? item.held.value : Math.min(1, item.held.value)));
         }
     }
 

@@ -109,7 +109,7 @@ final class Counting {
             changes.merge(stay.from(), stay.spare ? new Fill(0, 1) : new Fill(1, 0), Fill::plus);
             changes.merge(stay.until(), stay.spare ? new Fill(0, -1) : new Fill(-1, 0), Fill::plus);
         }
-        of(Kind.MAYBE_TAKE)
+        stepsOf(Kind.MAYBE_TAKE)
                 .forEach(take -> changes.merge(
                         take.called(),
                         new Fill(0, take.takesAll() ? -stays.size() : -1),
@@ -125,7 +125,7 @@ final class Counting {
             }
         }
         Map<Integer, BagStep> lastPuts = putsByTake();
-        for (BagStep answer : of(Kind.EMPTY).toList()) {
+        for (BagStep answer : stepsOf(Kind.EMPTY).toList()) {
             // A drain ends after its items were put in.
             List<BagStep> drained = answer.after().stream()
                     .flatMap(id -> Stream.ofNullable(lastPuts.get(id)))
@@ -166,7 +166,7 @@ final class Counting {
     }
 
     private Verdict missed(BagStep answer, long from, List<Stay> stays) {
-        List<BagStep> unknown = of(Kind.MAYBE_TAKE)
+        List<BagStep> unknown = stepsOf(Kind.MAYBE_TAKE)
                 .filter(take -> take.called() <= answer.answered())
                 .toList();
         List<Stay> during = stays.stream()
@@ -192,7 +192,7 @@ final class Counting {
                 words);
     }
 
-    private Stream<BagStep> of(Kind kind) {
+    private Stream<BagStep> stepsOf(Kind kind) {
         return steps.stream().filter(step -> step.kind() == kind);
     }
 

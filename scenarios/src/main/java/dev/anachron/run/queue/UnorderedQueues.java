@@ -110,20 +110,14 @@ public final class UnorderedQueues {
                 .collect(Collectors.groupingBy(
                         operation -> operation.command().key(), TreeMap::new, Collectors.toList()));
         Verdict holds = holds("Every operation fits an order of single steps on a bag of items.");
+        String noOrder = "No order lets each operation take effect between its call and its return";
         List<Verdict> verdicts = new ArrayList<>();
         for (List<Operation> queue : queues.values()) {
             List<BagStep> own = BagStep.of(queue);
             Counting counting = new Counting(own, words);
-            verdicts.add(
-                    counting.inRealTime()
-                            .orElseGet(
-                                    () -> counting.isComplete()
-                                            ? holds
-                                            : search(
-                                                    own,
-                                                    true,
-                                                    holds,
-                                                    "No order lets each operation take effect between its call and its return")));
+            verdicts.add(counting.inRealTime()
+                    .orElseGet(() ->
+                            counting.isComplete() ? holds : search(own, true, holds, noOrder)));
         }
         return Collections.max(verdicts, Comparator.comparing(Verdict::status));
     }
@@ -148,18 +142,14 @@ public final class UnorderedQueues {
             return OUT_OF_BUDGET;
         }
         Verdict holds = holds("Each client's answers fit an order of all changes.");
+        String kept = causal ? "causes before their effects" : "that of every client";
         Verdict verdict = holds;
         for (NodeId session : sessions) {
             View view = View.of(session, steps, causal);
             Verdict own = new Counting(view.steps(), words).inAnyOrder().orElseGet(() -> {
-                Verdict found = search(
-                        view.steps(),
-                        false,
-                        holds,
-                        "In " + session.owner() + "'s view, no order of the changes keeps "
-                                + (causal
-                                        ? "causes before their effects"
-                                        : "that of every client"));
+                String noOrder =
+                        "In " + session.owner() + "'s view, no order of the changes keeps " + kept;
+                Verdict found = search(view.steps(), false, holds, noOrder);
                 return (found.status() == Status.VALID ? view.fitProves() : view.noneProves())
                         ? found
                         : NOT_KNOWN;
@@ -189,7 +179,7 @@ public final class UnorderedQueues {
                 words);
     }
 
-    /** A drain of unknown outcome explains any empty answer. */
+    /** The verdict on a model that holds; untested if no answer could be wrong. A drain of unknown outcome explains any empty answer. */
     private Verdict holds(String reason) {
         boolean excused =
                 steps.stream().anyMatch(step -> step.kind() == Kind.MAYBE_TAKE && step.takesAll());

@@ -71,7 +71,7 @@ public record RealVariant(
         }
     }
 
-    /** Runs it on real servers. The seed decides only what clients ask, and what faults draw. */
+    /** Runs the variant on real servers. The seed decides only what clients ask, and what faults draw. */
     public RealComparison.RealRun runReal(long seed, Runs.Maker made)
             throws RealServersException, InterruptedException {
         Plan plan = simulate(seed, run -> plan(run, seed));

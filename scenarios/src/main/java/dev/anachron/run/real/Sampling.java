@@ -205,11 +205,10 @@ final class Sampling {
         }
         numbers.put(Quantity.LOST_WRITES, durability.lostWrites());
         numbers.put(Quantity.STALE_SHARE, stalePercent(Staleness.of(seen.dossier())));
+        double aborted = abortedAttempts();
         numbers.put(
                 Quantity.ABORTED_SHARE,
-                PERCENT
-                        * abortedAttempts()
-                        / (abortedAttempts() + (double) succeeded().count()));
+                PERCENT * aborted / (aborted + (double) succeeded().count()));
         numbers.put(Quantity.READ_LATENCY, medianMillis(succeeded().filter(Operation::isRead)));
         numbers.put(
                 Quantity.WRITE_LATENCY,
@@ -224,7 +223,7 @@ final class Sampling {
                 : Double.NaN;
     }
 
-    /** An early timeout only chooses the first leader. */
+    /** The moments of the faults. Early timeouts are left out, since they only choose the first leader. */
     private LongStream faultsNanos() {
         return run.faults().stream()
                 .filter(fault -> fault.type() != FaultType.TIMEOUT)
@@ -283,12 +282,11 @@ final class Sampling {
             List<Operation> within = ended.getOrDefault(i, List.of());
             double from = OverTime.seconds(windows.fromNanos(i));
             double to = OverTime.seconds(windows.toNanos(i));
+            long writes =
+                    within.stream().filter(operation -> !operation.isRead()).count();
             all.add(new RunSample.Window(
                     (from + to) / 2,
-                    (double) within.stream()
-                                    .filter(operation -> !operation.isRead())
-                                    .count()
-                            / (to - from),
+                    (double) writes / (to - from),
                     medianMillis(within.stream()),
                     stalePercent(reads.getOrDefault(i, List.of()))));
         }

@@ -9,7 +9,6 @@ import dev.anachron.result.StoredResult;
 import dev.anachron.result.TraceReader;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -41,8 +40,9 @@ public record Comparison(
         StoredResult base = results.getFirst();
         List<Pair> pairs = new ArrayList<>();
         if (results.size() == 1) {
-            for (StoredResult.Variant variant : base.variants().subList(1, variants(base))) {
-                pairs.add(new Pair(side(base, 0), new Side(base, variant)));
+            for (StoredResult.Variant variant :
+                    base.variants().subList(1, base.variants().size())) {
+                pairs.add(new Pair(firstSide(base), new Side(base, variant)));
             }
             if (pairs.isEmpty()) {
                 throw new DamagedResultException(base.folder() + ": has only the variant '"
@@ -59,8 +59,8 @@ public record Comparison(
 
     private static List<Pair> pairs(StoredResult base, StoredResult other)
             throws DamagedResultException {
-        if (variants(base) == 1 && variants(other) == 1) {
-            return List.of(new Pair(side(base, 0), side(other, 0)));
+        if (base.variants().size() == 1 && other.variants().size() == 1) {
+            return List.of(new Pair(firstSide(base), firstSide(other)));
         }
         List<Pair> pairs = new ArrayList<>();
         for (StoredResult.Variant baseVariant : base.variants()) {
@@ -76,15 +76,11 @@ public record Comparison(
                     + String.join(", ", names(other)) + "; expected one of "
                     + String.join(", ", names(base)));
         }
-        return Collections.unmodifiableList(pairs);
+        return pairs;
     }
 
-    private static int variants(StoredResult result) {
-        return result.variants().size();
-    }
-
-    private static Side side(StoredResult result, int variant) {
-        return new Side(result, result.variants().get(variant));
+    private static Side firstSide(StoredResult result) {
+        return new Side(result, result.variants().getFirst());
     }
 
     private static List<String> names(StoredResult result) {

@@ -1,6 +1,6 @@
 package dev.anachron.run.replay;
 
-import dev.anachron.check.Verdict;
+import dev.anachron.check.Verdict.Status;
 import dev.anachron.report.Judged;
 import dev.anachron.result.StoredResult;
 
@@ -23,43 +23,38 @@ import java.util.stream.Stream;
 public record FailureStatus(
         List<String> still, List<String> gone, List<String> undecided, List<String> added) {
     static FailureStatus of(StoredResult.Variant stored, List<String> unmet, Judged now) {
-        Map<String, Verdict.Status> status = new LinkedHashMap<>();
+        Map<String, Status> status = new LinkedHashMap<>();
         Stream.concat(
                         now.mostTelling().filter(now.findings()::contains).stream(),
                         now.findings().stream())
                 .forEach(finding -> status.put(finding.checker(), finding.status()));
         Set<String> before = new LinkedHashSet<>();
         stored.verdicts().forEach((checker, verdict) -> {
-            if (verdict.equals(Verdict.Status.INVALID.text())) {
+            if (verdict.equals(Status.INVALID.text())) {
                 before.add(checker);
-                status.putIfAbsent(checker, Verdict.Status.UNKNOWN);
+                status.putIfAbsent(checker, Status.UNKNOWN);
             }
         });
         for (Judged.Met outcome : now.expectations()) {
             String measure = outcome.expectation().subject();
             if (!now.verdicts().containsKey(measure)) {
                 String name = "the expectation on " + measure;
-                status.put(
-                        name,
-                        outcome.met()
-                                ? Verdict.Status.VALID
-                                : outcome.refuted()
-                                        ? Verdict.Status.INVALID
-                                        : Verdict.Status.UNKNOWN);
+                Status missed = outcome.refuted() ? Status.INVALID : Status.UNKNOWN;
+                status.put(name, outcome.met() ? Status.VALID : missed);
                 if (unmet.contains(measure)) {
                     before.add(name);
                 }
             }
         }
         return new FailureStatus(
-                names(status, Verdict.Status.INVALID, before::contains),
-                names(status, Verdict.Status.VALID, before::contains),
-                names(status, Verdict.Status.UNKNOWN, before::contains),
-                names(status, Verdict.Status.INVALID, name -> !before.contains(name)));
+                names(status, Status.INVALID, before::contains),
+                names(status, Status.VALID, before::contains),
+                names(status, Status.UNKNOWN, before::contains),
+                names(status, Status.INVALID, name -> !before.contains(name)));
     }
 
     private static List<String> names(
-            Map<String, Verdict.Status> all, Verdict.Status status, Predicate<String> wanted) {
+            Map<String, Status> all, Status status, Predicate<String> wanted) {
         return all.keySet().stream()
                 .filter(name -> all.get(name) == status)
                 .filter(wanted)

@@ -94,7 +94,7 @@ public final class FreshRun implements AutoCloseable {
         }
     }
 
-    /** Java chooses it at its start (java.util.ImmutableCollections, REVERSE). */
+    /** The order in which {@code Set.of} iterates. Java chooses it at its start (java.util.ImmutableCollections, REVERSE). */
     private static String orderOfSets() {
         return Set.of(1, 2).toString();
     }

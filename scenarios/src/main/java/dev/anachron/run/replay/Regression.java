@@ -143,13 +143,9 @@ public final class Regression {
         stored.figures(variant).forEach((measure, then) -> {
             Judged.Measured measured = now.measured(measure);
             if (!(Math.abs(measured.value() - then) < ROUNDING)) {
-                changed.put(
-                        measure,
-                        new Change(
-                                measure,
-                                Judgement.number(then, measured.unit()),
-                                Judgement.number(measured.value(), measured.unit()),
-                                ""));
+                String before = Judgement.number(then, measured.unit());
+                String repeated = Judgement.number(measured.value(), measured.unit());
+                changed.put(measure, new Change(measure, before, repeated, ""));
             }
         });
         return changed.values().stream()

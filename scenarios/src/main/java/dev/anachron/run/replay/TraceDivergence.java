@@ -59,11 +59,11 @@ public record TraceDivergence(
 
     /** The time of the first different event. */
     public long atNanos() {
-        long first =
-                this.first.isEmpty() ? Long.MAX_VALUE : this.first.getFirst().atNanos();
-        long second =
-                this.second.isEmpty() ? Long.MAX_VALUE : this.second.getFirst().atNanos();
-        return Math.min(first, second);
+        return Math.min(beginningNanos(first), beginningNanos(second));
+    }
+
+    private static long beginningNanos(List<TraceLine> lines) {
+        return lines.isEmpty() ? Long.MAX_VALUE : lines.getFirst().atNanos();
     }
 
     public String sentence() {

@@ -39,11 +39,7 @@ public record Twin(
         List<String> settings,
         Optional<TraceDivergence> parting,
         RunTable table) {
-    /**
-     * A measure in both runs.
-     *
-     * @param first the result of the first run
-     */
+    /** The results of a measure in both runs. */
     public record Effect(String measure, String unit, Measurement first, Measurement second) {}
 
     /** Runs the first variant of each scenario. */
@@ -52,19 +48,15 @@ public record Twin(
         try (TraceStores stores = TraceStores.temporary()) {
             Judged first = run(written, stores, progress);
             Judged second = run(changed, stores, progress);
+            Map<String, Simulated> sides = new TreeMap<>();
+            sides.put("A", new Simulated(first.variant(), first.run()));
+            sides.put("B", new Simulated(second.variant(), second.run()));
             return new Twin(
                     first,
                     second,
                     Difference.between(yaml(written, "as written"), yaml(changed, "changed")),
                     TraceDivergence.of(lines(first), lines(second)),
-                    ComparedNumbers.of(
-                            written.scenario(),
-                            new TreeMap<>(Map.of(
-                                    "A",
-                                    new Simulated(first.variant(), first.run()),
-                                    "B",
-                                    new Simulated(second.variant(), second.run()))),
-                            room));
+                    ComparedNumbers.of(written.scenario(), sides, room));
         }
     }
 
@@ -83,7 +75,7 @@ public record Twin(
         return TraceLines.shown(judged.run().trace());
     }
 
-    /** Every measure that has a value in at least one run. */
+    /** The measures that the variant has expectations about, if they have a value in at least one run. */
     public List<Effect> effects() {
         List<Effect> effects = new ArrayList<>();
         for (Measured measured : first.measures()) {
@@ -92,7 +84,8 @@ public record Twin(
                     measured.unit(),
                     measured.result(),
                     second.measured(measured.measure()).result());
-            if (!(effect.first().isAbsent() && effect.second().isAbsent())) {
+            boolean absent = effect.first().isAbsent() && effect.second().isAbsent();
+            if (!absent && first.variant().expects(effect.measure())) {
                 effects.add(effect);
             }
         }

@@ -33,19 +33,18 @@ public final class Counterexample {
 
     /** The steps in order. */
     public List<String> steps() {
-        return way.stream().map(this::told).toList();
+        return way.stream().map(this::sentence).toList();
     }
 
-    private String told(Transition step) {
+    private String sentence(Transition step) {
         NodeId node = node(step);
-        if (step.input instanceof Input.Taken taken) {
-            Envelope envelope = taken.envelope();
-            return node + " takes " + envelope.message().text() + " from "
-                    + space.archive().sender(envelope);
-        }
-        return step.input instanceof Input.Fired fired
-                ? node + "'s " + fired.timer().text() + " fires"
-                : node + " crashes and starts again";
+        return switch (step.input) {
+            case Input.Taken(Envelope envelope) ->
+                node + " takes " + envelope.message().text() + " from "
+                        + space.archive().sender(envelope);
+            case Input.Fired(Timer timer) -> node + "'s " + timer.text() + " fires";
+            case Input.Restarted _, Input.Started _ -> node + " crashes and starts again";
+        };
     }
 
     private NodeId node(Transition step) {
@@ -53,7 +52,7 @@ public final class Counterexample {
     }
 
     /**
-     * The scenario.
+     * The scenario with exactly these steps.
      *
      * @param stepNanos the time between two steps
      */
@@ -79,7 +78,7 @@ public final class Counterexample {
                 flights.sent(node, space.party(envelope.to()).id, envelope.number(), sent);
             }
         }
-        return frame.goneOn(flights.yaml(), faults, at + stepNanos)
+        return frame.continued(flights.yaml(), faults, at + stepNanos)
                 .with("expect", "{ " + promise + ": violated }");
     }
 

@@ -37,6 +37,20 @@ public final class Explorer {
     public static Explored explore(String yaml, long afterNanos, Bounds bounds, Watcher watcher) {
         Frame frame = Frame.of(yaml, afterNanos);
         Setup setup = frame.setup();
+        refuseUnexplorable(setup);
+        Space space = new Space(setup, bounds);
+        Prologue prologue = new Prologue(space, setup);
+        prologue.follow(setup, frame.seed());
+        StateSearch search = new StateSearch(space, prologue.state(), bounds, watcher);
+        search.run();
+        Breach breach = search.breach();
+        Counterexample found = breach == null
+                ? null
+                : new Counterexample(breach.promise(), frame, prologue, search.way(), space);
+        return search.explored(found);
+    }
+
+    private static void refuseUnexplorable(Setup setup) {
         if (setup.cluster().protocol() instanceof ProgramProtocol) {
             throw new UnexplorableException(
                     "its nodes are processes, which cannot be put back to an"
@@ -59,22 +73,11 @@ public final class Explorer {
         Shards shards = setup.cluster().shards();
         if (shards.divided() || !shards.routers().isEmpty()) {
             throw new UnexplorableException(
-                    "its nodes are divided into shards; expected a cluster" + " with one log");
+                    "its nodes are divided into shards; expected a cluster with one log");
         }
         if (setup.network().topology().fifo()) {
             throw new UnexplorableException("its links keep the order of messages, and here every"
                     + " order is tried; expected network.fifo: false");
         }
-        Space space = new Space(setup, bounds);
-        Prologue prologue = new Prologue(space, setup);
-        prologue.follow(setup, frame.seed());
-        StateSearch search = new StateSearch(space, prologue.state(), bounds, watcher);
-        search.run();
-        Breach breach = search.breach();
-        return search.explored(
-                breach == null
-                        ? null
-                        : new Counterexample(
-                                breach.promise(), frame, prologue, search.way(), space));
     }
 }

@@ -76,12 +76,8 @@ record Frame(
             boolean outlasts = kind.lasting()
                     && planned.fault().lasts()
                     && planned.forNanos() > endNanos - planned.atNanos();
-            String fault = (outlasts
-                            ? draft.with(
-                                    item + ".for",
-                                    Quantities.durationText(endNanos - planned.atNanos()))
-                            : draft)
-                    .text(item);
+            String leftText = Quantities.durationText(endNanos - planned.atNanos());
+            String fault = (outlasts ? draft.with(item + ".for", leftText) : draft).text(item);
             faults.add(fault);
             if (!OF_LINKS.contains(kind.shape())) {
                 ofNodes.add(fault);
@@ -121,7 +117,7 @@ record Frame(
      * @param links the latency of each message
      * @param later the events after this moment, as faults
      */
-    EditableScenario goneOn(String links, List<String> later, long durationNanos) {
+    EditableScenario continued(String links, List<String> later, long durationNanos) {
         List<String> all = new ArrayList<>(ofNodes);
         all.addAll(later);
         String regions = draft.text("network.regions");

@@ -157,7 +157,7 @@ final class Party {
             saved = new ArrayList<>(from.saved);
             saved.addAll(outbox.saved);
         }
-        long code = archive.codeOf(index, node, outbox.timers, worth(saved));
+        long code = archive.codeOf(index, node, outbox.timers, diskCode(saved));
         LocalState next = known.get(code);
         if (next == null) {
             next = new LocalState(index, code, from, input, saved, outbox.timers);
@@ -173,7 +173,7 @@ final class Party {
     }
 
     /** The hash of a disk: that of the node's state after a start from it. */
-    private long worth(List<Durable> saved) {
+    private long diskCode(List<Durable> saved) {
         RecordingOutbox outbox = new RecordingOutbox(List.of());
         Node node = start(saved, outbox);
         return archive.codeOf(index, node, outbox.timers, archive.codeOf(outbox.facts));

@@ -20,7 +20,7 @@ final class Promises {
         this.archive = archive;
     }
 
-    /** Whether an event occurred that one of them is about: a node led, or a value was proposed. */
+    /** Whether an event occurred that a promise is about: a node led, or a value was proposed. */
     boolean tested() {
         return tested;
     }

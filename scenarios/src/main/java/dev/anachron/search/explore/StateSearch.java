@@ -19,8 +19,8 @@ final class StateSearch implements Space.Visitor {
     private final State start;
     private final Seen seen = new Seen();
     private final Deque<State> open = new ArrayDeque<>();
-    /** The number of steps to a state only matters if it is limited. */
-    private final boolean again;
+    /** Whether a known state is examined again if fewer steps lead to it, which matters only if steps are limited. */
+    private final boolean revisits;
 
     private long steps;
     private int deepest;
@@ -35,7 +35,7 @@ final class StateSearch implements Space.Visitor {
         this.start = start;
         this.bounds = bounds;
         this.watcher = watcher;
-        this.again = bounds.order() == Order.DEPTH && bounds.depth() < Integer.MAX_VALUE;
+        this.revisits = bounds.order() == Order.DEPTH && bounds.depth() < Integer.MAX_VALUE;
     }
 
     void run() {
@@ -72,7 +72,7 @@ final class StateSearch implements Space.Visitor {
             return false;
         }
         long code = from.codeAfter(taken, step, remembered);
-        int number = seen.reach(code, from.number, choice, again);
+        int number = seen.reach(code, from.number, choice, revisits);
         if (number >= 0) {
             open.add(from.after(taken, step, remembered, number));
         }

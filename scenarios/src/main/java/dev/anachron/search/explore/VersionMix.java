@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * A cluster between two steps of a rolling upgrade.
@@ -53,35 +54,19 @@ public record VersionMix(String version, List<NodeId> upgraded, List<NodeId> bef
             if (!nodes.containsAll(order)) {
                 return List.of();
             }
+            Function<List<NodeId>, VersionMix> mix = upgraded -> new VersionMix(
+                    upgrade.version(), upgraded, earlier, yamlWith(versions, setup, yaml));
             if (mixes.isEmpty()) {
-                add(
-                        new VersionMix(
-                                upgrade.version(),
-                                List.of(),
-                                List.of(),
-                                with(versions, setup, yaml)),
-                        mixes);
+                add(mix.apply(List.of()), mixes);
             }
             earlier.removeAll(order);
             for (int steps = 1; steps <= order.size(); steps++) {
                 versions.put(order.get(steps - 1), upgrade.version());
-                add(
-                        new VersionMix(
-                                upgrade.version(),
-                                order.subList(0, steps),
-                                earlier,
-                                with(versions, setup, yaml)),
-                        mixes);
+                add(mix.apply(order.subList(0, steps)), mixes);
             }
             for (int steps = 1; upgrade.backNanos() > 0 && steps <= order.size(); steps++) {
                 versions.remove(order.get(steps - 1));
-                add(
-                        new VersionMix(
-                                upgrade.version(),
-                                order.subList(steps, order.size()),
-                                earlier,
-                                with(versions, setup, yaml)),
-                        mixes);
+                add(mix.apply(order.subList(steps, order.size())), mixes);
             }
             if (upgrade.backNanos() == 0) {
                 earlier.addAll(order);
@@ -95,7 +80,7 @@ public record VersionMix(String version, List<NodeId> upgraded, List<NodeId> bef
         mixes.putIfAbsent(mix.yaml, mix);
     }
 
-    private static String with(Map<NodeId, String> versions, Setup setup, String yaml) {
+    private static String yamlWith(Map<NodeId, String> versions, Setup setup, String yaml) {
         EditableScenario draft = EditableScenario.of(yaml);
         for (String name : setup.cluster().versions().keySet()) {
             List<String> having = setup.cluster().nodes().stream()

@@ -1,5 +1,7 @@
 package dev.anachron.search.hunt;
 
+import static dev.anachron.search.hunt.FaultSampler.TREES;
+
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.Shards;
 import dev.anachron.base.SimTime;
@@ -8,13 +10,11 @@ import dev.anachron.fault.Targets;
 import dev.anachron.load.nemesis.RandomFault;
 import dev.anachron.load.nemesis.RandomFaultKind;
 import dev.anachron.load.yaml.Tree;
-import dev.anachron.load.yaml.Trees;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** One fault of a {@link FaultPattern}. Its kind, form and role stay the same each time; nodes and lengths are drawn again. */
 final class Action {
-    private static final Trees TREES = FaultSampler.TREES;
 
     /** The least common multiple of 1 to 8, so that its remainders are even and mostly independent. */
     private static final int FORMS = 840;
@@ -25,13 +25,13 @@ final class Action {
     private final RandomFaultKind kind;
     private final Victim victim;
 
-    /** Chooses among the forms of its kind. */
+    /** Chooses among the forms of the fault's kind. */
     private final int form;
 
-    /** The type of the messages that it concerns; null for all. */
+    /** The type of the messages that the fault concerns; null for all. */
     private final @Nullable String type;
 
-    /** Whether it concerns all messages between its target and the other nodes, which takes two faults. */
+    /** Whether the fault concerns all messages between its target and the other nodes, which takes two faults. */
     private final boolean bothWays;
 
     private final long scaleNanos;
@@ -116,12 +116,12 @@ final class Action {
                         : strike(atNanos, event, afterNanos + laterNanos, outgoing));
     }
 
-    /** Damage shows only when the node starts again, so that is part of it. */
+    /** Damages a disk and cuts the power, since damage shows only when the node starts again. */
     private List<RandomFault> damage(long atNanos, String node) {
         long lengthNanos = Times.rounded(scaleNanos);
         Tree harm = switch (form % 4) {
             case 0 -> TREES.map("on", node, "rollback", "1h");
-            case 1 -> TREES.map("on", node, "rollback", SimTime.span(Times.rounded(scaleNanos)));
+            case 1 -> TREES.map("on", node, "rollback", Times.text(scaleNanos));
             case 2 -> TREES.map("on", node, "lost", "100%");
             default -> TREES.map("on", node, "torn", true);
         };
@@ -136,7 +136,7 @@ final class Action {
             long atNanos, Tree.@Nullable Mapping event, long afterNanos, Object argument) {
         Tree when = event == null || afterNanos == 0
                 ? event
-                : event.with(TREES.entry("after", SimTime.span(Times.rounded(afterNanos))));
+                : event.with(TREES.entry("after", Times.text(afterNanos)));
         long forNanos = kind.lasts()
                 ? Times.rounded(random.between(scaleNanos / 3, scaleNanos * 5 / 3))
                 : SimTime.NEVER;
@@ -183,17 +183,7 @@ final class Action {
             case TIMEOUT -> form % 2 == 0 ? two : target;
             case LOSS ->
                 messages(target, last).with(TREES.entry("share", form % 5 < 2 ? "100%" : "40%"));
-            case DELAY ->
-                messages(target, last)
-                        .with(TREES.entry(
-                                "by",
-                                form % 5 < 2
-                                        ? spread()
-                                        : SimTime.span(Times.rounded(
-                                                form % 5 == 2
-                                                        ? scales.scaleNanos(random)
-                                                        : random.between(
-                                                                scaleNanos / 3, scaleNanos)))));
+            case DELAY -> messages(target, last).with(TREES.entry("by", delay()));
             case DUPLICATE ->
                 messages(target, last)
                         .with(TREES.entry("share", "80%"))
@@ -201,7 +191,7 @@ final class Action {
             case REORDER ->
                 messages(target, last)
                         .with(TREES.entry("share", "50%"))
-                        .with(TREES.entry("by", "0ms.." + SimTime.span(Times.rounded(scaleNanos))));
+                        .with(TREES.entry("by", "0ms.." + Times.text(scaleNanos)));
             case CLOCK -> clock(target);
             case DISK ->
                 form % 2 == 0
@@ -215,12 +205,18 @@ final class Action {
         };
     }
 
+    private Object delay() {
+        return switch (form % 5) {
+            case 0, 1 -> spread();
+            case 2 -> Times.text(scales.scaleNanos(random));
+            default -> Times.text(random.between(scaleNanos / 3, scaleNanos));
+        };
+    }
+
     private Tree spread() {
         return TREES.map(
                 "uniform",
-                "1us.."
-                        + SimTime.span(Times.rounded(
-                                Math.max(2 * SimTime.MICRO, scales.scaleNanos(random)))));
+                "1us.." + Times.text(Math.max(2 * SimTime.MICRO, scales.scaleNanos(random))));
     }
 
     private @Nullable Object partition(String target, List<String> two, List<String> nodes) {
@@ -248,19 +244,11 @@ final class Action {
 
     private Tree clock(String target) {
         String sign = random.chance(0.5) ? "-" : "";
-        return form % 2 == 0
-                ? TREES.map(
-                        "on",
-                        target,
-                        "drift",
-                        sign + random.pick(List.of("10%", "50%", "90%")),
-                        "back",
-                        "step")
-                : TREES.map(
-                        "on",
-                        target,
-                        "jump",
-                        sign + SimTime.span(Times.rounded(scales.scaleNanos(random))));
+        if (form % 2 == 0) {
+            String drift = sign + random.pick(List.of("10%", "50%", "90%"));
+            return TREES.map("on", target, "drift", drift, "back", "step");
+        }
+        return TREES.map("on", target, "jump", sign + Times.text(scales.scaleNanos(random)));
     }
 
     private Tree membership(String target, List<String> two, List<String> nodes) {

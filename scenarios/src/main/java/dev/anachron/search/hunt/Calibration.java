@@ -29,7 +29,7 @@ final class Calibration implements Observer {
     private static final int OPERATIONS = 30;
     private static final int TIMEOUTS = 3;
 
-    /** For nodes without timers. It is the time after which clients ask again by default. */
+    /** The timeout of nodes without timers: the time after which clients ask again by default. */
     private static final long USUAL_NANOS = 100 * SimTime.MILLI;
 
     /** Longer timers never fire in a hunt. */
@@ -112,7 +112,7 @@ final class Calibration implements Observer {
                 : messages >= 10 * MESSAGES_AT_MOST;
     }
 
-    /** Whether its run came to an end. Otherwise no other calm run would. */
+    /** Whether the calm run came to an end. Otherwise no other calm run would. */
     boolean ended() {
         return endNanos > 0;
     }

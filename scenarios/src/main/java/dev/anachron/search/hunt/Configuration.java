@@ -1,12 +1,14 @@
 package dev.anachron.search.hunt;
 
+import static dev.anachron.search.hunt.FaultSampler.TREES;
+
 import dev.anachron.base.RandomStream;
 import dev.anachron.load.EditableScenario;
 import dev.anachron.load.nemesis.RandomFaultKind;
 import dev.anachron.load.section.Parties;
 import dev.anachron.scenario.Setup;
+import dev.anachron.search.hunt.RequiredPromises.Obligation;
 import dev.anachron.spi.FailureMode;
-
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -20,10 +22,10 @@ import java.util.stream.Stream;
  * The part of an experiment that stays when its faults are varied.
  *
  * @param draft the scenario without faults
- * @param calm the set-up from which it was made, with the same parties
- * @param kinds the kinds of faults that it must survive, each as often as it is to be drawn
+ * @param calm the set-up from which the draft was made, with the same parties
+ * @param kinds the kinds of faults that the cluster must survive, each as often as it is to be drawn
  * @param traitors the nodes that may lie
- * @param finalReads whether it ends with reads at every node
+ * @param finalReads whether the run ends with reads at every node
  * @param damagesDisks whether disks may lose what they have saved
  */
 record Configuration(
@@ -42,7 +44,7 @@ record Configuration(
         for (Map.Entry<String, List<String>> setting : subject.varied.entrySet()) {
             draft = draft.with(
                     "cluster.settings." + setting.getKey(),
-                    FaultSampler.TREES.of(random.pick(setting.getValue())));
+                    TREES.of(random.pick(setting.getValue())));
         }
         Setup calm = subject.varied.isEmpty() ? size.setup() : draft.setup().orElse(size.setup());
         for (Map.Entry<String, List<String>> free : subject.thresholds.entrySet()) {
@@ -51,7 +53,7 @@ record Configuration(
                         "cluster.settings." + free.getKey(), random.pick(free.getValue()));
             }
         }
-        RequiredPromises.Obligation obligation = obligation(subject, calm, random);
+        Obligation obligation = obligation(subject, calm, random);
         TimeScales scales = TimeScales.draw(subject, random);
         if (!subject.scope.keeps(Scope.Part.LATENCY)
                 && obligation.tolerated().contains(FailureMode.DELAY)) {
@@ -99,20 +101,16 @@ record Configuration(
     }
 
     /** The promises to aim at. With fewer kinds of faults more promises are judged, so such an obligation is preferred unless the user names faults. */
-    private static RequiredPromises.Obligation obligation(
-            Subject subject, Setup calm, RandomStream random) {
-        List<RequiredPromises.Obligation> obligations = subject.requiredPromises.obligations(calm);
+    private static Obligation obligation(Subject subject, Setup calm, RandomStream random) {
+        List<Obligation> obligations = subject.requiredPromises.obligations(calm);
         if (obligations.isEmpty()) {
-            return new RequiredPromises.Obligation(
-                    List.of(), EnumSet.copyOf(FailureMode.BENIGN), 0, true);
+            return new Obligation(List.of(), EnumSet.copyOf(FailureMode.BENIGN), 0, true);
         }
         if (!subject.scope.faults().isEmpty()) {
             return random.pick(obligations);
         }
-        return Stream.of(
-                        random.pick(obligations),
-                        random.pick(obligations),
-                        random.pick(obligations))
+        return Stream.generate(() -> random.pick(obligations))
+                .limit(3)
                 .min(Comparator.comparingInt(
                         obligation -> obligation.tolerated().size()))
                 .orElseThrow();

@@ -77,7 +77,7 @@ final class Coverage {
         return rarest;
     }
 
-    /** Getting there again takes time, too. */
+    /** A state costs more if many runs were there, or if it takes long to get there again. */
     private static double cost(Visit visit) {
         return visit.runs
                 * (4

@@ -1,22 +1,20 @@
 package dev.anachron.search.hunt;
 
+import static dev.anachron.search.hunt.FaultSampler.TREES;
+
 import dev.anachron.base.NodeId;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.SimTime;
 import dev.anachron.load.nemesis.RandomFault;
 import dev.anachron.load.nemesis.RandomFaultKind;
-import dev.anachron.load.yaml.Trees;
-
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Replaces a leader that does not hear of it and keeps one client, and then lets its old answers arrive. Random faults
  * rarely meet like this before they have shown another mistake.
  */
 final class Dethroning {
-    private static final Trees TREES = FaultSampler.TREES;
 
     private Dethroning() {}
 
@@ -58,14 +56,16 @@ final class Dethroning {
                         laterNanos + scales.latencyNanos(),
                         forNanos,
                         TREES.map("from", "leader", "to", "followers"))));
-        Stream.of(random.pick(List.of(
-                        RandomFaultKind.TRANSFER,
-                        RandomFaultKind.TRANSFER,
-                        RandomFaultKind.TIMEOUT)))
-                .filter(configuration.kinds()::contains)
-                .forEach(kind -> faults.add(new RandomFault(
-                        kind, laterNanos, SimTime.NEVER, random.pick(configuration.nodes()))));
+        RandomFaultKind succession = random.pick(List.of(
+                RandomFaultKind.TRANSFER, RandomFaultKind.TRANSFER, RandomFaultKind.TIMEOUT));
+        if (configuration.kinds().contains(succession)) {
+            faults.add(new RandomFault(
+                    succession, laterNanos, SimTime.NEVER, random.pick(configuration.nodes())));
+        }
         return new Experiment(
-                configuration, random.between(1, 999_999), faults, laterNanos + forNanos + timeout);
+                configuration,
+                Experiment.drawSeed(random),
+                faults,
+                laterNanos + forNanos + timeout);
     }
 }

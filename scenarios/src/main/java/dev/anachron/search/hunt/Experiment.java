@@ -1,13 +1,15 @@
 package dev.anachron.search.hunt;
 
+import static dev.anachron.search.hunt.FaultSampler.TREES;
+
 import dev.anachron.base.Command;
+import dev.anachron.base.RandomStream;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.convergence.Convergence;
 import dev.anachron.load.EditableScenario;
 import dev.anachron.load.nemesis.RandomFault;
 import dev.anachron.load.nemesis.RandomFaultKind;
 import dev.anachron.load.yaml.Quantities;
-
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +33,11 @@ record Experiment(Configuration configuration, long seed, List<RandomFault> faul
                 .toList();
     }
 
-    /** Long enough for faults that strike late, and for the quiet time after them. */
+    static long drawSeed(RandomStream random) {
+        return random.between(1, 999_999);
+    }
+
+    /** The length of the run, which is enough for faults that strike late, and for the quiet time after them. */
     long durationNanos(Subject subject) {
         return endNanos + 3 * subject.quietNanos() + SimTime.seconds(3);
     }
@@ -58,14 +64,12 @@ record Experiment(Configuration configuration, long seed, List<RandomFault> faul
                 endNanos);
     }
 
-    /** The scenario. */
+    /** The experiment as a scenario. */
     EditableScenario draft(Subject subject) {
         EditableScenario draft = configuration
                 .draft()
-                .with("seed", FaultSampler.TREES.of(seed))
-                .with(
-                        "duration",
-                        FaultSampler.TREES.of(Quantities.durationText(durationNanos(subject))));
+                .with("seed", TREES.of(seed))
+                .with("duration", TREES.of(Quantities.durationText(durationNanos(subject))));
         long lastNanos =
                 faults.stream().mapToLong(RandomFault::atNanos).reduce(endNanos, Math::max);
         Optional<EditableScenario> asWritten =
@@ -89,7 +93,6 @@ record Experiment(Configuration configuration, long seed, List<RandomFault> faul
                 ? draft
                 : draft.with(
                         "faults",
-                        FaultSampler.TREES.of(
-                                faults.stream().map(RandomFault::tree).toList()));
+                        TREES.of(faults.stream().map(RandomFault::tree).toList()));
     }
 }

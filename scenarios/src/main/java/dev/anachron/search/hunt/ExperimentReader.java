@@ -1,5 +1,7 @@
 package dev.anachron.search.hunt;
 
+import static dev.anachron.search.hunt.FaultSampler.TREES;
+
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.document.ScenarioReader;
 import dev.anachron.load.nemesis.RandomFault;
@@ -45,8 +47,7 @@ final class ExperimentReader {
                 .filter(fault -> !faults.containsKey(fault))
                 .toList();
         List<PlannedFault> read = content.reader()
-                .otherFaults(FaultSampler.TREES.of(
-                        unread.stream().map(RandomFault::tree).toList()))
+                .otherFaults(TREES.of(unread.stream().map(RandomFault::tree).toList()))
                 .orElse(null);
         if (read == null) {
             return Optional.empty();

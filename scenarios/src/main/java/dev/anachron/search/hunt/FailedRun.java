@@ -44,7 +44,7 @@ public record FailedRun(
                 symptom,
                 yaml,
                 broken,
-                smallest.setup().map(Adversity::failures).orElse(suffered));
+                smallest.setup().map(SetupFailures::modes).orElse(suffered));
     }
 
     /** Whether both may have one cause, and nothing tells them apart. An exception has its line for that. */

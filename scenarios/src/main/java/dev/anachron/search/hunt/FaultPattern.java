@@ -1,17 +1,17 @@
 package dev.anachron.search.hunt;
 
+import static dev.anachron.search.hunt.FaultSampler.TREES;
+
 import dev.anachron.base.RandomStream;
 import dev.anachron.fault.Cue;
 import dev.anachron.load.nemesis.RandomFault;
 import dev.anachron.load.yaml.Tree;
-import dev.anachron.load.yaml.Trees;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** One to three faults that strike together, again and again: at random moments, or at a certain kind of event. */
 final class FaultPattern {
-    private static final Trees TREES = FaultSampler.TREES;
 
     private final Configuration configuration;
     private final Vocabulary vocabulary;
@@ -20,7 +20,7 @@ final class FaultPattern {
     /** The event; null for random moments. */
     private final Tree.@Nullable Mapping event;
 
-    /** Whether it strikes at each of the next events, and not at events that are far apart. */
+    /** Whether the pattern strikes at each of the next events, and not at events that are far apart. */
     private final boolean each;
 
     /** The longest time from the event to the faults. */

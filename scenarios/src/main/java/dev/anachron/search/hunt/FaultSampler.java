@@ -12,7 +12,6 @@ import dev.anachron.load.yaml.Trees;
 import dev.anachron.text.SourcePosition;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -33,12 +32,12 @@ record FaultSampler(Configuration configuration, Vocabulary vocabulary, RandomSt
         if (FaultsByRound.arePossible(this) && random.chance(0.4)) {
             return new FaultsByRound(this)
                     .experiment(
-                            random.between(1, 999_999),
+                            Experiment.drawSeed(random),
                             List.of(),
                             random.between(scales.timeoutNanos() / 2, 2 * scales.timeoutNanos()));
         }
         return drawn(
-                random.between(1, 999_999),
+                Experiment.drawSeed(random),
                 List.of(),
                 fromNanos,
                 Math.max(2 * scales.timeoutNanos(), scales.gapNanos() * random.between(5, 20)));
@@ -49,18 +48,12 @@ record FaultSampler(Configuration configuration, Vocabulary vocabulary, RandomSt
         List<RandomFault> before = parent.faults().stream()
                 .filter(strike -> strike.atNanos() <= fromNanos && !strike.forGood())
                 .toList();
+        TimeScales scales = configuration.scales();
+        long laterNanos = fromNanos + scales.latencyNanos();
         if (FaultsByRound.arePossible(this) && random.chance(0.2)) {
-            return new FaultsByRound(this)
-                    .experiment(
-                            parent.seed(),
-                            before,
-                            fromNanos + configuration.scales().latencyNanos());
+            return new FaultsByRound(this).experiment(parent.seed(), before, laterNanos);
         }
-        return drawn(
-                parent.seed(),
-                before,
-                fromNanos + configuration.scales().latencyNanos(),
-                configuration.scales().gapNanos() * random.between(2, 10));
+        return drawn(parent.seed(), before, laterNanos, scales.gapNanos() * random.between(2, 10));
     }
 
     /** An experiment with the faults of another one up to a moment, and other chances. Triggers find similar moments in it. */
@@ -68,7 +61,7 @@ record FaultSampler(Configuration configuration, Vocabulary vocabulary, RandomSt
         Experiment continued = continued(parent, untilNanos);
         return new Experiment(
                 configuration,
-                random.between(1, 999_999),
+                Experiment.drawSeed(random),
                 continued.faults(),
                 continued.endNanos());
     }
@@ -109,9 +102,8 @@ record FaultSampler(Configuration configuration, Vocabulary vocabulary, RandomSt
                                 ? List.of("30%", "80%")
                                 : List.of("10%", "30%"));
                 String by = switch (kind) {
-                    case DUPLICATE -> SimTime.span(Times.rounded(scales.latencyNanos()));
-                    case REORDER ->
-                        "0ms.." + SimTime.span(Times.rounded(scales.scaleNanos(random)));
+                    case DUPLICATE -> Times.text(scales.latencyNanos());
+                    case REORDER -> "0ms.." + Times.text(scales.scaleNanos(random));
                     default -> null;
                 };
                 strikes.add(new RandomFault(
@@ -137,13 +129,8 @@ record FaultSampler(Configuration configuration, Vocabulary vocabulary, RandomSt
         Cue cue = random.pick(beginnings);
         List<RandomFault> strikes = new ArrayList<>();
         for (String node : configuration.nodes()) {
-            Tree until = TREES.map(
-                    "event",
-                    cue.text(),
-                    "on",
-                    node,
-                    "nth",
-                    cue == Cue.RESTART ? 1 : random.between(2, 3));
+            long nth = cue == Cue.RESTART ? 1 : random.between(2, 3);
+            Tree until = TREES.map("event", cue.text(), "on", node, "nth", nth);
             strikes.add(new RandomFault(
                     RandomFaultKind.REPLAY,
                     0,
@@ -152,7 +139,7 @@ record FaultSampler(Configuration configuration, Vocabulary vocabulary, RandomSt
                     Times.rounded(endNanos),
                     TREES.map("to", node, "share", random.pick(List.of("50%", "100%")))));
         }
-        return Collections.unmodifiableList(strikes);
+        return strikes;
     }
 
     /** Keeps the first few of a kind. Each fault that duplicates or replays messages also copies the copies of the others. */

@@ -1,5 +1,7 @@
 package dev.anachron.search.hunt;
 
+import static dev.anachron.search.hunt.FaultSampler.TREES;
+
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.SimTime;
 import dev.anachron.fault.Cue;
@@ -7,8 +9,6 @@ import dev.anachron.fault.Targets;
 import dev.anachron.load.nemesis.RandomFault;
 import dev.anachron.load.nemesis.RandomFaultKind;
 import dev.anachron.load.yaml.Tree;
-import dev.anachron.load.yaml.Trees;
-
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -21,7 +21,6 @@ import java.util.stream.Stream;
  * and others, "Testing consensus implementations using communication closure", OOPSLA 2020).
  */
 final class FaultsByRound {
-    private static final Trees TREES = FaultSampler.TREES;
     private static final List<Cue> BEGINNINGS =
             List.of(Cue.ELECTION, Cue.ELECTION, Cue.ELECTION, Cue.CANDIDACY);
 
@@ -41,7 +40,7 @@ final class FaultsByRound {
     private final List<RandomFaultKind> extras;
     private final List<Action> actions = new ArrayList<>();
 
-    /** The first two take turns, so that a node meets the messages of its own earlier round. */
+    /** The nodes in a random order. The first two take turns, so that a node meets the messages of its own earlier round. */
     private final List<String> rivals;
 
     private final List<RandomFault> faults = new ArrayList<>();
@@ -128,22 +127,14 @@ final class FaultsByRound {
         }
         end(round, endNanos, owner);
         if (extras.contains(RandomFaultKind.MEMBERSHIP) && random.chance(0.6)) {
-            add(
-                    RandomFaultKind.MEMBERSHIP,
-                    round,
-                    endNanos,
-                    0,
-                    TREES.map(random.chance(0.8) ? "remove" : "add", random.pick(rivals)));
+            Tree change = TREES.map(random.chance(0.8) ? "remove" : "add", random.pick(rivals));
+            add(RandomFaultKind.MEMBERSHIP, round, endNanos, 0, change);
         }
         if (!successions.isEmpty()) {
             RandomFaultKind kind = random.pick(successions);
             String next = random.chance(0.7) ? rivals.get(round % 2) : random.pick(rivals);
-            add(
-                    kind,
-                    round,
-                    endNanos + (kind == RandomFaultKind.TRANSFER ? 0 : delayNanos()),
-                    0,
-                    next);
+            long laterNanos = kind == RandomFaultKind.TRANSFER ? 0 : delayNanos();
+            add(kind, round, endNanos + laterNanos, 0, next);
         }
         for (Action action : actions) {
             if (round > 0 && random.chance(0.5)) {
@@ -164,42 +155,23 @@ final class FaultsByRound {
                 int rounds = serving ? 1 : random.pick(List.of(1, 1, 2, 2, 3));
                 add(kind, round, afterNanos, rounds, TREES.map("from", peers, "to", owner));
                 if (random.chance(0.6)) {
-                    add(
-                            kind,
-                            round,
-                            afterNanos + delayNanos(),
-                            rounds,
-                            TREES.map("from", owner, "to", peers));
+                    Tree outgoing = TREES.map("from", owner, "to", peers);
+                    add(kind, round, afterNanos + delayNanos(), rounds, outgoing);
                 }
             }
-            case CRASH -> {
-                add(kind, round, afterNanos, 1, owner);
-            }
+            case CRASH -> add(kind, round, afterNanos, 1, owner);
             case DELAY -> {
                 // A cut does not stop the messages that are on their way.
-                add(
-                        kind,
-                        round,
-                        afterNanos,
-                        1,
-                        TREES.map(
-                                "from",
-                                "all",
-                                "to",
-                                owner,
-                                "by",
-                                SimTime.span(Times.rounded(
-                                        random.between(0, 2 * scales.timeoutNanos())))));
+                String by = Times.text(random.between(0, 2 * scales.timeoutNanos()));
+                add(kind, round, afterNanos, 1, TREES.map("from", "all", "to", owner, "by", by));
                 cut(round, afterNanos + delayNanos(), List.of(owner));
             }
             default -> {
                 boolean accompanied = others.size() > 3 && random.chance(0.6);
-                cut(
-                        round,
-                        afterNanos,
-                        accompanied
-                                ? List.of(owner, random.pick(rivals.subList(2, rivals.size())))
-                                : List.of(owner));
+                List<String> side = accompanied
+                        ? List.of(owner, random.pick(rivals.subList(2, rivals.size())))
+                        : List.of(owner);
+                cut(round, afterNanos, side);
             }
         }
     }
@@ -209,12 +181,8 @@ final class FaultsByRound {
         List<String> rest = List.of(Targets.OTHERS);
         add(RandomFaultKind.PARTITION, round, afterNanos, 1, List.of(side, rest));
         if (side.size() > 1 && random.chance(0.5)) {
-            add(
-                    RandomFaultKind.PARTITION,
-                    round + 1,
-                    0,
-                    (int) random.between(1, 2),
-                    List.of(side.subList(1, 2), rest));
+            int rounds = (int) random.between(1, 2);
+            add(RandomFaultKind.PARTITION, round + 1, 0, rounds, List.of(side.subList(1, 2), rest));
         }
     }
 
@@ -257,6 +225,6 @@ final class FaultsByRound {
                 "nth",
                 nth > 1 ? nth : null,
                 "after",
-                afterNanos > 0 ? SimTime.span(Times.rounded(afterNanos)) : null);
+                afterNanos > 0 ? Times.text(afterNanos) : null);
     }
 }

@@ -7,6 +7,7 @@ import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.report.Doubt;
 import dev.anachron.report.SearchOutcome;
 import dev.anachron.run.bounded.FailureSignature;
+import dev.anachron.search.hunt.RequiredPromises.Obligation;
 import dev.anachron.search.parallel.Engine;
 import dev.anachron.search.parallel.InOrder;
 import dev.anachron.search.shrink.Shrink;
@@ -46,7 +47,7 @@ public final class Hunt {
     /** Follows a hunt. Several threads may call it. */
     public interface Watcher {
 
-        /** Is asked before each run on this machine. */
+        /** Whether the hunt may begin another run on this machine. */
         default boolean goesOn() {
             return true;
         }
@@ -109,10 +110,9 @@ public final class Hunt {
 
     /** The promises that are judged only because the user names them, although the protocol states others. */
     public List<String> unstated() {
-        List<RequiredPromises.Obligation> obligations =
-                subject.requiredPromises.obligations(subject.calm);
+        List<Obligation> obligations = subject.requiredPromises.obligations(subject.calm);
         List<String> stated = obligations.stream()
-                .filter(RequiredPromises.Obligation::stated)
+                .filter(Obligation::stated)
                 .flatMap(obligation -> obligation.promises().stream())
                 .toList();
         return obligations.stream()
@@ -123,17 +123,17 @@ public final class Hunt {
                 .toList();
     }
 
-    /** The kinds of operations that it tries beside those of the scenario. */
+    /** The kinds of operations that the hunt tries beside those of the scenario. */
     public List<OtherOperation> operations() {
         return subject.operations;
     }
 
-    /** The settings that it changes because the protocol marks them as free. */
+    /** The settings that the hunt changes because the protocol marks them as free. */
     public List<String> thresholds() {
         return List.copyOf(subject.thresholds.keySet());
     }
 
-    /** The free values that it cannot use, each as {@code name=value}. */
+    /** The free values that the hunt cannot use, each as {@code name=value}. */
     public List<String> unusableValues() {
         return List.copyOf(subject.unusableValues);
     }
@@ -223,7 +223,7 @@ public final class Hunt {
         @Override
         public Round.Result result(Round round) {
             return round.runs() == 0 || round.nanos() <= 0
-                    ? new Round.Result(new HuntStatistics(), List.of())
+                    ? Round.Result.withoutRuns()
                     : crew.run(List.of(round)).getFirst();
         }
 
@@ -248,7 +248,7 @@ public final class Hunt {
         return smallest(failedRun, Integer.MAX_VALUE, jobs, watcher);
     }
 
-    /** Likewise, with a limit on the runs for shrinking, and on those for rounding. */
+    /** The smallest scenario with the symptom of a failed run, with a limit on the runs for shrinking, and on those for rounding. */
     public EditableScenario smallest(
             FailedRun failedRun, int runs, int jobs, Shrink.Watcher watcher) {
         return new Reduction(subject, failedRun.symptom(), written.rewritten(failedRun.yaml()))

@@ -30,10 +30,10 @@ import org.jspecify.annotations.Nullable;
 /** Watches whether a cluster serves again after the last fault. Reads and changes are watched separately. */
 final class LivenessWatch {
 
-    /** Fewer operations may all fail by chance. */
+    /** A stall needs this many failed attempts, since fewer may all fail by chance. */
     private static final int ATTEMPTS = 4;
 
-    /** So many a client asks by default before it gives up. */
+    /** The number of nodes that a client asks by default before it gives up. */
     private static final int NODES_ASKED = 10;
 
     /** A timeout that doubles may do so a few more times before a leader is found. */
@@ -90,7 +90,7 @@ final class LivenessWatch {
      */
     LivenessWatch(Setup setup, List<Command> demanded, long quietNanos) {
         this.quietNanos = quietNanos;
-        this.duplicates = Adversity.failures(setup).contains(FailureMode.DUPLICATION);
+        this.duplicates = SetupFailures.modes(setup).contains(FailureMode.DUPLICATION);
         setup.clients().stream()
                 .filter(client -> isPatient(client, setup))
                 .forEach(client -> patient.add(client.settings().id()));

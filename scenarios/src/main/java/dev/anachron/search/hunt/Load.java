@@ -1,5 +1,7 @@
 package dev.anachron.search.hunt;
 
+import static dev.anachron.search.hunt.FaultSampler.TREES;
+
 import dev.anachron.base.Digits;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.RandomStream;
@@ -8,7 +10,6 @@ import dev.anachron.client.ReadPolicies;
 import dev.anachron.load.EditableScenario;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Tree;
-import dev.anachron.load.yaml.Trees;
 import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.ClientPlan;
 import dev.anachron.scenario.Setup.Cluster;
@@ -16,7 +17,6 @@ import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
 import dev.anachron.workload.Workload;
 import dev.anachron.workload.WorkloadKind;
-
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -28,8 +28,6 @@ import java.util.stream.IntStream;
 
 /** Chooses the clients of an experiment. Their levels stay; what, how often and whom they ask changes. */
 final class Load {
-
-    private static final Trees TREES = FaultSampler.TREES;
 
     /** Two that contend, and one that looks on. */
     private static final int CLIENTS = 3;
@@ -143,18 +141,13 @@ final class Load {
                 } else if (i > 0 && random.chance(0.15)) {
                     // A client that gives up soon piles operations up at a node that cannot commit
                     // them.
-                    client = retrying(
-                            paced(client, plan, Math.min(gapNanos, 2 * hastyNanos)),
-                            plan,
-                            hastyNanos * 9 / 10,
-                            hastyNanos);
+                    client = paced(client, plan, Math.min(gapNanos, 2 * hastyNanos));
+                    client = retrying(client, plan, hastyNanos * 9 / 10, hastyNanos);
                 } else if (i > 0 && random.chance(0.1)) {
-                    // This one asks again while its first attempt is under way.
+                    // This client asks again while its first attempt is under way.
+                    client = paced(client, plan, gapNanos);
                     client = retrying(
-                            paced(client, plan, gapNanos),
-                            plan,
-                            Times.rounded(hastyNanos / 2),
-                            hastyNanos * 11 / 10);
+                            client, plan, Times.rounded(hastyNanos / 2), hastyNanos * 11 / 10);
                 } else {
                     client =
                             retrying(paced(client, plan, gapNanos), plan, retryNanos, timeoutNanos);
@@ -177,9 +170,7 @@ final class Load {
                     .without("rate")
                     .without("arrivals")
                     .without("waits")
-                    .with(TREES.entry(
-                            "think",
-                            SimTime.span(Times.rounded(subject.longestTimeoutNanos() / 20))));
+                    .with(TREES.entry("think", Times.text(subject.longestTimeoutNanos() / 20)));
             clients.add(routed(
                     withOperations(client, subject.calm.clients().get(i), kind, "30%"),
                     subject.calm.cluster(),
@@ -290,23 +281,18 @@ final class Load {
         List<Tree> clients = new ArrayList<>();
         List<Tree> reads = new ArrayList<>();
         Set<NodeId> asked = new TreeSet<>();
+        String at = Quantities.durationText(readNanos);
         for (ClientPlan plan : calm.clients()) {
             clients.add(withSetting(
                     client(frame, clients.size() + 1),
                     plan,
                     Workload.UNTIL.name(),
                     Quantities.durationText(stopNanos)));
+            NodeId client = plan.settings().id();
             for (NodeId node : plan.settings().sees()) {
                 if (asked.add(node)) {
-                    keys.forEach(key -> reads.add(TREES.map(
-                            "at",
-                            Quantities.durationText(readNanos),
-                            "client",
-                            plan.settings().id(),
-                            "read",
-                            key,
-                            "asks",
-                            node)));
+                    keys.forEach(key -> reads.add(
+                            TREES.map("at", at, "client", client, "read", key, "asks", node)));
                 }
             }
         }

@@ -74,7 +74,7 @@ final class Monitor implements Observer {
         this.subject = subject;
         this.shards = setup.cluster().shards();
         this.coverage = coverage;
-        this.checksSteps = FailureMode.BENIGN.containsAll(Adversity.failures(setup));
+        this.checksSteps = FailureMode.BENIGN.containsAll(SetupFailures.modes(setup));
         this.nodes = setup.cluster().nodes();
         this.recovery = new LivenessWatch(setup, demanded, subject.quietNanos());
         this.state = new ClusterState(nodes);
@@ -94,7 +94,7 @@ final class Monitor implements Observer {
         }
     }
 
-    /** Whether it has guarded this promise, and seen a fact that concerns it. */
+    /** Whether the monitor has guarded this promise, and seen a fact that concerns it. */
     boolean hasTested(String promise) {
         return guards.values().stream().anyMatch(guard -> guard.hasTested(promise));
     }

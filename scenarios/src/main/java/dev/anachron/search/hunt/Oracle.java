@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 /** Runs set-ups, and says what went wrong in them. Several threads may use it. The overseer hears of each event. */
 record Oracle(Subject subject, LongConsumer overseer, boolean endsAtBrokenRule) {
 
-    /** A usual run has a few thousand. */
+    /** A usual run has a few thousand events. */
     private static final RunLimits USUAL = RunLimits.ofEvents(200_000);
 
     /** For a busy cluster, so that neither a stall nor a storm is excused by its events. */
@@ -72,6 +72,12 @@ record Oracle(Subject subject, LongConsumer overseer, boolean endsAtBrokenRule) 
         return judge(setup, seed, coverage, USUAL);
     }
 
+    /** The failure in a run of full length; null for none. */
+    @Nullable
+    FailureSignature symptom(Setup setup, long seed) {
+        return judge(setup, seed, null).symptom();
+    }
+
     private RunResult judge(Setup setup, long seed, @Nullable Coverage coverage, RunLimits limits) {
         List<String> promises = subject.requiredPromises.promises(setup);
         Monitor monitor = new Monitor(
@@ -88,13 +94,13 @@ record Oracle(Subject subject, LongConsumer overseer, boolean endsAtBrokenRule) 
         // A client follows each copy of a redirection, so duplicates can multiply its requests
         // without end.
         boolean multiplied = monitor.requests > USUAL.events() / 10
-                && Adversity.failures(setup).contains(FailureMode.DUPLICATION);
+                && SetupFailures.modes(setup).contains(FailureMode.DUPLICATION);
         return isLong && !multiplied && limits.equals(USUAL)
                 ? judge(setup, seed, coverage, EXTENDED)
                 : result;
     }
 
-    /** A removed node that does not know it is heard and hears nothing, as over a partial link (Raft dissertation, section
+    /** Whether the cluster has to serve again after its faults. A removed node that does not know it is heard and hears nothing, as over a partial link (Raft dissertation, section
      * 4.2.3). Nodes that stay away may be all that is left of the members. Clients with a script stop asking. A protocol for TCP need
      * not recover from what TCP prevents. */
     private static boolean mustRecover(Setup setup) {
@@ -102,7 +108,7 @@ record Oracle(Subject subject, LongConsumer overseer, boolean endsAtBrokenRule) 
         boolean removes = setup.faults().stream()
                 .anyMatch(planned -> planned.fault().type() == FaultType.REMOVAL);
         boolean disordered = setup.cluster().protocol().reliesOnOrder()
-                && Adversity.failures(setup).contains(FailureMode.REORDERING);
+                && SetupFailures.modes(setup).contains(FailureMode.REORDERING);
         return !disordered
                 && !damagesDisks(setup)
                 && setup.script().isEmpty()
@@ -120,9 +126,9 @@ record Oracle(Subject subject, LongConsumer overseer, boolean endsAtBrokenRule) 
         Guard.Breach breach = monitor.breach();
         Aftermath end = run.trace().aftermath();
         if (end.storm() != null) {
-            return new Assessment(run, Map.of(), null, null);
+            return new Assessment(run, Map.of());
         } else if (breach != null) {
-            return new Assessment(run, Map.of(breach.promise(), breach.verdict()), null, null);
+            return new Assessment(run, Map.of(breach.promise(), breach.verdict()));
         }
         Dossier dossier = new Dossier(run.history(), run.trace());
         Map<String, Verdict> verdicts = new LinkedHashMap<>();
@@ -134,9 +140,9 @@ record Oracle(Subject subject, LongConsumer overseer, boolean endsAtBrokenRule) 
         }
         if (!end.exceptions().isEmpty()) {
             verdicts.putIfAbsent(NoExceptions.NAME, Verdict.unknown("An exception ended the run."));
-            return new Assessment(run, verdicts, null, null);
+            return new Assessment(run, verdicts);
         } else if (endsAtBrokenRule && !end.steps().broken().isEmpty()) {
-            return new Assessment(run, ofSteps(dossier), null, null);
+            return new Assessment(run, ofSteps(dossier));
         }
         promises.stream()
                 .filter(monitor::hasTested)
@@ -153,7 +159,7 @@ record Oracle(Subject subject, LongConsumer overseer, boolean endsAtBrokenRule) 
             return new Assessment(run, verdicts, stall, null);
         }
         verdicts.putAll(ofSteps(dossier));
-        return new Assessment(run, verdicts, null, null);
+        return new Assessment(run, verdicts);
     }
 
     /**
@@ -166,12 +172,10 @@ record Oracle(Subject subject, LongConsumer overseer, boolean endsAtBrokenRule) 
             Setup rested = stalled.rested(setup, run, restNanos);
             Monitor monitor = new Monitor(subject, rested, List.of(), subject.demanded(), null);
             monitor.restEndsNanos = run.simulatedNanos() + restNanos;
-            Promises recovers = again -> new Assessment(
-                    again, Map.of(), monitor.recovery.stall(again.simulatedNanos()), null);
-            boolean stalls =
-                    observed(new BoundedRun(rested, run.seed(), EXTENDED, recovers), monitor)
-                                    .symptom()
-                            != null;
+            Promises recovers = later -> new Assessment(
+                    later, Map.of(), monitor.recovery.stall(later.simulatedNanos()), null);
+            BoundedRun again = new BoundedRun(rested, run.seed(), EXTENDED, recovers);
+            boolean stalls = observed(again, monitor).symptom() != null;
             boolean isBusy = monitor.workedNanos > monitor.restEndsNanos - quietNanos / 2;
             if (!stalls || !isBusy || restNanos >= RESTS_AT_MOST * quietNanos) {
                 return stalls;
@@ -244,9 +248,7 @@ record Oracle(Subject subject, LongConsumer overseer, boolean endsAtBrokenRule) 
                 CheckerRunner.judge(
                         checkers(subject.requiredPromises.promises(setup)),
                         new Dossier(run.history(), run.trace()),
-                        List.of()),
-                null,
-                null);
+                        List.of()));
         return Stream.ofNullable(new BoundedRun(setup, seed, USUAL, all)
                         .run(Recording.observed(new Observer() {}))
                         .assessment())

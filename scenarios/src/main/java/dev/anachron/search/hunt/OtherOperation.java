@@ -1,15 +1,15 @@
 package dev.anachron.search.hunt;
 
+import static dev.anachron.search.hunt.FaultSampler.TREES;
+
 import dev.anachron.base.Command;
 import dev.anachron.history.Operation;
 import dev.anachron.load.yaml.Tree;
-import dev.anachron.load.yaml.Trees;
 import dev.anachron.run.bounded.RunResult;
 import dev.anachron.run.bounded.Watchdog;
 import dev.anachron.scenario.Setup;
 import dev.anachron.workload.counter.CounterWorkload;
 import dev.anachron.workload.register.RegisterWorkload;
-
 import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
@@ -33,14 +33,14 @@ public enum OtherOperation {
 
     /** The workload with this share of reads. */
     Tree workload(String reads) {
-        Trees trees = FaultSampler.TREES;
+
         return switch (this) {
-            case ADD -> trees.map(CounterWorkload.KIND.name(), trees.map("reads", reads));
+            case ADD -> TREES.map(CounterWorkload.KIND.name(), TREES.map("reads", reads));
             case CAS ->
-                trees.map(RegisterWorkload.KIND.name(), trees.map("reads", reads, "cas", "60%"));
+                TREES.map(RegisterWorkload.KIND.name(), TREES.map("reads", reads, "cas", "60%"));
             case DELETE ->
-                trees.map(
-                        RegisterWorkload.KIND.name(), trees.map("reads", reads, "deletes", "30%"));
+                TREES.map(
+                        RegisterWorkload.KIND.name(), TREES.map("reads", reads, "deletes", "30%"));
         };
     }
 
@@ -66,7 +66,7 @@ public enum OtherOperation {
                 .toList();
     }
 
-    /** Few protocols say what they serve, so contending clients try it in a run without faults. */
+    /** Few protocols say what they serve, so contending clients try this operation in a run without faults. */
     private boolean works(Subject subject, LongConsumer overseer) {
         long timeoutNanos = subject.longestTimeoutNanos();
         Setup setup = Load.contending(subject, this)
@@ -79,11 +79,10 @@ public enum OtherOperation {
             return false;
         }
         List<Operation> all = kept.assessment().run().history().operations();
-        return all.stream()
-                                .filter(operation ->
-                                        operation.ok() && command.isInstance(operation.command()))
-                                .count()
-                        >= SUCCESSES
+        long successes = all.stream()
+                .filter(operation -> operation.ok() && command.isInstance(operation.command()))
+                .count();
+        return successes >= SUCCESSES
                 && subject.requiredPromises.areSameFor(
                         all.stream().map(Operation::command).toList(), subject.calm);
     }

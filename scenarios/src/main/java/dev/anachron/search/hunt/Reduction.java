@@ -30,10 +30,10 @@ record Reduction(Subject subject, FailureSignature symptom, EditableScenario dra
     /** Fewer runs are tried for a stall, since each of them is ten times as long. */
     private static final int STALL_RUNS = 1_000;
 
-    /** Each has several hundred thousand events. */
+    /** Few roundings are tried for a storm, since each run has several hundred thousand events. */
     private static final int ROUNDINGS_OF_STORM = 20;
 
-    /** Only nodes that are very slow reach it. The result then depends on the machine. */
+    /** Only nodes that are very slow reach this limit. The result then depends on the machine. */
     private static final long PATIENCE_NANOS = SimTime.seconds(120);
 
     private static final String OUTAGE = "unavailable-for";
@@ -63,9 +63,7 @@ record Reduction(Subject subject, FailureSignature symptom, EditableScenario dra
     private static EditableScenario stalling(
             EditableScenario draft, String measure, Subject subject) {
         return draft.without("expect")
-                .withText(
-                        "expect." + measure,
-                        "> " + SimTime.span(Times.rounded(subject.quietNanos() / 2)));
+                .withText("expect." + measure, "> " + Times.text(subject.quietNanos() / 2));
     }
 
     EditableScenario smallest(int runsAtMost, int jobs, Shrink.Watcher watcher) {
@@ -80,21 +78,14 @@ record Reduction(Subject subject, FailureSignature symptom, EditableScenario dra
         Shrink.Test test = (setup, seed) -> isFair(setup, first)
                 && fails(setup, seed)
                 && !(needsFaults && fails(withoutFaults(setup), seed));
-        int runs = Math.min(
-                runsAtMost,
-                isOfLiveness() || symptom.kind() == FailureSignature.Kind.STORM
-                        ? STALL_RUNS
-                        : RUNS);
-        EditableScenario small = draft.rewritten(Shrink.of(
-                        draft, first, test, new Shrink.Budget(runs, PATIENCE_NANOS, jobs), watcher)
-                .yaml());
-        return runnable(withWrittenThresholds(Shrink.rounded(
-                small,
-                test,
-                new Shrink.Budget(
-                        symptom.kind() == FailureSignature.Kind.STORM ? ROUNDINGS_OF_STORM : runs,
-                        PATIENCE_NANOS / 4,
-                        jobs))));
+        boolean storm = symptom.kind() == FailureSignature.Kind.STORM;
+        int runs = Math.min(runsAtMost, isOfLiveness() || storm ? STALL_RUNS : RUNS);
+        Shrink.Budget shrinking = new Shrink.Budget(runs, PATIENCE_NANOS, jobs);
+        Shrink.Budget rounding =
+                new Shrink.Budget(storm ? ROUNDINGS_OF_STORM : runs, PATIENCE_NANOS / 4, jobs);
+        EditableScenario small = draft.rewritten(
+                Shrink.of(draft, first, test, shrinking, watcher).yaml());
+        return runnable(withWrittenThresholds(Shrink.rounded(small, test, rounding)));
     }
 
     /** A threshold that the hunt has changed stays only if the failure needs it. */
@@ -130,7 +121,7 @@ record Reduction(Subject subject, FailureSignature symptom, EditableScenario dra
     }
 
     private boolean fails(Setup setup, long seed) {
-        FailureSignature other = new Oracle(subject).judge(setup, seed, null).symptom();
+        FailureSignature other = new Oracle(subject).symptom(setup, seed);
         return other != null && other.isLike(symptom);
     }
 
@@ -192,9 +183,8 @@ record Reduction(Subject subject, FailureSignature symptom, EditableScenario dra
     }
 
     private Specimen withReason(TraceStores stores) throws InvalidScenarioException {
-        FailureSignature own = new Oracle(subject)
-                .judge(draft.setup().orElseThrow(), draft.seed(), null)
-                .symptom();
+        FailureSignature own =
+                new Oracle(subject).symptom(draft.setup().orElseThrow(), draft.seed());
         return Specimen.of(
                 draft.withStory(Objects.requireNonNullElse(own, symptom).reason()), stores);
     }

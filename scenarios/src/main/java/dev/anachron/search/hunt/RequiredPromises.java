@@ -87,7 +87,7 @@ final class RequiredPromises {
             if (asynchronous
                     || (meetsPreconditions(kept, setup, 0, 0)
                             && meetsPreconditions(
-                                    kept, setup, 0, Adversity.longestLatencyNanos(setup)))) {
+                                    kept, setup, 0, SetupFailures.longestLatencyNanos(setup)))) {
                 obligations.add(statedObligation(kept, setup, asynchronous));
             }
         }
@@ -207,10 +207,10 @@ final class RequiredPromises {
 
     /** The promises that must hold despite the faults of a set-up. */
     List<String> promises(Setup setup) {
-        Set<FailureMode> failures = Adversity.failures(setup);
+        Set<FailureMode> failures = SetupFailures.modes(setup);
         return obligations(setup).stream()
                 .filter(obligation -> obligation.tolerated().containsAll(failures)
-                        && Adversity.traitors(setup) <= obligation.traitors())
+                        && SetupFailures.traitors(setup) <= obligation.traitors())
                 .flatMap(obligation -> obligation.promises().stream())
                 .distinct()
                 .toList();

@@ -25,15 +25,15 @@ public record Round(long seed, long index, long first, long runs, long nanos)
                         .mapToLong(Long::longValue)
                         .sum()
                 + Math.max(0, index - last) * RUNS.get(last);
-        return new Round(
-                seed,
-                index,
-                first,
-                Math.max(0, Math.min(RUNS.get((int) Math.min(index, last)), allRuns - first)),
-                nanos);
+        long planned = RUNS.get((int) Math.min(index, last));
+        return new Round(seed, index, first, Math.clamp(allRuns - first, 0, planned), nanos);
     }
 
     /** The result of a round. */
     public record Result(HuntStatistics statistics, List<FailedRun> failedRuns)
-            implements Serializable {}
+            implements Serializable {
+        static Result withoutRuns() {
+            return new Result(new HuntStatistics(), List.of());
+        }
+    }
 }

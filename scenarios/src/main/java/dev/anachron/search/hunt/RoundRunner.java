@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The runs of one round. */
@@ -143,11 +142,8 @@ final class RoundRunner {
         Run run = ended == null ? null : ended.run();
         Map<String, Long> rules = new LinkedHashMap<>();
         if (run != null) {
-            run.trace()
-                    .aftermath()
-                    .steps()
-                    .broken()
-                    .forEach((rule, step) -> rules.put(rule.text(), step.atNanos()));
+            var brokenSteps = run.trace().aftermath().steps().broken();
+            brokenSteps.forEach((rule, step) -> rules.put(rule.text(), step.atNanos()));
         }
         for (long atNanos : rules.values()) {
             if (wrongSteps.stream().noneMatch(known -> known.atNanos() == atNanos)) {
@@ -166,16 +162,12 @@ final class RoundRunner {
         if (failedRuns.stream().anyMatch(bare::repeats)) {
             return null;
         }
-        List<String> broken = subject.scope.all() && run != null
-                ? Stream.concat(
-                                rules.keySet().stream(),
-                                oracle
-                                        .broken(
-                                                setup.lasting(endNanos + subject.quietNanos()),
-                                                experiment.seed())
-                                        .stream())
-                        .toList()
-                : List.of();
+        List<String> broken = new ArrayList<>();
+        if (subject.scope.all() && run != null) {
+            broken.addAll(rules.keySet());
+            broken.addAll(oracle.broken(
+                    setup.lasting(endNanos + subject.quietNanos()), experiment.seed()));
+        }
         return new FailedRun(
                 // Runs beyond the round continue the one that broke a rule, and have its number.
                 statistics.runs() > round.runs()
@@ -197,15 +189,15 @@ final class RoundRunner {
     /** The result if the run that is under way never ends. */
     Round.Result hung(String why) {
         Experiment experiment = running;
-        return new Round.Result(
-                new HuntStatistics(),
-                experiment == null
-                        ? List.of()
-                        : List.of(new FailedRun(
-                                round.first() + statistics.runs() + 1,
-                                FailureSignature.abort(why),
-                                experiment.draft(subject).yaml(),
-                                List.of(),
-                                Set.of())));
+        if (experiment == null) {
+            return Round.Result.withoutRuns();
+        }
+        FailedRun hung = new FailedRun(
+                round.first() + statistics.runs() + 1,
+                FailureSignature.abort(why),
+                experiment.draft(subject).yaml(),
+                List.of(),
+                Set.of());
+        return new Round.Result(new HuntStatistics(), List.of(hung));
     }
 }

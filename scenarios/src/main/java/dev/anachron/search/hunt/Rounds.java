@@ -6,7 +6,6 @@ import dev.anachron.plugin.OwnProtocols;
 import dev.anachron.run.bounded.Watchdog;
 import dev.anachron.search.parallel.Tasks;
 
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -63,9 +62,7 @@ final class Rounds implements Tasks<Round, Round.Result> {
     @Override
     public Round.Result givenUp(Round round) {
         RoundRunner runner = running.get(round.index());
-        return runner == null
-                ? new Round.Result(new HuntStatistics(), List.of())
-                : runner.hung(Watchdog.STOOD_STILL);
+        return runner == null ? Round.Result.withoutRuns() : runner.hung(Watchdog.STOOD_STILL);
     }
 
     @Override

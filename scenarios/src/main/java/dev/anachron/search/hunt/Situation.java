@@ -28,7 +28,7 @@ public enum Situation {
         this.absence = absence;
     }
 
-    /** Says that it never came about; empty if some protocols never have it. */
+    /** Says that the situation never came about; empty if some protocols never have it. */
     public String absence() {
         return absence;
     }

@@ -1,5 +1,7 @@
 package dev.anachron.search.hunt;
 
+import static dev.anachron.search.hunt.FaultSampler.TREES;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.Checker;
@@ -33,12 +35,12 @@ import dev.anachron.scenario.Expectation;
 import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.Cluster;
 import dev.anachron.scenario.Setup.PlannedFault;
+import dev.anachron.search.hunt.RequiredPromises.Obligation;
 import dev.anachron.spi.Setting;
 import dev.anachron.text.Nearest;
 import dev.anachron.text.SourcePosition;
 import dev.anachron.trace.Storm;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -105,7 +107,7 @@ final class Subject {
     /** Whether the protocol itself states all promises that are judged. Otherwise they may rely on more of the scenario. */
     final boolean stated;
 
-    /** Whether its system refuses some scenarios, which only reading the whole of each shows. */
+    /** Whether the scenario's system refuses some scenarios, which only reading the whole of each shows. */
     final boolean hasRefusals;
 
     /** The scenario with some number of nodes. */
@@ -142,8 +144,7 @@ final class Subject {
         this.requiredPromises =
                 new RequiredPromises(scope, checkers(expected), calibration.commands());
         this.stated = limits.isEmpty()
-                && requiredPromises.obligations(calm).stream()
-                        .allMatch(RequiredPromises.Obligation::stated);
+                && requiredPromises.obligations(calm).stream().allMatch(Obligation::stated);
         this.sizes = sizes();
         this.varied = varied();
         this.kinds = scope.faults().isEmpty() ? kinds() : scope.faults();
@@ -220,21 +221,15 @@ final class Subject {
 
     /** The experiment with the scenario's final reads after a healing at this moment; empty if the scenario has none. */
     Optional<EditableScenario> withFinalReads(EditableScenario experiment, long healNanos) {
-        return Optional.ofNullable(withFinalReads)
-                .map(setup -> experiment
-                        .with(
-                                "duration",
-                                Quantities.durationText(healNanos
-                                        + setup.durationNanos()
-                                        - setup.finalReads().healNanos()))
-                        .with(
-                                FinalReadsReader.KEY,
-                                FaultSampler.TREES.map(
-                                        "heal",
-                                        Quantities.durationText(healNanos),
-                                        "wait",
-                                        Quantities.durationText(
-                                                setup.finalReads().waitNanos()))));
+        return Optional.ofNullable(withFinalReads).map(setup -> {
+            Setup.FinalReads reads = setup.finalReads();
+            long durationNanos = healNanos + setup.durationNanos() - reads.healNanos();
+            String heal = Quantities.durationText(healNanos);
+            String wait = Quantities.durationText(reads.waitNanos());
+            return experiment
+                    .with("duration", Quantities.durationText(durationNanos))
+                    .with(FinalReadsReader.KEY, TREES.map("heal", heal, "wait", wait));
+        });
     }
 
     boolean hasFinalReads() {
@@ -285,7 +280,7 @@ final class Subject {
         if (sizes.isEmpty() || (!SIZES.contains(written) && written <= 7)) {
             sizes.add(new Size(draft, calm));
         }
-        return Collections.unmodifiableList(sizes);
+        return List.copyOf(sizes);
     }
 
     private EditableScenario resized(int nodes) {
@@ -355,8 +350,8 @@ final class Subject {
                         + "' has no list of choices; expected its values, as in --vary " + name
                         + "=A,B");
             }
-            choices.forEach(choice ->
-                    read(draft.with("cluster.settings." + name, FaultSampler.TREES.of(choice))));
+            choices.forEach(
+                    choice -> read(draft.with("cluster.settings." + name, TREES.of(choice))));
             values.put(name, choices);
         });
         return values;
@@ -385,7 +380,7 @@ final class Subject {
         return free;
     }
 
-    /** A leader is asked when it handles an instruction, so the run goes on for a while after it. */
+    /** Whether a node obeys this instruction of an operator. A leader is asked when it handles an instruction, so the run goes on for a while after it. */
     private boolean heeds(Function<String, Fault> instruction) {
         long atNanos = 4 * longestTimeoutNanos();
         List<PlannedFault> instructions = calm.cluster().nodes().stream()
@@ -400,17 +395,16 @@ final class Subject {
                 List.of(),
                 List.of(),
                 instructions);
+        if (!calibration.ended()) {
+            return false;
+        }
         try {
-            return Watchdog.over(overseer -> calibration.ended()
-                            ? Simulation.of(instructed, 1)
-                                    .withoutTrace()
-                                    .overseenBy(overseer)
-                                    .run()
-                                    .faults()
-                            : List.<FaultReport>of())
-                    .stream()
-                    .flatMap(List::stream)
-                    .anyMatch(FaultReport::hadEffect);
+            return Watchdog.over(overseer -> Simulation.of(instructed, 1)
+                            .withoutTrace()
+                            .overseenBy(overseer)
+                            .run())
+                    .filter(run -> run.faults().stream().anyMatch(FaultReport::hadEffect))
+                    .isPresent();
         } catch (SimulationException e) {
             return true; // the hunt must be able to repeat it
         }

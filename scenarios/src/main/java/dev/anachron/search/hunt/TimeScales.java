@@ -1,9 +1,10 @@
 package dev.anachron.search.hunt;
 
+import static dev.anachron.search.hunt.FaultSampler.TREES;
+
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.SimTime;
 import dev.anachron.load.yaml.Tree;
-
 import java.util.List;
 
 /**
@@ -45,23 +46,12 @@ record TimeScales(long timeoutNanos, long latencyNanos, long gapNanos) {
         long nanos = Math.min(latencyNanos, belowNanos / 5);
         return switch (random.nextInt(3)) {
             case 0 ->
-                FaultSampler.TREES.map(
-                        "uniform",
-                        SimTime.span(Times.rounded(nanos / 2)) + ".."
-                                + SimTime.span(Times.rounded(nanos * 3 / 2)));
-            case 1 ->
-                FaultSampler.TREES.map(
-                        "uniform",
-                        SimTime.span(Times.rounded(nanos / 10)) + ".."
-                                + SimTime.span(Times.rounded(nanos * 2)));
+                TREES.map("uniform", Times.text(nanos / 2) + ".." + Times.text(nanos * 3 / 2));
+            case 1 -> TREES.map("uniform", Times.text(nanos / 10) + ".." + Times.text(nanos * 2));
             default ->
-                FaultSampler.TREES.map(
+                TREES.map(
                         "lognormal",
-                        FaultSampler.TREES.map(
-                                "median",
-                                SimTime.span(Times.rounded(nanos / 2)),
-                                "p99",
-                                SimTime.span(Times.rounded(nanos * 8))));
+                        TREES.map("median", Times.text(nanos / 2), "p99", Times.text(nanos * 8)));
         };
     }
 

@@ -6,12 +6,17 @@ import dev.anachron.base.SimTime;
 final class Times {
     private Times() {}
 
-    /** To two significant digits, and at least a microsecond. */
+    /** Rounds down to two significant digits, and at least a microsecond. */
     static long rounded(long nanos) {
         long unit = SimTime.MICRO;
         while (nanos / unit >= 100) {
             unit *= 10;
         }
         return Math.max(unit, nanos - nanos % unit);
+    }
+
+    /** The rounded time as a scenario writes it. */
+    static String text(long nanos) {
+        return SimTime.span(rounded(nanos));
     }
 }

@@ -13,7 +13,7 @@ import java.util.List;
  *
  * @param messages the protocol's types that were never sent
  * @param faults the kinds that never had an effect
- * @param rules the declared ones that no step could have broken
+ * @param rules the declared rules that no step could have broken
  * @param lacksRules whether nodes elect leaders and keep logs, but their protocol declares no rules
  */
 public record Unreached(

@@ -45,7 +45,7 @@ public final class ResampledRuns {
 
     private ResampledRuns(Judged judged, Finding finding, int futures) {
         Run run = judged.run();
-        this.setup = judged.variant().setup();
+        this.setup = judged.setup();
         this.counterfactual = Counterfactual.of(finding, judged);
         this.futures = futures;
         this.instants = instants(run);
@@ -98,7 +98,8 @@ public final class ResampledRuns {
         if (!broken.containsKey(place)) {
             long count = LongStream.rangeClosed(1, futures)
                     .parallel()
-                    .mapToObj(seed -> counterfactual.of(setup, new Turn(instants[place], seed)))
+                    .mapToObj(seed ->
+                            counterfactual.answerFor(setup, new Turn(instants[place], seed)))
                     .filter(answer -> answer == Answer.BROKEN)
                     .count();
             broken.put(place, (int) count);

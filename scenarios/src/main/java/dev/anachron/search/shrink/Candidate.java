@@ -69,6 +69,19 @@ record Candidate(EditableScenario frame, List<ScriptStep> steps, SortedSet<Messa
         return new Candidate(change.apply(frame), steps, through);
     }
 
+    /** The candidate with this YAML at a path of its frame. */
+    Candidate with(String path, String value) {
+        return new Candidate(frame.with(path, value), steps, through);
+    }
+
+    Candidate without(String path) {
+        return new Candidate(frame.without(path), steps, through);
+    }
+
+    Candidate withSeed(long seed) {
+        return with("seed", Long.toString(seed));
+    }
+
     Candidate with(List<ScriptStep> others) {
         return new Candidate(frame, others, through);
     }
@@ -97,7 +110,8 @@ record Candidate(EditableScenario frame, List<ScriptStep> steps, SortedSet<Messa
                             .filter(step -> step.atNanos() <= setup.durationNanos()
                                     && step.atNanos() < setup.finalReads().healNanos())
                             .filter(step -> setup.clients().stream()
-                                    .anyMatch(c -> c.settings().id().equals(step.client())))
+                                    .anyMatch(
+                                            client -> client.settings().id().equals(step.client())))
                             .toList(),
                     faults,
                     setup.finalReads(),
@@ -179,6 +193,10 @@ record Candidate(EditableScenario frame, List<ScriptStep> steps, SortedSet<Messa
         return isLocked(command) ? "locked-write" : command.function();
     }
 
+    static ScriptStep withCommand(ScriptStep step, Command command) {
+        return new ScriptStep(step.atNanos(), step.client(), command, step.level(), step.asks());
+    }
+
     static boolean isLocked(Command command) {
         return command instanceof Command.Write write && write.fenced();
     }
@@ -257,7 +275,7 @@ record Candidate(EditableScenario frame, List<ScriptStep> steps, SortedSet<Messa
         return Math.min(setup.durationNanos(), setup.finalReads().healNanos());
     }
 
-    /** The frame with another such end. */
+    /** The frame with another {@link #endNanos}. */
     static EditableScenario ending(EditableScenario frame, Setup setup, long nanos) {
         EditableScenario ended = frame.with(
                 "duration",

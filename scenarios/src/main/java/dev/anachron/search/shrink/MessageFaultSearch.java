@@ -22,19 +22,13 @@ import java.util.stream.LongStream;
  * nodes, slow links or several faults may also happen with three nodes if one kind of message is
  * slow or lost.
  */
-final class MessageFaultSearch {
+record MessageFaultSearch(Trying trying) {
     private static final int FEW_NODES = 3;
     private static final int FEW_FAULTS = 3;
     /** The number of seeds that are tried for each type of message. */
     private static final int SEEDS = 3;
 
     private static final int SOONER_SEEDS = 200;
-
-    private final Trying trying;
-
-    MessageFaultSearch(Trying trying) {
-        this.trying = trying;
-    }
 
     /**
      * Replaces all faults and slow links by trouble for one type of message, for this long. A few faults without a loss
@@ -55,16 +49,15 @@ final class MessageFaultSearch {
         List<Candidate> troubled = new ArrayList<>();
         SortedSet<String> types = types(setup, whole.seed());
         for (int seed = 0; seed <= SEEDS; seed++) {
-            String other = Long.toString(seed == 0 ? whole.seed() : seed);
+
             for (String type : types) {
                 for (Candidate few : calm) {
-                    Candidate seeded = few.with(frame -> frame.with("seed", other));
-                    troubled.add(seeded.with(
-                            frame -> frame.with("network.types", "{ " + type + ": 50ms }")));
+                    Candidate seeded = few.withSeed(seed == 0 ? whole.seed() : seed);
+                    troubled.add(seeded.with("network.types", "{ " + type + ": 50ms }"));
                     if (losses > 0) {
-                        troubled.add(seeded.with(frame -> frame.with(
+                        troubled.add(seeded.with(
                                 "faults",
-                                "[{ at: 0ms, loss: { share: 85%, type: " + type + " } }]")));
+                                "[{ at: 0ms, loss: { share: 85%, type: " + type + " } }]"));
                     }
                 }
             }
@@ -80,8 +73,7 @@ final class MessageFaultSearch {
             long nanos = whole.setup().orElseThrow().durationNanos() / 2;
             String half = Quantities.durationText(nanos - nanos % SimTime.MILLI);
             sooner = trying.first(LongStream.rangeClosed(1, SOONER_SEEDS)
-                            .mapToObj(seed -> whole.with(frame ->
-                                    frame.with("duration", half).with("seed", Long.toString(seed))))
+                            .mapToObj(seed -> whole.with("duration", half).withSeed(seed))
                             .toList())
                     >= 0;
         }

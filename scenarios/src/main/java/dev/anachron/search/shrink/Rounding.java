@@ -18,7 +18,7 @@ record Rounding(Trying trying) {
         trying.first(UNITS_NANOS.stream()
                 .map(unit -> moved(moment -> moment + Math.floorMod(-moment, unit)))
                 .toList());
-        for (long at : trying.smallest().moments(setup())) {
+        for (long at : trying.smallest().moments(trying.setup())) {
             trying.first(UNITS_NANOS.stream()
                     .filter(unit -> at % unit != 0)
                     .flatMap(unit -> Stream.of(at - at % unit, at - at % unit + unit))
@@ -29,13 +29,9 @@ record Rounding(Trying trying) {
     }
 
     private Candidate moved(LongUnaryOperator to) {
-        Candidate moved = trying.smallest().moved(setup(), to);
+        Candidate moved = trying.smallest().moved(trying.setup(), to);
         return moved.with(moved.steps().stream()
                 .sorted(Comparator.comparingLong(Setup.ScriptStep::atNanos))
                 .toList());
-    }
-
-    private Setup setup() {
-        return trying.smallest().setup().orElseThrow();
     }
 }

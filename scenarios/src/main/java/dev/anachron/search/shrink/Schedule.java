@@ -18,24 +18,18 @@ import java.util.stream.Stream;
  * not change the others: which messages are lost, and their latencies. Only the few that matter are
  * written to the scenario.
  */
-final class Schedule {
+record Schedule(Trying trying) {
     private static final String SHARE = "faults.1.loss.share";
     private static final String USUAL = "1ms";
     /** Up to this number, each message is tried. */
     private static final int MESSAGES_AT_MOST = 100;
-
-    private final Trying trying;
-
-    Schedule(Trying trying) {
-        this.trying = trying;
-    }
 
     void fix() {
         losses();
         latencies();
     }
 
-    /** Whether its only fault loses messages at random. */
+    /** Whether the candidate's only fault loses messages at random. */
     static boolean isDrawn(Candidate candidate) {
         boolean alone = candidate.frame().size("faults") == 1;
         return alone && candidate.frame().text(SHARE).matches("(?!100%).+");
@@ -45,7 +39,7 @@ final class Schedule {
     private void losses() {
         Candidate drawn = trying.smallest();
         if (isDrawn(drawn)) {
-            Candidate fixed = drawn.with(frame -> frame.with(SHARE, "100%"));
+            Candidate fixed = drawn.with(SHARE, "100%");
             List<MessageOnLink> through = List.copyOf(through(drawn));
             if (trying.take(fixed.sparing(through))) {
                 trying.fewest(through, fixed::sparing);
@@ -72,9 +66,9 @@ final class Schedule {
         Candidate drawn = trying.smallest();
         boolean calm = drawn.frame().text("network.latency").matches("|\\d+[mu]s");
         if (!calm && drawn.frame().size("faults") == 0) {
-            Candidate fixed = drawn.with(frame -> frame.with("network.latency", USUAL));
+            Candidate fixed = drawn.with("network.latency", USUAL);
             trying.first(late(fixed).stream()
-                    .map(late -> fixed.with(frame -> frame.with("faults", "[" + late + "]")))
+                    .map(late -> fixed.with("faults", "[" + late + "]"))
                     .toList());
         }
     }

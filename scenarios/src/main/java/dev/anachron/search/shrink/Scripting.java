@@ -13,7 +13,7 @@ import dev.anachron.load.EditableScenario;
 import dev.anachron.load.SingleClients;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Tree;
-import dev.anachron.run.Judgement;
+import dev.anachron.run.bounded.Promises;
 import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.ClientPlan;
 import dev.anachron.scenario.Setup.ScriptStep;
@@ -76,8 +76,7 @@ final class Scripting {
             Candidate fullest = scripts.getLast();
             if (trying.first(interrupted(withoutAsks(fullest))) < 0) {
                 trying.first(IntStream.rangeClosed(1, SEEDS)
-                        .mapToObj(seed ->
-                                fullest.with(frame -> frame.with("seed", Integer.toString(seed))))
+                        .mapToObj(fullest::withSeed)
                         .toList());
             }
         }
@@ -150,7 +149,7 @@ final class Scripting {
                 .map(Checker::name)
                 .filter(whole.frame().keys("expect")::contains)
                 .toList();
-        return Judgement.verdicts(promises, run).values().stream()
+        return Promises.verdicts(promises, run).values().stream()
                 .filter(verdict -> verdict.status() == Verdict.Status.INVALID)
                 .flatMap(verdict -> verdict.evidence().stream())
                 .filter(evidence -> evidence.operation() >= 0)

@@ -111,7 +111,7 @@ public final class Shrink {
         // The result must keep the fault of the story that a report tells.
         Counterfactual same = judged.selected() == null ? alike : alike.ofTheSameExtent(judged);
         List<Claim> story = judged.stories().claims(finding);
-        return (setup, seed) -> same.from(seed).isBrokenAsIn(story, setup);
+        return (setup, seed) -> same.withSeed(seed).isBrokenAsIn(story, setup);
     }
 
     /** Shrinks a failure among the set-ups that are allowed. */
@@ -125,7 +125,7 @@ public final class Shrink {
         Test same = sameFailure(judged, finding);
         return of(
                 first(loaded, judged.variant(), finding.checker()),
-                judged.variant().setup(),
+                judged.setup(),
                 (setup, seed) -> allowed.test(setup) && same.fails(setup, seed),
                 budget,
                 watcher);

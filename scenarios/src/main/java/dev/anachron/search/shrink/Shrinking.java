@@ -1,5 +1,7 @@
 package dev.anachron.search.shrink;
 
+import static dev.anachron.base.SimTime.MILLI;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.NodeId;
 import dev.anachron.base.Value;
@@ -9,13 +11,11 @@ import dev.anachron.program.ProgramProtocol;
 import dev.anachron.scenario.Setup;
 import dev.anachron.scenario.Setup.ScriptStep;
 import dev.anachron.spi.Setting;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -28,8 +28,8 @@ import java.util.stream.Stream;
  * <p>Workloads give many opportunities for the violation, so nodes, clients and faults are removed
  * first. Then a script replaces the workloads, and single steps are removed, and single statements of transactions.
  */
-final class Shrinking {
-    private static final long MILLI = 1_000_000;
+record Shrinking(Trying trying) {
+
     /** Durations that are easy to read. */
     private static final List<Long> PLAIN_MILLIS = List.of(
             1L, 2L, 5L, 10L, 20L, 50L, 100L, 150L, 200L, 250L, 300L, 350L, 400L, 500L, 700L, 1_000L,
@@ -53,29 +53,23 @@ final class Shrinking {
     private static final List<String> EXTREMES =
             List.of("true", "false", "1", "2", "3", "1ms", "60s", "50%");
 
-    private final Trying trying;
-
-    Shrinking(Trying trying) {
-        this.trying = trying;
-    }
-
     void run() {
         trying.detour(this::toScript);
         String before;
         do {
             before = smallest().yaml();
             singlePauses();
-            script();
-            steps();
+            writeScript();
+            removeSteps();
             new Statements(trying).leaveOut();
             splitGroups();
             mergeClients();
-            parts();
-            calm();
-            plain();
-            asks();
-            moments();
-            values();
+            removeParts();
+            fixLatency();
+            removeSettings();
+            removeAsks();
+            moveEventsCloser();
+            renumberValues();
             new Schedule(trying).fix();
         } while (!smallest().yaml().equals(before) && !trying.over());
     }
@@ -84,15 +78,15 @@ final class Shrinking {
         String whole = smallest().frame().text("duration");
         closeClients();
         shorten();
-        parts();
+        removeParts();
         singlePauses();
         MessageFaultSearch troubles = new MessageFaultSearch(trying);
         troubles.ofOneKind(whole);
         shorten();
         troubles.sooner();
-        parts();
-        script();
-        steps();
+        removeParts();
+        writeScript();
+        removeSteps();
     }
 
     // Whole parts
@@ -120,7 +114,7 @@ final class Shrinking {
     }
 
     private boolean hasOpenClient() {
-        return setup().clients().stream()
+        return trying.setup().clients().stream()
                 .anyMatch(client -> client.settings().insistence().open());
     }
 
@@ -132,29 +126,27 @@ final class Shrinking {
 
     /** Shortens the run. If the promise breaks often, it breaks early, too. */
     private void shorten() {
-        long whole = Candidate.endNanos(setup());
+        long whole = Candidate.endNanos(trying.setup());
         List<Candidate> shorter = LongStream.of(16, 8, 4, 3, 2)
                 .map(part -> Math.max(MILLI, whole / part / MILLI * MILLI))
-                .mapToObj(
-                        nanos -> smallest().with(frame -> Candidate.ending(frame, setup(), nanos)))
+                .mapToObj(nanos ->
+                        smallest().with(frame -> Candidate.ending(frame, trying.setup(), nanos)))
                 .toList();
         if (trying.first(shorter) > 0) {
             shorten();
         }
     }
 
-    private void parts() {
+    private void removeParts() {
         trying.fewestFaults();
         new TriggeredFaults(trying).reduce();
-        clients();
-        nodes();
+        removeClients();
+        removeNodes();
     }
 
-    private void clients() {
+    private void removeClients() {
         Candidate whole = smallest();
-        List<String> clients = setup().clients().stream()
-                .map(client -> client.settings().id().name())
-                .toList();
+        List<String> clients = clientNames();
         trying.fewest(
                 clients,
                 kept -> whole.with(frame -> only(frame, clients, kept))
@@ -164,10 +156,10 @@ final class Shrinking {
     }
 
     /** Removes nodes. A smaller cluster may need smaller quorums, so each subset is also tried with majorities. */
-    private void nodes() {
+    private void removeNodes() {
         List<String> nodes =
-                setup().cluster().nodes().stream().map(NodeId::name).toList();
-        Candidate whole = smallest().with(frame -> frame.with("cluster.nodes", nodes.toString()));
+                trying.setup().cluster().nodes().stream().map(NodeId::name).toList();
+        Candidate whole = smallest().with("cluster.nodes", nodes.toString());
         if (nodes.size() > FEW_NODES) {
             trying.fewest(nodes, kept -> whole.with(frame -> only(frame, nodes, kept)));
             return;
@@ -203,19 +195,19 @@ final class Shrinking {
 
     // Operations
 
-    private void script() {
-        if (!Candidate.hasWorkloads(setup())) {
+    private void writeScript() {
+        if (!Candidate.hasWorkloads(trying.setup())) {
             return;
         }
         if (hasOpenClient()) {
             // Separate clients draw other latencies than the connections of one client.
-            calm();
+            fixLatency();
         }
         new Scripting(trying).write();
     }
 
     /** Leaves the choice of the node to the client wherever that does not matter. */
-    private void asks() {
+    private void removeAsks() {
         Candidate whole = smallest();
         List<ScriptStep> steps = whole.steps();
         trying.fewest(
@@ -225,10 +217,10 @@ final class Shrinking {
                         .toList()));
     }
 
-    private void steps() {
+    private void removeSteps() {
         Candidate whole = smallest();
         trying.fewest(whole.steps(), whole::with);
-        idleClients();
+        removeIdleClients();
         while (trying.first(endsWithOtherSeeds()) >= 0
                 || trying.first(apart()) >= 0
                 || (smallest().steps().size() > 2 && trying.first(withOtherSeeds()) >= 0)) {
@@ -238,14 +230,12 @@ final class Shrinking {
     }
 
     /** An open client may have left dozens of clients, which one try removes. */
-    private void idleClients() {
+    private void removeIdleClients() {
         Candidate whole = smallest();
-        List<String> all = setup().clients().stream()
-                .map(client -> client.settings().id().name())
-                .toList();
+        List<String> all = clientNames();
         List<String> busy =
                 whole.steps().stream().map(step -> step.client().name()).toList();
-        if (!Candidate.hasWorkloads(setup()) && !busy.containsAll(all)) {
+        if (!Candidate.hasWorkloads(trying.setup()) && !busy.containsAll(all)) {
             trying.take(whole.with(frame -> only(frame, all, busy)));
         }
     }
@@ -256,11 +246,11 @@ final class Shrinking {
         int size = whole.steps().size();
         List<Candidate> ends = new ArrayList<>();
         for (int seed = 1; seed <= SEEDS_OF_ENDS && size > FEW_STEPS; seed++) {
-            String other = Integer.toString(seed);
+            Candidate seeded = whole.withSeed(seed);
             IntStream.of(3, FEW_STEPS / 2, size / 2)
                     .distinct()
-                    .forEach(kept -> ends.add(whole.with(frame -> frame.with("seed", other))
-                            .with(whole.steps().subList(size - kept, size))));
+                    .forEach(kept ->
+                            ends.add(seeded.with(whole.steps().subList(size - kept, size))));
         }
         return ends;
     }
@@ -276,8 +266,8 @@ final class Shrinking {
             for (int i = 0; i < whole.steps().size() && whole.steps().size() > 1; i++) {
                 List<ScriptStep> fewer = new ArrayList<>(whole.steps());
                 fewer.remove(i);
-                long end = Candidate.endNanos(setup()) + gap * fewer.size();
-                others.add(whole.with(frame -> Candidate.ending(frame, setup(), end))
+                long end = Candidate.endNanos(trying.setup()) + gap * fewer.size();
+                others.add(whole.with(frame -> Candidate.ending(frame, trying.setup(), end))
                         .with(inTurn(fewer, gap)));
             }
         }
@@ -302,11 +292,11 @@ final class Shrinking {
         Candidate whole = smallest();
         List<Candidate> others = new ArrayList<>();
         for (int seed = 1; seed <= SEEDS; seed++) {
-            String other = Integer.toString(seed);
+
             for (int i = 0; i < whole.steps().size(); i++) {
                 List<ScriptStep> fewer = new ArrayList<>(whole.steps());
                 fewer.remove(i);
-                others.add(whole.with(frame -> frame.with("seed", other)).with(fewer));
+                others.add(whole.withSeed(seed).with(fewer));
             }
         }
         return others;
@@ -316,14 +306,14 @@ final class Shrinking {
     private void splitGroups() {
         if (!smallest().steps().isEmpty()
                 && hasGroups()
-                && trying.take(
-                        smallest().with(frame -> SingleClients.ofAllGroups(frame, setup())))) {
-            clients();
+                && trying.take(smallest()
+                        .with(frame -> SingleClients.ofAllGroups(frame, trying.setup())))) {
+            removeClients();
         }
     }
 
     private boolean hasGroups() {
-        return smallest().frame().size("clients") < setup().clients().size();
+        return smallest().frame().size("clients") < trying.setup().clients().size();
     }
 
     /** Gives the operations of two clients to one. */
@@ -331,8 +321,9 @@ final class Shrinking {
         if (hasGroups()) {
             return;
         }
-        List<NodeId> clients =
-                setup().clients().stream().map(client -> client.settings().id()).toList();
+        List<NodeId> clients = trying.setup().clients().stream()
+                .map(client -> client.settings().id())
+                .toList();
         Candidate whole = smallest();
         List<Candidate> merged = new ArrayList<>();
         for (NodeId from : clients) {
@@ -345,13 +336,13 @@ final class Shrinking {
                 }
             }
         }
-        if (trying.first(merged) >= 0 && setup().clients().size() < clients.size()) {
+        if (trying.first(merged) >= 0 && trying.setup().clients().size() < clients.size()) {
             mergeClients();
         }
     }
 
     /** Replaces values by 1, 2, 3, and so on. */
-    private void values() {
+    private void renumberValues() {
         SortedMap<Long, Long> numbers = new TreeMap<>();
         for (ScriptStep step : smallest().steps()) {
             if (step.command() instanceof Command.Write write
@@ -362,15 +353,12 @@ final class Shrinking {
         List<ScriptStep> renamed = smallest().steps().stream()
                 .map(step -> step.command() instanceof Command.Write write
                                 && write.value() instanceof Value.Int value
-                        ? new ScriptStep(
-                                step.atNanos(),
-                                step.client(),
+                        ? Candidate.withCommand(
+                                step,
                                 new Command.Write(
-                                        write.key(), numbers.getOrDefault(value.number(), 1L)),
-                                step.level(),
-                                step.asks())
+                                        write.key(), numbers.getOrDefault(value.number(), 1L)))
                         : step)
-                .collect(Collectors.toList());
+                .toList();
         if (!renamed.equals(smallest().steps())) {
             trying.take(smallest().with(renamed));
         }
@@ -382,17 +370,17 @@ final class Shrinking {
      * Gives every message the same latency, so that the order of events no longer depends on random
      * choices.
      */
-    private void calm() {
+    private void fixLatency() {
         Candidate whole = smallest();
         if (!whole.frame().text("network.latency").matches("\\d+ms|")) {
             trying.first(LATENCIES.stream()
-                    .map(latency -> whole.with(frame -> frame.with("network.latency", latency)))
+                    .map(latency -> whole.with("network.latency", latency))
                     .toList());
         }
     }
 
     /** Removes settings that the violation does not need. */
-    private void plain() {
+    private void removeSettings() {
         EditableScenario frame = smallest().frame();
         removeUnlessNeeded("network", List.of());
         for (String section : List.of("network", "cluster")) {
@@ -409,10 +397,10 @@ final class Shrinking {
         for (int i = 1; i <= frame.size("faults"); i++) {
             removeUnlessNeeded("faults." + i + ".for", List.of());
         }
-        if (setup().cluster().protocol().name().equals(ProgramProtocol.NAME)) {
+        if (trying.setup().cluster().protocol().name().equals(ProgramProtocol.NAME)) {
             return; // with other settings or names of nodes, a program might break in another way
         }
-        for (Setting setting : setup().cluster().protocol().settings()) {
+        for (Setting setting : trying.setup().cluster().protocol().settings()) {
             removeUnlessNeeded(
                     "cluster.settings." + setting.name(),
                     setting.choices().isEmpty() ? EXTREMES : setting.choices());
@@ -420,10 +408,10 @@ final class Shrinking {
         if (smallest().frame().keys("cluster.settings").isEmpty()) {
             removeUnlessNeeded("cluster.settings", List.of());
         }
-        trying.take(smallest().renumbered(setup().cluster().nodes()));
-        String count = Integer.toString(setup().cluster().nodes().size());
+        trying.take(smallest().renumbered(trying.setup().cluster().nodes()));
+        String count = Integer.toString(trying.setup().cluster().nodes().size());
         if (!smallest().frame().text("cluster.nodes").equals(count)) {
-            trying.take(smallest().with(draft -> draft.with("cluster.nodes", count)));
+            trying.take(smallest().with("cluster.nodes", count));
         }
     }
 
@@ -431,21 +419,21 @@ final class Shrinking {
     private void removeUnlessNeeded(String path, List<String> values) {
         Candidate whole = smallest();
         Stream<Candidate> others = values.stream()
-                .map(value -> whole.with(frame -> frame.with(path, value)))
+                .map(value -> whole.with(path, value))
                 .filter(other -> other.setup().isPresent());
         if (whole.frame().at(path) != null
                 && trying.first(others.toList(), (_, fails) -> !fails) < 0) {
-            trying.take(whole.with(frame -> frame.without(path)));
+            trying.take(whole.without(path));
         }
     }
 
     /** Moves each event as close as possible to the one before it, and to a round time. */
-    private void moments() {
-        Setup setup = setup();
+    private void moveEventsCloser() {
+        Setup setup = trying.setup();
         List<Long> moments = smallest().moments(setup);
         for (int i = 0; i < moments.size() && !trying.over(); i++) {
             Candidate whole = smallest();
-            Setup now = setup();
+            Setup now = trying.setup();
             List<Long> all = whole.moments(now);
             if (i >= all.size()) {
                 return;
@@ -473,11 +461,13 @@ final class Shrinking {
         return gaps;
     }
 
-    private Candidate smallest() {
-        return trying.smallest();
+    private List<String> clientNames() {
+        return trying.setup().clients().stream()
+                .map(client -> client.settings().id().name())
+                .toList();
     }
 
-    private Setup setup() {
-        return smallest().setup().orElseThrow();
+    private Candidate smallest() {
+        return trying.smallest();
     }
 }

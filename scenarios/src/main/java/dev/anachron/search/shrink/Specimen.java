@@ -17,6 +17,7 @@ import dev.anachron.run.Judgement;
 import dev.anachron.run.Progress;
 import dev.anachron.run.ResultWriter;
 import dev.anachron.run.Runs;
+import dev.anachron.run.Shell;
 import dev.anachron.run.blame.Blaming;
 import dev.anachron.run.blame.StoryCauses;
 import dev.anachron.store.TraceStores;
@@ -44,7 +45,7 @@ public record Specimen(Loaded loaded, Judged judged) {
                         .getFirst());
     }
 
-    /** Runs it twice: once to get the story of a broken promise, then with that story in it. Adds the faults that it needs. */
+    /** Runs a scenario twice: once to get the story of a broken promise, then with that story in it. Adds the faults that it needs. */
     public static Specimen told(EditableScenario draft, String promise, TraceStores stores)
             throws InvalidScenarioException {
         Specimen plain = of(draft, stores);
@@ -88,14 +89,17 @@ public record Specimen(Loaded loaded, Judged judged) {
                 .orElseThrow();
     }
 
+    /** Writes the result, with the command that runs its stored scenario. */
+    public void write(Path folder, Rendering rendering) throws CannotWriteException {
+        write(folder, rendering, Shell.found(folder));
+    }
+
     public void write(Path folder, Rendering rendering, Runs.Maker made)
             throws CannotWriteException {
-        Report report = Runs.compose(
-                loaded.scenario(),
-                rendering.equals(Rendering.NOTHING)
-                        ? List.of(judged)
-                        : Runs.watched(List.of(judged)),
-                made);
-        ResultWriter.write(report, loaded, "", folder, rendering);
+        List<Judged> runs = rendering.equals(Rendering.NOTHING)
+                ? List.of(judged)
+                : Runs.watched(List.of(judged));
+        Report report = Runs.compose(loaded.scenario(), runs, made);
+        ResultWriter.write(report, loaded, folder, rendering);
     }
 }

@@ -8,21 +8,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Leaves out those statements of a script's transactions that the violation does not need. */
-final class Statements {
-    private final Trying trying;
+record Statements(Trying trying) {
 
     /** A statement with its place: the number of its step, and its own number there. */
     private record Line(int step, int number) {}
-
-    Statements(Trying trying) {
-        this.trying = trying;
-    }
 
     void leaveOut() {
         Candidate whole = trying.smallest();
         List<Line> all = new ArrayList<>();
         for (int step = 0; step < whole.steps().size(); step++) {
-            for (int i = 0; i < of(whole.steps().get(step)).size(); i++) {
+            for (int i = 0; i < statementsOf(whole.steps().get(step)).size(); i++) {
                 all.add(new Line(step, i));
             }
         }
@@ -31,7 +26,7 @@ final class Statements {
         }
     }
 
-    private static List<Statement> of(ScriptStep step) {
+    private static List<Statement> statementsOf(ScriptStep step) {
         return step.command() instanceof Command.Transaction transaction
                 ? transaction.statements()
                 : List.of();
@@ -41,16 +36,11 @@ final class Statements {
         List<ScriptStep> fewer = new ArrayList<>();
         for (int i = 0; i < steps.size(); i++) {
             ScriptStep step = steps.get(i);
-            List<Statement> left = only(i, of(step), kept);
+            List<Statement> left = only(i, statementsOf(step), kept);
             if (!(step.command() instanceof Command.Transaction)) {
                 fewer.add(step);
             } else if (!left.isEmpty()) {
-                fewer.add(new ScriptStep(
-                        step.atNanos(),
-                        step.client(),
-                        new Command.Transaction(left),
-                        step.level(),
-                        step.asks()));
+                fewer.add(Candidate.withCommand(step, new Command.Transaction(left)));
             }
         }
         return fewer;

@@ -20,8 +20,7 @@ record TriggeredFaults(Trying trying) {
             List.of("until", "until.after", "until.nth", "when.after", "when.nth", "at", "when");
 
     void reduce() {
-        if (trying.smallest().setup().orElseThrow().faults().stream()
-                .noneMatch(PlannedFault::isTriggered)) {
+        if (trying.setup().faults().stream().noneMatch(PlannedFault::isTriggered)) {
             return;
         }
         while (trying.first(withOneLess()) >= 0) {
@@ -79,7 +78,7 @@ record TriggeredFaults(Trying trying) {
     private void simplify(String fault) {
         for (String detail : DETAILS) {
             if (trying.smallest().frame().at(fault + "." + detail) != null) {
-                trying.take(trying.smallest().with(frame -> frame.without(fault + "." + detail)));
+                trying.take(trying.smallest().without(fault + "." + detail));
             }
         }
         for (String key : List.of(fault + ".when", fault + ".until")) {

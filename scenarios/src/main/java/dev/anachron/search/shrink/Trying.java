@@ -1,7 +1,7 @@
 package dev.anachron.search.shrink;
 
-import dev.anachron.load.EditableScenario;
 import dev.anachron.program.process.LimitClock;
+import dev.anachron.scenario.Setup;
 import dev.anachron.search.parallel.InOrder;
 import dev.anachron.search.shrink.Shrink.Budget;
 import dev.anachron.search.shrink.Shrink.Watcher;
@@ -47,6 +47,11 @@ final class Trying {
 
     Candidate smallest() {
         return smallest;
+    }
+
+    /** The set-up of the smallest candidate. */
+    Setup setup() {
+        return smallest.setup().orElseThrow();
     }
 
     /**
@@ -151,12 +156,11 @@ final class Trying {
     }
 
     private static Candidate without(Candidate whole, List<Integer> all, List<Integer> kept) {
-        EditableScenario frame = whole.frame();
-        for (int i = all.size(); i >= 1; i--) {
-            frame = kept.contains(i) ? frame : frame.without("faults." + i);
+        Candidate rest = whole;
+        for (int fault : all.reversed()) {
+            rest = kept.contains(fault) ? rest : rest.without("faults." + fault);
         }
-        EditableScenario rest = kept.isEmpty() ? frame.without("faults") : frame;
-        return whole.with(_ -> rest);
+        return kept.isEmpty() ? rest.without("faults") : rest;
     }
 
     /** Goes through the list once, and removes each stretch of this size that is not needed. */

@@ -13,6 +13,7 @@ import dev.anachron.load.course.Syllabus;
 import dev.anachron.load.course.Syllabus.Lesson;
 import dev.anachron.load.course.SyllabusReader;
 import dev.anachron.run.Embedded;
+import dev.anachron.run.Runs;
 import dev.anachron.text.Resources;
 import java.util.List;
 import java.util.function.Consumer;
@@ -90,11 +91,7 @@ public final class Courses {
 
     private static Solution attempt(Exercise exercise, Source start, List<String> changes)
             throws InvalidScenarioException {
-        return Solution.of(
-                exercise,
-                start,
-                start,
-                changes,
-                (setup, seed) -> Simulation.of(setup, seed).run());
+        Runs.Simulator simulator = (setup, seed) -> Simulation.of(setup, seed).run();
+        return Solution.of(exercise, start, start, changes, simulator);
     }
 }

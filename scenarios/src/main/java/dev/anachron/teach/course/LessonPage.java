@@ -42,10 +42,8 @@ final class LessonPage {
             step.pointsNanos().forEach(stepJson.putArray("points")::add);
             step.ladder().forEach(stepJson.putArray("ladder")::add);
             if (!step.ask().isEmpty()) {
-                step.choices()
-                        .forEach(stepJson.put("ask", step.ask())
-                                .put("answer", step.answer())
-                                .putArray("choices")::add);
+                stepJson.put("ask", step.ask()).put("answer", step.answer());
+                step.choices().forEach(stepJson.putArray("choices")::add);
             }
             (step.timeSpent()
                             ? new TimeSpentComparison().draw(report)

@@ -27,10 +27,10 @@ final class QuorumDetails {
     static void add(JsonObject picture, List<String> draws, Judged judged) {
         JsonObject quorums = picture.putObject("quorums");
         JsonObject versions = picture.putObject("versions");
-        if (!(judged.variant().setup().cluster().protocol() instanceof QuorumProtocol)) {
+        if (!(judged.setup().cluster().protocol() instanceof QuorumProtocol)) {
             return;
         }
-        for (Operation operation : judged.run().history().operations()) {
+        for (Operation operation : judged.operations()) {
             if (operation.ok() && draws.contains("quorums")) {
                 JsonArray members = quorums.putArray(String.valueOf(operation.id()));
                 QuorumSets.of(operation, judged.dossier())
@@ -66,14 +66,13 @@ final class QuorumDetails {
     }
 
     private static String label(Version version, VersionVector vector, Judged judged) {
-        var cluster = judged.variant().setup().cluster();
+        var cluster = judged.setup().cluster();
         if (cluster.settings().choice("versions").equals("last-write-wins")) {
+            String seconds = BigDecimal.valueOf(version.position(), 6)
+                    .stripTrailingZeros()
+                    .toPlainString();
             return cluster.settings().choice("order").equals("clock")
-                    ? "time "
-                            + BigDecimal.valueOf(version.position(), 6)
-                                    .stripTrailingZeros()
-                                    .toPlainString()
-                            + " s"
+                    ? "time " + seconds + " s"
                     : "number " + version.position();
         }
         return LongStream.rangeClosed(1, cluster.nodes().size())

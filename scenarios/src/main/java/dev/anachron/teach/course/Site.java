@@ -23,6 +23,7 @@ import dev.anachron.picture.view.Slide;
 import dev.anachron.picture.view.sweep.SweepCharts;
 import dev.anachron.player.FilmText;
 import dev.anachron.report.Report;
+import dev.anachron.report.SearchOutcome;
 import dev.anachron.result.CannotWriteException;
 import dev.anachron.result.Content;
 import dev.anachron.result.SiteFolder;
@@ -80,10 +81,14 @@ public final class Site {
      * @param command the command that repeats its run
      * @param request the data with which its page runs it, as JSON
      */
-    public record Part(String family, Loaded loaded, String command, String request) {}
+    public record Part(String family, Loaded loaded, String command, String request) {
+        public String name() {
+            return loaded.scenario().name();
+        }
+    }
 
     /** A page that was written. */
-    public record Written(SiteView.Entry entry, Judgement.Outcome outcome) {}
+    public record Written(SiteView.Entry entry, SearchOutcome outcome) {}
 
     /** Writes no pictures for the previews of shared links. */
     public void omitPreviews() {
@@ -97,7 +102,7 @@ public final class Site {
 
     /** Runs a scenario and writes its page. Several of these tasks may run in parallel. */
     public Callable<Written> writing(Part part) {
-        return writing(part, SiteMap.page(part.loaded().scenario().name()));
+        return writing(part, SiteMap.page(part.name()));
     }
 
     /** Runs a scenario and writes its page into a file of this name. */
@@ -143,7 +148,7 @@ public final class Site {
     }
 
     /** Writes the page of a scripted lesson, after the experiments that it shows. */
-    public Judgement.Outcome write(String scenario, LessonScript script)
+    public SearchOutcome write(String scenario, LessonScript script)
             throws CannotWriteException, IOException {
         try (TraceStores stores = new TraceStores(scratch, TraceStores.room(1))) {
             Report report = report(script.scenario(), "", stores);
@@ -238,7 +243,7 @@ public final class Site {
                 .toList();
     }
 
-    /** Each with its proof, or with its lesson if the site lacks that run. */
+    /** The questions of a lesson. Each links to the run that proves its answer, or to the lesson if the site lacks that run. */
     private List<Question> questions(Lesson lesson, List<Entry> entries) {
         return lesson.questions().stream()
                 .map(asked -> new Question(

@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -106,9 +107,8 @@ public final class TextbookClaims {
     /** The text without Markdown's marks. */
     private static String plain(String text) {
         return EMPHASIS.matcher(text)
-                .replaceAll(mark -> mark.group(1) == null
-                        ? ""
-                        : java.util.regex.Matcher.quoteReplacement(mark.group(1)))
+                .replaceAll(mark ->
+                        mark.group(1) == null ? "" : Matcher.quoteReplacement(mark.group(1)))
                 .strip();
     }
 }

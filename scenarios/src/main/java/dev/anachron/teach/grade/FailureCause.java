@@ -11,6 +11,7 @@ import dev.anachron.report.Judged.Met;
 import dev.anachron.run.Judgement;
 import dev.anachron.scenario.Expectation;
 import dev.anachron.spi.StepRule;
+import dev.anachron.trace.CheckedSteps;
 import dev.anachron.trace.RoleSpan;
 import dev.anachron.trace.Storm;
 
@@ -21,9 +22,9 @@ import java.util.stream.Stream;
 
 /** Says why a run earns no points. */
 record FailureCause(Judged judged) {
-    /** The first wrong step comes first, then a storm, since they cause the other violations. Empty if no promise is broken. */
+    /** The broken promise to report. The first wrong step comes first, then a storm, since they cause the other violations. Empty if no promise is broken. */
     String promise() {
-        return judged.run().trace().aftermath().steps().broken().keySet().stream()
+        return checkedSteps().broken().keySet().stream()
                 .map(StepRule::text)
                 .findFirst()
                 .or(() -> judged.expectations().stream()
@@ -34,9 +35,12 @@ record FailureCause(Judged judged) {
                 .orElse("");
     }
 
+    private CheckedSteps checkedSteps() {
+        return judged.run().trace().aftermath().steps();
+    }
+
     String text() {
-        var step = judged.run().trace().aftermath().steps().broken().entrySet().stream()
-                .findFirst();
+        var step = checkedSteps().broken().entrySet().stream().findFirst();
         if (step.isPresent()) {
             return promise() + " is violated: " + step.get().getValue().reason() + "\nThe rule: "
                     + step.get().getKey().sentence();
@@ -83,12 +87,7 @@ record FailureCause(Judged judged) {
 
     private Optional<String> missingElection() {
         List<RoleSpan> leaders = judged.dossier().parts().getFirst().timeline().leaderships();
-        if (!judged.run()
-                .trace()
-                .aftermath()
-                .steps()
-                .tests()
-                .containsKey(StepRule.ELECTED_BY_QUORUM)) {
+        if (!checkedSteps().tests().containsKey(StepRule.ELECTED_BY_QUORUM)) {
             return Optional.empty();
         } else if (leaders.isEmpty()) {
             return Optional.of("No leader was elected, or none noted its role.");
@@ -108,7 +107,7 @@ record FailureCause(Judged judged) {
     }
 
     private boolean isCutOff(NodeId leader, FaultReport fault) {
-        return judged.variant().setup().cluster().nodes().stream()
+        return judged.setup().cluster().nodes().stream()
                 .allMatch(node -> node.equals(leader)
                         || fault.links().contains(new FaultReport.Gripped(leader, node, true)));
     }

@@ -2,8 +2,8 @@ package dev.anachron.teach.grade;
 
 import dev.anachron.load.course.Lab;
 import dev.anachron.search.shrink.Specimen;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,18 +21,11 @@ public record Grade(List<Mark> marks, Hint hint, boolean repeats) {
 
     /** The points so far, which stand if the grading is stopped. */
     public static Grade soFar(Lab lab, List<Mark> marks) {
-        return new Grade(
-                Stream.concat(
-                                marks.stream(),
-                                lab.tasks().stream()
-                                        .skip(marks.size())
-                                        .map(
-                                                task -> new Mark(
-                                                        task,
-                                                        "The grading was stopped before this task had ended.")))
-                        .toList(),
-                Hint.NONE,
-                true);
+        List<Mark> all = new ArrayList<>(marks);
+        for (Lab.Task task : lab.tasks().subList(marks.size(), lab.tasks().size())) {
+            all.add(new Mark(task, "The grading was stopped before this task had ended."));
+        }
+        return new Grade(all, Hint.NONE, true);
     }
 
     /** No points, for code that cannot be run. */

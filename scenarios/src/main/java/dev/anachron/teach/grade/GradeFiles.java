@@ -10,7 +10,6 @@ import dev.anachron.result.JsonTree;
 import dev.anachron.result.ListedFolder;
 import dev.anachron.result.Rendering;
 import dev.anachron.result.ResultFolder;
-import dev.anachron.run.Shell;
 import dev.anachron.search.shrink.Specimen;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -106,22 +105,19 @@ public record GradeFiles(Path folder) {
         }
         Specimen run = grade.hint().run();
         if (run != null) {
-            run.write(failure(), Rendering.PAGE, Shell.found(failure()));
+            run.write(failure(), Rendering.PAGE);
         } else if (Files.exists(failure())) {
-            ResultFolder.delete(failure(), Grade.Hint.SCENARIO); // that of an earlier attempt
+            ResultFolder.delete(failure(), Grade.Hint.SCENARIO); // an earlier attempt left it
         }
     }
 
     /** See "Output format" in Gradescope's Autograder Specifications. */
     private static JsonObject gradescope(Grade grade) {
+        String chance =
+                grade.repeats() ? "" : "These points depend on chance: a run did not repeat.\n";
         JsonObject results = new JsonObject()
                 .put("score", grade.points())
-                .put(
-                        "output",
-                        (grade.repeats()
-                                        ? ""
-                                        : "These points depend on chance: a run did not repeat.\n")
-                                + String.join("\n", grade.hint().lines()))
+                .put("output", chance + String.join("\n", grade.hint().lines()))
                 .put("output_format", "text")
                 .put("test_output_format", "text");
         JsonArray tests = results.putArray("tests");

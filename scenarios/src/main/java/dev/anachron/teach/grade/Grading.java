@@ -139,7 +139,7 @@ public final class Grading {
                 .orElse(null);
     }
 
-    /** The student's line in which it happened, for an exception that has one. */
+    /** The student's line that threw an exception, after ' in '; empty if there is none. */
     private static String place(@Nullable Throwable cause) {
         String line = cause == null ? null : OwnProtocols.lineAtFault(cause);
         return line == null ? "" : " in " + line;
@@ -159,11 +159,9 @@ public final class Grading {
                                 .overseenBy(overseer.andThen(alive))
                                 .run(answersForRules(variant)))
                         .orElseThrow(() -> new NoEndException(Watchdog.STOOD_STILL));
+        long seed = loaded.scenario().seed();
         RunResult result = new BoundedRun(
-                        variant.setup(),
-                        loaded.scenario().seed(),
-                        LIMITS,
-                        new VariantPromises(variant))
+                        variant.setup(), seed, LIMITS, new VariantPromises(variant))
                 .run(watched);
         Judged judged = result.judged();
         if (judged != null) {

@@ -82,7 +82,7 @@ record StudentsPart(List<String> protocols) {
 
     /** Whether an operation succeeded, unless there was none or the task allows all to fail. */
     private static boolean served(Judged judged) {
-        List<Operation> operations = judged.run().history().operations();
+        List<Operation> operations = judged.operations();
         return operations.isEmpty()
                 || operations.stream().anyMatch(Operation::ok)
                 || judged.variant().expectations().stream().anyMatch(StudentsPart::limitsAnswers);
@@ -97,7 +97,7 @@ record StudentsPart(List<String> protocols) {
 
     /** Whether a node sent a message or noted a fact while it ran the student's code. */
     private boolean acted(Judged judged) {
-        Cluster cluster = judged.variant().setup().cluster();
+        Cluster cluster = judged.setup().cluster();
         Run run = judged.run();
         List<NodeId> fromStart = cluster.nodes().stream()
                 .filter(node -> !cluster.shards().routers().contains(node))

@@ -1,5 +1,6 @@
 package dev.anachron.teach.grade;
 
+import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.check.words.PromiseNouns;
 import dev.anachron.load.EditableScenario;
@@ -34,7 +35,7 @@ sealed interface TaskFailure {
 
     Grade.Hint hint(TraceStores stores) throws InvalidScenarioException;
 
-    /** The scenario that shows it; null for none. */
+    /** The scenario that shows the failure; null for none. */
     default @Nullable EditableScenario draft() {
         return null;
     }
@@ -48,7 +49,7 @@ sealed interface TaskFailure {
                 draft == null ? "" : named(draft).yaml());
     }
 
-    /** No single run shows it. */
+    /** A failure that no single run shows. */
     record Plain(String cause) implements TaskFailure {
         @Override
         public Grade.Hint hint(TraceStores stores) {
@@ -75,7 +76,7 @@ sealed interface TaskFailure {
      */
     record Unmet(String cause, String promise, EditableScenario draft, long events)
             implements TaskFailure {
-        /** All smaller scenarios together get about this many. */
+        /** All smaller scenarios together get about this many events. */
         private static final long EVENTS = 200_000;
 
         Unmet(FailureCause why, Loaded loaded) {
@@ -88,7 +89,7 @@ sealed interface TaskFailure {
 
         /** The hint ends where the graded run did, unless that would move the final reads. */
         private static EditableScenario asRun(Judged judged, Loaded loaded) {
-            Setup setup = judged.variant().setup();
+            Setup setup = judged.setup();
             String name = judged.variant().name();
             EditableScenario whole = EditableScenario.of(loaded.variantYaml(name));
             if (!Grading.breaksRule(judged) || setup.endsWithReads()) {
@@ -115,27 +116,22 @@ sealed interface TaskFailure {
             Shrink.Budget budget = new Shrink.Budget(
                     (int) Math.min(most, EVENTS / Math.max(1, events)),
                     SimTime.seconds(Grading.HINT_SECONDS / 2),
-                    jobs(whole.judged().variant().setup()));
-            EditableScenario smallest = EditableScenario.of(Shrink.of(
-                            whole.loaded(),
-                            whole.judged(),
-                            whole.finding(promise),
-                            budget,
-                            (runs, found) -> {},
-                            setup -> setup.cluster()
-                                    .nodes()
-                                    .equals(whole.judged()
-                                            .variant()
-                                            .setup()
-                                            .cluster()
-                                            .nodes()))
-                    .yaml());
+                    jobs(whole.judged().setup()));
+            List<NodeId> nodes = whole.judged().setup().cluster().nodes();
+            Shrink.Shrunk shrunk = Shrink.of(
+                    whole.loaded(),
+                    whole.judged(),
+                    whole.finding(promise),
+                    budget,
+                    (runs, found) -> {},
+                    setup -> setup.cluster().nodes().equals(nodes));
+            EditableScenario smallest = EditableScenario.of(shrunk.yaml());
             Specimen told = Specimen.of(named(smallest), stores);
             return new Grade.Hint(story(told, told.finding(promise)), told);
         }
     }
 
-    /** A hunt has found it. */
+    /** A failure that a hunt has found. */
     record Hunted(Hunt hunt, FailedRun run, int jobs) implements TaskFailure {
         @Override
         public EditableScenario draft() {

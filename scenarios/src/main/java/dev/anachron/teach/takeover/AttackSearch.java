@@ -1,5 +1,7 @@
 package dev.anachron.teach.takeover;
 
+import static dev.anachron.teach.takeover.Offers.TREES;
+
 import dev.anachron.base.NodeId;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.SimTime;
@@ -10,10 +12,7 @@ import dev.anachron.load.variant.SetOption;
 import dev.anachron.load.yaml.Problems;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Tree;
-import dev.anachron.load.yaml.Trees;
 import dev.anachron.scenario.Setup;
-import dev.anachron.text.SourcePosition;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,7 +25,6 @@ import java.util.Set;
  * Any other attack than a split counts by the rule for readers: some other choice must withstand it.
  */
 public final class AttackSearch {
-    private static final Trees TREES = new Trees(SourcePosition.option(""));
     private static final int RANDOM_ATTACKS = 120;
     private static final int PAIRS_OF_CLIENTS = 4;
     private static final int ACTIONS_AT_MOST = 8;
@@ -70,7 +68,7 @@ public final class AttackSearch {
 
     /** Quorums that need not overlap are no remedy, even if the exercise offers no better quorums or no partitions. */
     private void trySplits() {
-        if (!setup.cluster().service(setup.cluster().shards().all().get(0)).leaderless()) {
+        if (!setup.cluster().service(setup.cluster().shards().all().getFirst()).leaderless()) {
             return;
         }
         SplitAttacks splits = new SplitAttacks(setup.cluster().nodes(), challenge.fromNanos());
@@ -92,11 +90,9 @@ public final class AttackSearch {
         for (Tree.Mapping write : firstSteps(ActionKind.WRITE)) {
             for (Tree.Mapping read : reads) {
                 if (!SplitAttacks.asked(write).equals(SplitAttacks.asked(read))) {
-                    byClients.putIfAbsent(
-                            List.of(
-                                    Tree.textOf(write.value("client")),
-                                    Tree.textOf(read.value("client"))),
-                            List.of(write, read));
+                    List<String> clients = List.of(
+                            Tree.textOf(write.value("client")), Tree.textOf(read.value("client")));
+                    byClients.putIfAbsent(clients, List.of(write, read));
                 }
             }
         }
@@ -115,10 +111,8 @@ public final class AttackSearch {
             for (int turn = 0; turn < setup.cluster().nodes().size(); turn++) {
                 List<Tree.Mapping> varied = new ArrayList<>();
                 for (Tree.Mapping line : lines) {
-                    varied.add(stretched(
-                            stretched((Tree.Mapping) turned(line, turn), "at", slower),
-                            "for",
-                            slower));
+                    Tree.Mapping later = stretched((Tree.Mapping) turned(line, turn), "at", slower);
+                    varied.add(stretched(later, "for", slower));
                 }
                 List.copyOf(standing).forEach(settings -> wins(varied, settings));
             }
@@ -150,14 +144,12 @@ public final class AttackSearch {
     }
 
     private long end(List<Tree.Mapping> lines) {
-        return Math.min(
-                setup.durationNanos(),
-                AFTERWARDS_NANOS
-                        + lines.stream()
-                                .mapToLong(line -> Counterattack.nanos(line, "at")
-                                        + Counterattack.nanos(line, "for"))
-                                .max()
-                                .orElse(0));
+        long lastNanos = lines.stream()
+                .mapToLong(
+                        line -> Counterattack.nanos(line, "at") + Counterattack.nanos(line, "for"))
+                .max()
+                .orElse(0);
+        return Math.min(setup.durationNanos(), lastNanos + AFTERWARDS_NANOS);
     }
 
     private boolean wins(List<Tree.Mapping> lines, List<String> settings) {

@@ -1,13 +1,13 @@
 package dev.anachron.teach.takeover;
 
+import static dev.anachron.teach.takeover.Offers.TREES;
+
 import dev.anachron.base.Command;
 import dev.anachron.base.RandomStream;
 import dev.anachron.base.Statement;
 import dev.anachron.base.Value;
 import dev.anachron.load.yaml.Tree;
-import dev.anachron.load.yaml.Trees;
 import dev.anachron.scenario.Setup;
-import dev.anachron.text.SourcePosition;
 import dev.anachron.workload.Values;
 import dev.anachron.workload.Workload;
 import dev.anachron.workload.WorkloadKind;
@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  * @param entry the command in a line of the script
  */
 record ClientCommand(String label, Command command, Tree.Entry entry) {
-    private static final Trees TREES = new Trees(SourcePosition.option(""));
     private static final int OBJECTS_AT_MOST = 2;
     private static final int SAMPLES = 20;
     private static final long AMOUNT = 10;
@@ -105,20 +104,21 @@ record ClientCommand(String label, Command command, Tree.Entry entry) {
     }
 
     private static Stream<Value> values(Command command) {
-        if (command instanceof Command.Transaction transaction) {
-            return transaction.statements().stream()
-                    .map(statement -> statement instanceof Statement.Write write
-                            ? Value.of(write.value())
-                            : statement instanceof Statement.Append append
-                                    ? Value.of(append.item())
-                                    : Value.NIL);
-        } else if (command instanceof Command.CompareAndSet swap) {
-            return Stream.of(swap.value());
-        }
-        return Stream.of(
-                command instanceof Command.Insert insert
-                        ? insert.item()
-                        : command.appliedTo(Value.NIL));
+        return switch (command) {
+            case Command.Transaction transaction ->
+                transaction.statements().stream().map(ClientCommand::writtenValue);
+            case Command.CompareAndSet swap -> Stream.of(swap.value());
+            case Command.Insert insert -> Stream.of(insert.item());
+            default -> Stream.of(command.appliedTo(Value.NIL));
+        };
+    }
+
+    private static Value writtenValue(Statement statement) {
+        return switch (statement) {
+            case Statement.Write write -> Value.of(write.value());
+            case Statement.Append append -> Value.of(append.item());
+            default -> Value.NIL;
+        };
     }
 
     private static List<String> objects(Stream<String> used, List<String> otherwise) {
@@ -168,13 +168,11 @@ record ClientCommand(String label, Command command, Tree.Entry entry) {
                     new Statement.Change(keys.get(1), AMOUNT)));
         } else {
             for (String key : keys) {
-                boolean list = known.stream()
-                                .anyMatch(statement -> statement instanceof Statement.Append
-                                        && statement.target().equals(key))
-                        || (lists
-                                && known.stream()
-                                        .noneMatch(statement -> statement.writes()
-                                                && statement.target().equals(key)));
+                List<Statement> ofKey = known.stream()
+                        .filter(statement -> statement.target().equals(key))
+                        .toList();
+                boolean list = ofKey.stream().anyMatch(Statement.Append.class::isInstance)
+                        || (lists && ofKey.stream().noneMatch(Statement::writes));
                 Statement change =
                         list ? new Statement.Append(key, value) : new Statement.Write(key, value);
                 all.add(transaction("Read " + both + ", then " + change.text(), reads, change));

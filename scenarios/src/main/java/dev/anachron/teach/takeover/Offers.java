@@ -35,7 +35,7 @@ import java.util.stream.Collectors;
 
 /** The actions that can have an effect at the end of a run so far. */
 public final class Offers {
-    private static final Trees TREES = new Trees(SourcePosition.option(""));
+    static final Trees TREES = new Trees(SourcePosition.option(""));
 
     /** The page draws no more clients and messages than these. */
     private static final int CLIENTS_AT_MOST = 8;
@@ -94,7 +94,7 @@ public final class Offers {
         return Quantities.durationText(atNanos);
     }
 
-    /** All but cuts, whose groups the reader chooses from {@link #links}. */
+    /** All actions except cuts, whose groups the reader chooses from {@link #links}. */
     public List<Offer> all() {
         return List.copyOf(all);
     }
@@ -108,14 +108,13 @@ public final class Offers {
         List<NodeId> ids = parties.stream().map(Party::id).toList();
         Map<NodeId, List<NodeId>> links = new LinkedHashMap<>();
         for (NodeId from : ids) {
+            List<NodeId> receivers = nodes.contains(from) ? ids : nodes;
             links.put(
                     from,
-                    (nodes.contains(from) ? ids : nodes)
-                            .stream()
-                                    .filter(to -> !to.equals(from)
-                                            && !cut.contains(
-                                                    new FaultReport.Gripped(from, to, true)))
-                                    .toList());
+                    receivers.stream()
+                            .filter(to -> !to.equals(from)
+                                    && !cut.contains(new FaultReport.Gripped(from, to, true)))
+                            .toList());
         }
         return links;
     }
@@ -165,12 +164,11 @@ public final class Offers {
 
     /** Whether this fault alone keeps one node down, so that a restart can be written as the end of the fault. */
     private boolean isOnlyCrash(FaultReport crash) {
-        return crash.parties().size() == 1
-                && now.faults().stream()
-                                .filter(fault -> isCrash(fault.report())
-                                        && fault.report().parties().containsAll(crash.parties()))
-                                .count()
-                        == 1;
+        long crashes = now.faults().stream()
+                .map(ActiveFault::report)
+                .filter(fault -> isCrash(fault) && fault.parties().containsAll(crash.parties()))
+                .count();
+        return crash.parties().size() == 1 && crashes == 1;
     }
 
     private static boolean isCrash(FaultReport report) {
@@ -218,14 +216,8 @@ public final class Offers {
     }
 
     private void offerFault(NodeId party, String label, String kind, Object argument) {
-        all.add(new Offer(
-                party.name(),
-                0,
-                label,
-                "",
-                party + ": " + label,
-                "faults.+",
-                TREES.map("at", at(), kind, argument)));
+        Tree line = TREES.map("at", at(), kind, argument);
+        all.add(new Offer(party.name(), 0, label, "", party + ": " + label, "faults.+", line));
     }
 
     private void offerAtClient(Party client, List<ClientCommand> commands) {
@@ -245,14 +237,9 @@ public final class Offers {
                 Tree line = TREES.map("at", at(), "client", id)
                         .with(clientCommand.entry())
                         .with(TREES.entry("asks", node));
-                all.add(new Offer(
-                        id.name(),
-                        0,
-                        clientCommand.label(),
-                        node.name(),
-                        id + ": " + clientCommand.label() + " at " + node,
-                        "script.+",
-                        line));
+                String label = clientCommand.label();
+                String summary = id + ": " + label + " at " + node;
+                all.add(new Offer(id.name(), 0, label, node.name(), summary, "script.+", line));
             }
         }
         offerFault(id, "Pause", "pause", id);
@@ -302,29 +289,17 @@ public final class Offers {
         Map<String, Integer> alike = new HashMap<>();
         for (Envelope envelope : now.inFlight().stream().limit(MESSAGES_AT_MOST).toList()) {
             String type = envelope.message().type();
-            String name = type + " from " + envelope.from().owner() + " to "
-                    + envelope.to().owner();
+            NodeId from = envelope.from().owner();
+            NodeId to = envelope.to().owner();
+            String name = type + " from " + from + " to " + to;
             int nth = alike.merge(name, 1, Integer::sum);
+            Tree.Mapping message =
+                    TREES.map("from", from, "to", to, "type", type, "nth", nth == 1 ? null : nth);
             for (String label : List.of("Lose", "Hold", "Duplicate")) {
-                Tree argument = TREES.map(
-                        "from",
-                        envelope.from().owner(),
-                        "to",
-                        envelope.to().owner(),
-                        "type",
-                        type,
-                        "nth",
-                        nth == 1 ? null : nth,
-                        "then",
-                        label.toLowerCase(Locale.ROOT));
+                Tree argument = message.with(TREES.entry("then", label.toLowerCase(Locale.ROOT)));
+                Tree line = TREES.map("at", at(), "intercept", argument);
                 all.add(new Offer(
-                        "",
-                        envelope.id(),
-                        label,
-                        "",
-                        label + " " + name,
-                        "faults.+",
-                        TREES.map("at", at(), "intercept", argument)));
+                        "", envelope.id(), label, "", label + " " + name, "faults.+", line));
             }
         }
     }

@@ -34,7 +34,7 @@ public final class PromisesSoFar {
                 .filter(finding -> finding.verdict().tested()
                         && (ended || !EVENTUAL.contains(finding.checker())))
                 .filter(finding -> finding.status() != Status.UNKNOWN
-                        || !judged.run().history().operations().isEmpty())
+                        || !judged.operations().isEmpty())
                 .sorted(Comparator.comparing(
                                 (Finding finding) -> !judged.variant().expects(finding.checker()))
                         .thenComparingInt(finding -> FIRST.contains(finding.checker())

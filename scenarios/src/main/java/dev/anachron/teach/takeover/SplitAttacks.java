@@ -1,18 +1,16 @@
 package dev.anachron.teach.takeover;
 
+import static dev.anachron.teach.takeover.Offers.TREES;
+
 import dev.anachron.base.NodeId;
 import dev.anachron.base.SimTime;
 import dev.anachron.load.yaml.Quantities;
 import dev.anachron.load.yaml.Tree;
-import dev.anachron.load.yaml.Trees;
-import dev.anachron.text.SourcePosition;
-
 import java.util.ArrayList;
 import java.util.List;
 
 /** Writes at some nodes and reads at the others. For every R + W ≤ N, one of these attacks gives a stale read (Gifford, 1979). */
 record SplitAttacks(List<NodeId> nodes, long fromNanos) {
-    private static final Trees TREES = new Trees(SourcePosition.option(""));
     private static final long GAP_NANOS = SimTime.millis(100);
     private static final long READ_NANOS = SimTime.millis(1100);
 
@@ -23,7 +21,7 @@ record SplitAttacks(List<NodeId> nodes, long fromNanos) {
     List<List<Tree.Mapping>> with(Tree.Mapping write, Tree.Mapping read) {
         List<String> names = new ArrayList<>(nodes.stream().map(NodeId::name).toList());
         names.removeAll(List.of(asked(write), asked(read)));
-        names.add(0, asked(write));
+        names.addFirst(asked(write));
         names.add(asked(read));
         Tree.Mapping first = write.with(TREES.entry("at", after(GAP_NANOS)));
         Tree.Mapping second = read.with(TREES.entry("at", after(READ_NANOS)));
@@ -34,12 +32,8 @@ record SplitAttacks(List<NodeId> nodes, long fromNanos) {
             Tree.Mapping split = TREES.map("at", after(0), "partition", List.of(writing, reading));
             attacks.add(List.of(split, first, second));
             for (long millis : HEALING_MILLIS) {
-                attacks.add(List.of(
-                        split.with(TREES.entry(
-                                "for",
-                                Quantities.durationText(READ_NANOS + SimTime.millis(millis)))),
-                        first,
-                        second));
+                String length = Quantities.durationText(READ_NANOS + SimTime.millis(millis));
+                attacks.add(List.of(split.with(TREES.entry("for", length)), first, second));
             }
         }
         return attacks;

@@ -69,32 +69,35 @@ public record TakenOver(String yaml, Tree.Mapping tree, Variant variant, long se
     TakenOver interceptingAnyType(List<Integer> planned) {
         List<PlannedFault> faults = new ArrayList<>(setup().faults());
         for (int i = 0; i < faults.size(); i++) {
-            PlannedFault plannedFault = faults.get(i);
-            if (planned.contains(i) && plannedFault.fault() instanceof Intercept intercept) {
-                Filter of = intercept.filter();
+            PlannedFault fault = faults.get(i);
+            if (planned.contains(i) && fault.fault() instanceof Intercept intercept) {
+                Filter old = intercept.filter();
                 Filter any = new Filter(
-                        of.from(),
-                        of.to(),
+                        old.from(),
+                        old.to(),
                         List.of(),
-                        of.term(),
-                        of.key(),
-                        of.number(),
-                        of.except());
+                        old.term(),
+                        old.key(),
+                        old.number(),
+                        old.except());
+                Intercept wider = new Intercept(any, intercept.nth(), intercept.then());
                 faults.set(
                         i,
                         new PlannedFault(
-                                plannedFault.atNanos(),
-                                plannedFault.forNanos(),
-                                plannedFault.everyNanos(),
-                                new Intercept(any, intercept.nth(), intercept.then()),
-                                plannedFault.when(),
-                                plannedFault.until(),
-                                plannedFault.omitted()));
+                                fault.atNanos(),
+                                fault.forNanos(),
+                                fault.everyNanos(),
+                                wider,
+                                fault.when(),
+                                fault.until(),
+                                fault.omitted()));
             }
         }
-        Variant changed = new Variant(
-                variant.name(), "", List.of(), setup().with(faults), variant.expectations());
-        return new TakenOver(yaml, tree, changed, seed);
+        return new TakenOver(yaml, tree, variantWith(setup().with(faults)), seed);
+    }
+
+    private Variant variantWith(Setup other) {
+        return new Variant(variant.name(), "", List.of(), other, variant.expectations());
     }
 
     /** The run up to and including this instant. */
@@ -102,14 +105,9 @@ public record TakenOver(String yaml, Tree.Mapping tree, Variant variant, long se
         return RunSoFar.of(setup(), seed, Math.min(atNanos, setup().durationNanos()), overseer);
     }
 
-    /** Judges a run of it as if the scenario ended with that run. */
+    /** Judges a run as if the scenario ended with that run. */
     public Judged judge(Run run) {
-        Variant shorter = new Variant(
-                variant.name(),
-                "",
-                List.of(),
-                setup().lasting(run.simulatedNanos()),
-                variant.expectations());
+        Variant shorter = variantWith(setup().lasting(run.simulatedNanos()));
         return Judgement.inShort(new Simulated(shorter, run));
     }
 

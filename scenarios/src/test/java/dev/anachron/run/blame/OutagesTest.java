@@ -143,7 +143,7 @@ class OutagesTest {
         assertThat(told.causes(outage).reruns())
                 .extracting(Causes.Rerun::status)
                 .containsExactly(Status.VALID, Status.UNKNOWN, Status.INVALID);
-        assertThat(Counterfactual.of(outage, told).of(crash.variant().setup()))
+        assertThat(Counterfactual.of(outage, told).answerFor(crash.variant().setup()))
                 .isEqualTo(Answer.UNDECIDED);
     }
 
@@ -153,10 +153,10 @@ class OutagesTest {
         Judged crash = run(SILENT.formatted("", "crash: [n1, n2]"));
         Judged loss = run(SILENT.formatted("", "loss: { share: 100%, from: c1 }"));
         Counterfactual question = Counterfactual.of(crash.limits().get(0), crash);
-        assertThat(question.of(loss.variant().setup())).isEqualTo(Answer.BROKEN);
+        assertThat(question.answerFor(loss.variant().setup())).isEqualTo(Answer.BROKEN);
         Counterfactual kind = question.ofTheSameKind(crash);
-        assertThat(kind.of(loss.variant().setup())).isEqualTo(Answer.OTHERWISE);
-        assertThat(kind.of(crash.variant().setup())).isEqualTo(Answer.BROKEN);
+        assertThat(kind.answerFor(loss.variant().setup())).isEqualTo(Answer.OTHERWISE);
+        assertThat(kind.answerFor(crash.variant().setup())).isEqualTo(Answer.BROKEN);
     }
 
     @Test

@@ -1,7 +1,7 @@
 package dev.anachron.picture.view.chart;
 
 import dev.anachron.picture.view.chart.elections.ElectionTimesComparison;
-import dev.anachron.picture.view.chart.latency.RangeComparison;
+import dev.anachron.picture.view.chart.latency.MedianToTailComparison;
 import dev.anachron.picture.view.chart.latency.TimeSpentComparison;
 import dev.anachron.picture.view.chart.operations.SameMomentComparison;
 import dev.anachron.picture.view.chart.tradeoff.LatencyStalenessComparison;
@@ -16,9 +16,9 @@ public final class Comparisons {
             ElectionTimesComparison.near(),
             new LatencyStalenessComparison(),
             new VisibilityComparison(),
-            RangeComparison.LATENCY,
+            MedianToTailComparison.LATENCY,
             new TimeSpentComparison(),
-            RangeComparison.STALENESS,
+            MedianToTailComparison.STALENESS,
             new SameMomentComparison());
 
     private Comparisons() {}

@@ -21,7 +21,7 @@ import dev.anachron.history.Outcome;
 import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.FigureText;
 import dev.anachron.picture.view.chart.latency.LatencyChart;
-import dev.anachron.picture.view.chart.latency.RangeComparison;
+import dev.anachron.picture.view.chart.latency.MedianToTailComparison;
 import dev.anachron.picture.view.chart.staleness.SampleStaleness;
 import dev.anachron.report.Judged;
 import dev.anachron.result.ResultJson;
@@ -211,7 +211,7 @@ class LatencyAndStalenessTest {
 
     @Test
     void variantsAreComparedInLabelledRows() {
-        Comparison comparison = RangeComparison.LATENCY;
+        Comparison comparison = MedianToTailComparison.LATENCY;
         Judged near = steady("near", 1);
         Judged far = steady("far", 150);
         assertThat(comparison.draw(SampleRuns.report(near, far)).map(Figure::title))

@@ -17,13 +17,13 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** What a set-up does to its protocol: the kinds of failures, the lying nodes and the slowest messages. */
-final class Adversity {
+final class SetupFailures {
     private static final int SAMPLES = 200;
 
-    private Adversity() {}
+    private SetupFailures() {}
 
     /** The failures that a set-up causes, by its faults or all the time. */
-    static Set<FailureMode> failures(Setup setup) {
+    static Set<FailureMode> modes(Setup setup) {
         Cluster cluster = setup.cluster();
         Set<FailureMode> modes = EnumSet.noneOf(FailureMode.class);
         for (PlannedFault planned : setup.faults()) {

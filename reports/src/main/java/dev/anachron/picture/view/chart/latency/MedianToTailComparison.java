@@ -21,15 +21,15 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** A line for each row of the table of requests, from a median to the end of its tail. */
-public final class RangeComparison extends Comparison {
-    public static final Comparison LATENCY = new RangeComparison(
+public final class MedianToTailComparison extends Comparison {
+    public static final Comparison LATENCY = new MedianToTailComparison(
             "latency-by-variant",
             "Latency by variant",
             "Each line is a row of the table of requests, from the median to the 99th percentile (p99),"
                     + " which needs 100 requests. Requests without an answer count as the slowest. A refusal has no mark.",
             false);
 
-    public static final Comparison STALENESS = new RangeComparison(
+    public static final Comparison STALENESS = new MedianToTailComparison(
             "staleness-by-variant",
             "Staleness by variant",
             "Each line is a row of the table of requests, from the median of its stale reads to the stalest."
@@ -48,7 +48,7 @@ public final class RangeComparison extends Comparison {
         }
     }
 
-    private RangeComparison(String name, String title, String caption, boolean ofStaleness) {
+    private MedianToTailComparison(String name, String title, String caption, boolean ofStaleness) {
         super(name, title, caption);
         this.ofStaleness = ofStaleness;
     }
