@@ -40,7 +40,7 @@ public enum Format {
         return title;
     }
 
-    /** Whether it is one of the notations that people write in class. */
+    /** Whether the format is one of the notations that people write in class. */
     public boolean fromClass() {
         return this == LINES || this == LANES;
     }

@@ -115,7 +115,7 @@ public enum Function {
         };
     }
 
-    /** Whether it needs an argument. */
+    /** Whether the operation needs an argument. */
     public boolean needsArgument() {
         return switch (this) {
             case WRITE, CAS, ADD, INSERT, REMOVE, APPEND, PUT_IF_ABSENT, ENQUEUE, TRANSACTION ->

@@ -5,7 +5,7 @@ import dev.anachron.load.yaml.Problem;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A file cannot be checked as a history. It has all problems that were found. */
+/** A file cannot be checked as a history. The exception has all problems that were found. */
 public final class IllFormedHistoryException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -3,8 +3,8 @@ package dev.anachron.histories;
 /**
  * The orders that a history shows.
  *
- * @param realTime whether it says which operations returned before others were called
- * @param processes whether it says which operations one process made, one after the other
+ * @param realTime whether the history says which operations returned before others were called
+ * @param processes whether the history says which operations one process made, one after the other
  */
 public record KnownOrder(boolean realTime, boolean processes) {
     public static final KnownOrder ALL = new KnownOrder(true, true);

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** What a file records about its transactions beyond the needs of checkers: times, nodes and faults. */
 public interface TransactionRecords {
-    /** Whether its times can be used. Otherwise its events are a millisecond apart. */
+    /** Whether the file's times can be used. Otherwise its events are a millisecond apart. */
     boolean timed();
 
     List<FaultReport> faults();
@@ -23,7 +23,7 @@ public interface TransactionRecords {
     @Nullable
     Call call(int transaction);
 
-    /** @param line the line that shows what it read */
+    /** @param line the line that shows what the transaction read */
     record Call(
             long invokedNanos, long returnedNanos, @Nullable NodeId node, int line) {}
 

@@ -32,7 +32,7 @@ public enum Workload {
         return title;
     }
 
-    /** What its processes do; nothing if each transaction says that itself. */
+    /** What the processes of this workload do; nothing if each transaction says that itself. */
     public List<String> functions() {
         return switch (this) {
             case LIST_APPEND, REGISTERS -> List.of();

@@ -6,7 +6,7 @@ import dev.anachron.load.yaml.Problems;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A scenario cannot be used. It has all problems that were found. */
+/** A scenario cannot be used. The exception has all problems that were found. */
 public final class InvalidScenarioException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -7,10 +7,10 @@ import dev.anachron.load.measured.MeasuredFiles;
 import dev.anachron.load.section.Catalogues;
 import dev.anachron.load.section.LessonValues;
 import dev.anachron.load.section.ToldReader;
-import dev.anachron.load.variant.Ineffective;
 import dev.anachron.load.variant.Parameters;
 import dev.anachron.load.variant.ResolvedYaml;
 import dev.anachron.load.variant.SetOption;
+import dev.anachron.load.variant.UndoneChanges;
 import dev.anachron.load.variant.VariantContent;
 import dev.anachron.load.variant.WrittenFor;
 import dev.anachron.load.yaml.Fields;
@@ -80,7 +80,7 @@ public final class ScenarioLoader {
             Loaded loaded,
             List<Plan> selected,
             Problems problems,
-            List<Ineffective.Undone> undone) {}
+            List<UndoneChanges.Undone> undone) {}
 
     static Reading read(Source source, Overrides overrides) throws InvalidScenarioException {
         return new ScenarioLoader(source, overrides, Catalogues.standard()).read();
@@ -157,8 +157,8 @@ public final class ScenarioLoader {
         }
         List<String> notices = new ArrayList<>(source.notices());
         notices.addAll(problems.notices());
-        List<Ineffective.Undone> undone =
-                new Ineffective(overrides.sets(), this::withOnly).find(root, selected);
+        List<UndoneChanges.Undone> undone =
+                new UndoneChanges(overrides.sets(), this::withOnly).find(root, selected);
         undone.forEach(change -> notices.add(change.notice()));
         return new Reading(
                 new Loaded(scenario, resolved, variants.yamls(), variants.drawnYamls(), notices),

@@ -58,17 +58,6 @@ public final class ScenarioText {
     }
 
     /**
-     * The line with {@code written-for} that ties a scenario's text to its present set-ups.
-     *
-     * @throws InvalidScenarioException if the scenario cannot be read
-     */
-    public static String writtenForLine(Source source) throws InvalidScenarioException {
-        Problems problems = new Problems();
-        Mapping root = ScenarioTree.parsed(source, problems);
-        return WrittenFor.of(new MeasuredFiles(source, problems).inline(root)).line();
-    }
-
-    /**
      * The text with the seed and the changes written into it. Sections that stay the same keep their comments.
      *
      * @throws InvalidScenarioException if the text cannot be read

@@ -6,11 +6,11 @@ import dev.anachron.load.document.ScenarioReader.Plan;
 import dev.anachron.load.measured.MeasuredFiles;
 import dev.anachron.load.section.ToldReader;
 import dev.anachron.load.variant.AnotherSeed;
-import dev.anachron.load.variant.InVariant;
 import dev.anachron.load.variant.OmittedFaults;
 import dev.anachron.load.variant.Parameters;
 import dev.anachron.load.variant.ResolvedYaml;
 import dev.anachron.load.variant.SetOption;
+import dev.anachron.load.variant.VariantChanges;
 import dev.anachron.load.yaml.AllClients;
 import dev.anachron.load.yaml.Changes;
 import dev.anachron.load.yaml.Problems;
@@ -98,8 +98,8 @@ public final class ScenarioTree {
         Changes.noticeLosses(changes, problems);
         Mapping changed = parameters.chosen(root, choices);
         for (Entry change : AllClients.steps(changes)) {
-            changed = InVariant.concerns(change)
-                    ? InVariant.apply(changed, change, problems)
+            changed = VariantChanges.concerns(change)
+                    ? VariantChanges.apply(changed, change, problems)
                     : Changes.apply(changed, change, problems);
         }
         changed = named(OmittedFaults.noted(root, changed), source);

@@ -94,22 +94,18 @@ public final class SingleClients {
             if (spread || (all && entry.find("count") != null)) {
                 changed = true;
                 List<Setup.ClientPlan> members = setup.clients().subList(next, next + count);
-                rest = replaced(
-                        rest,
-                        draft.text(path + ".name"),
-                        members.stream()
-                                .map(client -> client.settings().id().name())
-                                .toList());
+                List<String> names = new ArrayList<>();
                 for (Setup.ClientPlan member : members) {
-                    Tree.Mapping own = entry.without("count")
-                            .with(TREES.entry("name", member.settings().id().name()));
-                    clients.add(
-                            spread
-                                    ? own.with(TREES.entry(
-                                            "sees",
-                                            member.settings().sees().getFirst().name()))
-                                    : own);
+                    String name = member.settings().id().name();
+                    names.add(name);
+                    Tree.Mapping own = entry.without("count").with(TREES.entry("name", name));
+                    if (spread) {
+                        own = own.with(TREES.entry(
+                                "sees", member.settings().sees().getFirst().name()));
+                    }
+                    clients.add(own);
                 }
+                rest = replaced(rest, draft.text(path + ".name"), names);
             } else {
                 clients.add(entry);
             }

@@ -2,8 +2,8 @@ package dev.anachron.load;
 
 import dev.anachron.load.document.ScenarioReader.Plan;
 import dev.anachron.load.experiment.SweepSection;
-import dev.anachron.load.variant.Ineffective;
 import dev.anachron.load.variant.SetOption;
+import dev.anachron.load.variant.UndoneChanges;
 import dev.anachron.load.yaml.AllClients;
 import dev.anachron.load.yaml.Changes;
 import dev.anachron.load.yaml.Problem;
@@ -104,8 +104,8 @@ public final class SweepLoader {
                                     + "; the sweep varies it")
                     + " there, too");
         } catch (InvalidScenarioException e) {
-            repeated.remove(
-                    repetition); // another protocol may lack the setting; loading gives a notice
+            // Another protocol may lack the setting; loading gives a notice.
+            repeated.remove(repetition);
         }
     }
 
@@ -144,15 +144,15 @@ public final class SweepLoader {
         ScenarioLoader.Reading reading = read(combination, only);
         found.addNoticesOf(reading.problems());
         mostNotices = Math.max(mostNotices, reading.problems().notices().size());
-        for (Ineffective.Undone undone : reading.undone()) {
+        for (UndoneChanges.Undone undone : reading.undone()) {
             String path = undone.change().key();
             if (written.containsKey(undone.change().place())) {
-                undone.variants()
-                        .forEach(
-                                variant -> aboutVariants.add(
-                                        varied.get(path) + ": notice: 'vary' does not change "
-                                                + path + " in variant '" + variant
-                                                + "', which replaces it; that variant's results do not show its effect"));
+                for (String variant : undone.variants()) {
+                    aboutVariants.add(
+                            varied.get(path) + ": notice: 'vary' does not change " + path
+                                    + " in variant '" + variant
+                                    + "', which replaces it; that variant's results do not show its effect");
+                }
             } else {
                 aboutVariants.add(undone.notice());
             }
@@ -176,15 +176,13 @@ public final class SweepLoader {
             List<Problem> anyway = problems(
                     combination.stream().filter(set -> !values.contains(set)).toList(), only);
             String with = " (when the sweep sets " + String.join(", ", values) + ")";
-            throw new InvalidScenarioException(e.problems().stream()
-                    .map(problem -> new Problem(
-                            shown(problem.place()),
-                            problem.text()
-                                    + (anyway.contains(problem)
-                                                    || shown(problem.place()).line() == 0
-                                            ? ""
-                                            : with)))
-                    .toList());
+            List<Problem> reworded = new ArrayList<>();
+            for (Problem problem : e.problems()) {
+                SourcePosition place = shown(problem.place());
+                boolean plain = anyway.contains(problem) || place.line() == 0;
+                reworded.add(new Problem(place, problem.text() + (plain ? "" : with)));
+            }
+            throw new InvalidScenarioException(reworded);
         }
     }
 

@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /**
  * Recognises characters that look like ASCII characters, or are invisible. Word processors, web
- * pages and keyboards insert them. They are correct in texts for readers, but not in numbers and
+ * pages and keyboards insert them. Such characters are correct in texts for readers, but not in numbers and
  * names.
  */
 public final class Lookalikes {

@@ -7,15 +7,16 @@ public final class MalformedException extends Exception {
     private final int line;
     private final int column;
 
-    /**
-     * Says what cannot be read.
-     *
-     * @param what what is wrong, and what was expected
-     */
+    /** @param what what is wrong, and what was expected */
     public MalformedException(int line, int column, String what) {
         super(what, null, false, false);
         this.line = line;
         this.column = column;
+    }
+
+    /** A problem of the whole text, which is reported at its first character. */
+    public MalformedException(String what) {
+        this(1, 1, what);
     }
 
     public int line() {

@@ -7,6 +7,7 @@ import dev.anachron.check.txn.Transactions;
 import dev.anachron.histories.IllFormedHistoryException;
 import dev.anachron.histories.file.HistoryFile;
 import dev.anachron.histories.file.ReadTransactions;
+import dev.anachron.histories.file.Rereadable;
 import dev.anachron.histories.file.StoredTransactions;
 import dev.anachron.histories.file.TransactionFile;
 import dev.anachron.report.Judged.Finding;
@@ -84,7 +85,8 @@ public final class OneJudge {
                 own,
                 StoredTransactions.read(own, HistoryFile.As.IT_SAYS).transactions());
         Path elles = folder.resolve("history.edn");
-        ReadTransactions read = TransactionFile.read(elles, HistoryFile.As.IT_SAYS, null, true);
+        ReadTransactions read = TransactionFile.read(
+                new Rereadable(elles), HistoryFile.As.IT_SAYS, null, TransactionFile.Single.ALL);
         assertThat(read).as("%s holds transactions", elles).isNotNull();
         agrees(variant, elles, read.transactions());
     }

@@ -5,6 +5,7 @@ import dev.anachron.check.lattice.Lattice;
 import dev.anachron.histories.IllFormedHistoryException;
 import dev.anachron.histories.file.HistoryFile;
 import dev.anachron.histories.file.ReadTransactions;
+import dev.anachron.histories.file.Rereadable;
 import dev.anachron.histories.file.TransactionFile;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.run.HistoryJudgement;
@@ -68,8 +69,11 @@ final class ClientsViewJudge implements Judge {
             Path file = Files.createTempFile("view", ".edn");
             try {
                 Files.writeString(file, ClientsView.forElle(result));
-                ReadTransactions read =
-                        TransactionFile.read(file, HistoryFile.As.IT_SAYS, null, true);
+                ReadTransactions read = TransactionFile.read(
+                        new Rereadable(file),
+                        HistoryFile.As.IT_SAYS,
+                        null,
+                        TransactionFile.Single.ALL);
                 return read == null
                         ? List.of()
                         : TransactionJudgement.of(read.transactions(), List.of(), Judges.BUDGET);

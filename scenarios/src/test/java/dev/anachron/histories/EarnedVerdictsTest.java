@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anachron.check.Verdict;
 import dev.anachron.histories.file.HistoryFile;
 import dev.anachron.histories.file.ReadTransactions;
+import dev.anachron.histories.file.Rereadable;
 import dev.anachron.histories.file.TransactionFile;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.run.HistoryJudgement;
@@ -74,7 +75,8 @@ class EarnedVerdictsTest {
     }
 
     private static List<Finding> judged(Path file) throws Exception {
-        ReadTransactions read = TransactionFile.read(file, HistoryFile.As.IT_SAYS, null, false);
+        ReadTransactions read = TransactionFile.read(
+                new Rereadable(file), HistoryFile.As.IT_SAYS, null, TransactionFile.Single.NONE);
         return read == null
                 ? HistoryJudgement.of(
                         HistoryFile.read(file, HistoryFile.As.IT_SAYS).history(), List.of(), BUDGET)

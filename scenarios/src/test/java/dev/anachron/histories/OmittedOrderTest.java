@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.anachron.check.Verdict.Status;
 import dev.anachron.histories.file.HistoryFile;
 import dev.anachron.histories.file.ReadTransactions;
+import dev.anachron.histories.file.Rereadable;
 import dev.anachron.histories.file.TransactionFile;
 import dev.anachron.report.Judged.Finding;
 import dev.anachron.run.HistoryJudgement;
@@ -96,7 +97,8 @@ class OmittedOrderTest {
 
     private List<Finding> judged(List<String> events) throws Exception {
         Path file = Files.write(folder.resolve("history"), events);
-        ReadTransactions read = TransactionFile.read(file, HistoryFile.As.IT_SAYS, null, false);
+        ReadTransactions read = TransactionFile.read(
+                new Rereadable(file), HistoryFile.As.IT_SAYS, null, TransactionFile.Single.NONE);
         return read != null
                 ? TransactionJudgement.of(read, List.of(), null)
                 : HistoryJudgement.of(

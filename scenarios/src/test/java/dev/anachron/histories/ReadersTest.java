@@ -9,6 +9,7 @@ import dev.anachron.base.Version;
 import dev.anachron.check.txn.Transactions;
 import dev.anachron.histories.file.HistoryFile;
 import dev.anachron.histories.file.ReadTransactions;
+import dev.anachron.histories.file.Rereadable;
 import dev.anachron.histories.file.TransactionFile;
 import dev.anachron.history.History;
 import dev.anachron.history.Operation;
@@ -135,8 +136,11 @@ class ReadersTest {
     private static void assertOrderly(String text) throws IOException {
         try {
             inFile(text, file -> {
-                ReadTransactions read =
-                        TransactionFile.read(file, HistoryFile.As.IT_SAYS, null, false);
+                ReadTransactions read = TransactionFile.read(
+                        new Rereadable(file),
+                        HistoryFile.As.IT_SAYS,
+                        null,
+                        TransactionFile.Single.NONE);
                 return read != null ? read : HistoryFile.read(file, HistoryFile.As.IT_SAYS);
             });
         } catch (IllFormedHistoryException e) {
@@ -180,8 +184,11 @@ class ReadersTest {
                 Locale.ROOT, spaces ? " w ( %d , %d,\t0, 0 ) \n" : "w(%d,%d,0,0)", key, value);
         Transactions read = inFile(
                         line,
-                        file -> Objects.requireNonNull(
-                                TransactionFile.read(file, HistoryFile.As.IT_SAYS, null, true)))
+                        file -> Objects.requireNonNull(TransactionFile.read(
+                                new Rereadable(file),
+                                HistoryFile.As.IT_SAYS,
+                                null,
+                                TransactionFile.Single.ALL)))
                 .transactions();
         assertThat(read.keys().text(read.key(0))).isEqualTo(Long.toString(key));
         assertThat(read.values().text(read.value(0))).isEqualTo(Long.toString(value));

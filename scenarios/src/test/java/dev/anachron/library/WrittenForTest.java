@@ -3,8 +3,12 @@ package dev.anachron.library;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.anachron.Golden;
-import dev.anachron.load.ScenarioText;
+import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Source;
+import dev.anachron.load.measured.MeasuredFiles;
+import dev.anachron.load.variant.WrittenFor;
+import dev.anachron.load.yaml.Problems;
+import dev.anachron.load.yaml.Tree;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,7 +37,7 @@ class WrittenForTest {
             if (text.contains("\nparameters:")) {
                 continue; // each choice is a set-up of its own
             }
-            String line = ScenarioText.writtenForLine(new Source(file.toString(), text)) + "\n";
+            String line = writtenForLine(new Source(file.toString(), text)) + "\n";
             if (Golden.isRewritten()) {
                 String bare = text.replaceFirst("(?m)^written-for:.*\n", "");
                 Files.writeString(
@@ -44,5 +48,12 @@ class WrittenForTest {
             }
             assertThat(Files.readString(file)).as(file.toString()).contains(line);
         }
+    }
+
+    /** The line that ties a scenario's text to its present set-ups. */
+    private static String writtenForLine(Source source) throws InvalidScenarioException {
+        Problems problems = new Problems();
+        Tree.Mapping root = source.keys("a scenario", problems);
+        return WrittenFor.of(new MeasuredFiles(source, problems).inline(root)).line();
     }
 }

@@ -32,6 +32,16 @@ public sealed interface Edn {
         return new MalformedException(line(), column(), what);
     }
 
+    /** {@code nil} at the place of this value. */
+    default Edn nilHere() {
+        return new Nil(line(), column());
+    }
+
+    /** A word at the place of this value. */
+    default Edn wordHere(String word) {
+        return new Word(word, line(), column());
+    }
+
     /** {@code nil}. */
     record Nil(int line, int column) implements Edn {
         @Override
@@ -80,6 +90,14 @@ public sealed interface Edn {
 
     /** A vector or a list. */
     record Vec(List<Edn> items, int line, int column) implements Edn {
+        public int size() {
+            return items.size();
+        }
+
+        public Edn get(int index) {
+            return items.get(index);
+        }
+
         @Override
         public String text() {
             return joined(items.stream(), "[", "]");
@@ -114,6 +132,19 @@ public sealed interface Edn {
      * @param entries key, value, key, value …
      */
     record Fields(List<Edn> entries, int line, int column) implements Edn {
+        /** The number of keys. */
+        public int size() {
+            return entries.size() / 2;
+        }
+
+        public Edn key(int index) {
+            return entries.get(2 * index);
+        }
+
+        public Edn value(int index) {
+            return entries.get(2 * index + 1);
+        }
+
         @Override
         public String text() {
             return joined(entries.stream(), "{", "}");
@@ -121,9 +152,8 @@ public sealed interface Edn {
 
         @Override
         public String canonical() {
-            return IntStream.range(0, entries.size() / 2)
-                    .mapToObj(i -> entries.get(2 * i).canonical() + " "
-                            + entries.get(2 * i + 1).canonical())
+            return IntStream.range(0, size())
+                    .mapToObj(i -> key(i).canonical() + " " + value(i).canonical())
                     .sorted()
                     .collect(Collectors.joining(" ", "{", "}"));
         }

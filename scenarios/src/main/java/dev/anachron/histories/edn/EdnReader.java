@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads EDN (github.com/edn-format/edn), value by value. It ignores tags, so
+ * Reads EDN (github.com/edn-format/edn), value by value. Tags are ignored, so
  * {@code #jepsen.history.Op{…}} is read as a map, and also comments, metadata and values after
  * {@code #_}. JSON is read as the equivalent EDN: {@code {"f": null}} is {@code {:f nil}}.
  */
@@ -176,15 +176,13 @@ public final class EdnReader {
                                 + "' before the end of the file" + CUT_OFF);
             }
             if (CLOSING.indexOf(in.peek()) >= 0) {
-                int at = in.column();
-                int row = in.line();
+                String begun =
+                        (in.line() == line ? "" : "in line " + line + ", ") + "in column " + column;
                 throw new MalformedException(
-                        row,
-                        at,
+                        in.line(),
+                        in.column(),
                         "found '" + (char) in.read() + "'; expected '" + close
-                                + "' for what begins "
-                                + (row == line ? "" : "in line " + line + ", ")
-                                + "in column " + column);
+                                + "' for what begins " + begun);
             }
             Edn item = value(depth + 1);
             if (item.line() != DISCARDED.line()) {
@@ -207,7 +205,7 @@ public final class EdnReader {
         for (int i = 0; i < items.size(); i += 2) {
             Edn key = items.get(i);
             if (json) {
-                key = new Edn.Word(":" + key.name(), key.line(), key.column());
+                key = key.wordHere(":" + key.name());
                 items.set(i, key);
             }
             if (few ? isRepeated(items, i) : !keys.add(key.text())) {
@@ -399,7 +397,7 @@ public final class EdnReader {
     }
 
     /** Reads digits, and returns their number if there are not too many. */
-    private long digits() throws IOException, MalformedException {
+    private long digits() throws IOException {
         long number = 0;
         while (in.peek() >= '0' && in.peek() <= '9' && token.length() < DIGITS) {
             int digit = in.read();

@@ -40,9 +40,8 @@ public final class Values {
 
     /** The text of a map, independent of the order of its entries. */
     private static String sorted(Edn.Fields map) {
-        return IntStream.range(0, map.entries().size() / 2)
-                .mapToObj(i -> of(map.entries().get(2 * i)).text() + " "
-                        + of(map.entries().get(2 * i + 1)).text())
+        return IntStream.range(0, map.size())
+                .mapToObj(i -> of(map.key(i)).text() + " " + of(map.value(i)).text())
                 .sorted()
                 .collect(Collectors.joining(", ", "{", "}"));
     }
@@ -53,7 +52,7 @@ public final class Values {
 
     /** Several values that a register returned at once. */
     public static Value siblings(Edn edn) {
-        return edn instanceof Edn.Vec vec && vec.items().size() > 1
+        return edn instanceof Edn.Vec vec && vec.size() > 1
                 ? new Value.Siblings(all(vec.items()))
                 : of(edn);
     }
@@ -139,9 +138,8 @@ public final class Values {
 
     /** A compare-and-set from {@code [expected new]}. */
     public static Command swap(String key, Edn argument) throws MalformedException {
-        if (argument instanceof Edn.Vec pair && pair.items().size() == 2) {
-            return new Command.CompareAndSet(
-                    key, of(pair.items().get(0)), of(pair.items().get(1)));
+        if (argument instanceof Edn.Vec pair && pair.size() == 2) {
+            return new Command.CompareAndSet(key, of(pair.get(0)), of(pair.get(1)));
         }
         throw Edn.expected(argument, "[expected new]");
     }

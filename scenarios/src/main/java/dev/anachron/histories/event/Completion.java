@@ -40,15 +40,15 @@ public final class Completion implements Events {
         if (!order.processes() && event.process() != null) {
             next.take(event); // the nemesis
         } else if (!event.hasKnownType()) {
-            next.take(order.processes() ? event : of(newProcess(event), event)); // refused there
+            next.take(withAnyProcess(event)); // refused there
         } else if (!order.realTime()) {
-            Event result = order.processes() ? event : of(newProcess(event), event);
+            Event result = withAnyProcess(event);
             if (!isNemesis(result)) {
                 next.take(invocation(result));
             }
             next.take(result);
         } else if (event.typeKeyword().equals(":invoke")) {
-            Event invocation = of(newProcess(event), event);
+            Event invocation = withAnyProcess(event);
             open.add(invocation);
             next.take(invocation);
         } else {
@@ -56,7 +56,7 @@ public final class Completion implements Events {
         }
     }
 
-    /** Whether it is a remark of a process that is no client, and so has no invocation. */
+    /** Whether an event is a remark of a process that is no client, and so has no invocation. */
     private static boolean isNemesis(Event event) {
         Edn process = event.process();
         return process != null
@@ -66,20 +66,12 @@ public final class Completion implements Events {
                 && !event.functionName().equals("transfer");
     }
 
-    private Edn newProcess(Event event) {
-        return new Edn.Num(processes++, event.place().line(), event.place().column());
-    }
-
-    private static Event of(@Nullable Edn process, Event event) {
-        return new Event(
-                process,
-                event.type(),
-                event.function(),
-                event.value(),
-                event.error(),
-                event.fields(),
-                event.place(),
-                event.loggedNanos());
+    /** The event with a new process, if the history has none. */
+    private Event withAnyProcess(Event event) {
+        Edn place = event.place();
+        return order.processes()
+                ? event
+                : event.withProcess(new Edn.Num(processes++, place.line(), place.column()));
     }
 
     private Event invocation(Event result) {
@@ -92,7 +84,7 @@ public final class Completion implements Events {
                 && !TransactionSyntax.matches(result.value());
         return new Event(
                 result.process(),
-                new Edn.Word(":invoke", place.line(), place.column()),
+                place.wordHere(":invoke"),
                 result.function(),
                 answer ? null : result.value(),
                 null,
@@ -112,7 +104,7 @@ public final class Completion implements Events {
         if (fitting.size() == 1) {
             Event invocation = fitting.get(0);
             open.remove(invocation);
-            next.take(of(invocation.process(), event));
+            next.take(event.withProcess(invocation.process()));
             return;
         }
         findings.add(
@@ -141,9 +133,9 @@ public final class Completion implements Events {
             return true;
         }
         if (asked instanceof Edn.Vec some && answered instanceof Edn.Vec all) {
-            boolean fits = some.items().size() <= all.items().size();
-            for (int i = 0; fits && i < some.items().size(); i++) {
-                fits = fits(some.items().get(i), all.items().get(i));
+            boolean fits = some.size() <= all.size();
+            for (int i = 0; fits && i < some.size(); i++) {
+                fits = fits(some.get(i), all.get(i));
             }
             return fits;
         }

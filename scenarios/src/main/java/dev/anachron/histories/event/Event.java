@@ -47,22 +47,30 @@ public record Event(
 
     /** The event in a map whose keys are keywords. */
     public static Event of(Edn.Fields map) throws MalformedException {
-        for (int i = 0; i < map.entries().size(); i += 2) {
-            Edn key = map.entries().get(i);
+        for (int i = 0; i < map.size(); i++) {
+            Edn key = map.key(i);
             if (!(key instanceof Edn.Word word) || !word.isKeyword()) {
                 throw key.wrong("the field " + Edn.shortened(key) + notKeyword(key));
             }
         }
-        Edn error = map.get(":error");
+        Edn error = given(map.get(":error"));
         return new Event(
                 given(map.get(":process")),
                 map.get(":type"),
                 given(map.get(":f")),
                 map.get(":value"),
-                error == null || error instanceof Edn.Nil ? null : error.text(),
+                error == null ? null : error.text(),
                 map,
                 map,
                 Recorded.UNKNOWN);
+    }
+
+    public Event withProcess(@Nullable Edn other) {
+        return new Event(other, type, function, value, error, fields, place, loggedNanos);
+    }
+
+    public Event withValue(Edn other) {
+        return new Event(process, type, function, other, error, fields, place, loggedNanos);
     }
 
     /** Jepsen prints a field that was not given as nil. */
@@ -70,7 +78,7 @@ public record Event(
         return field instanceof Edn.Nil ? null : field;
     }
 
-    /** Whether it is a transaction without {@code :f}, as Elle allows. */
+    /** Whether the event is a transaction without {@code :f}, as Elle allows. */
     boolean isUnnamedTransaction() {
         return function == null && TransactionSyntax.matches(value);
     }
@@ -112,7 +120,7 @@ public record Event(
                 : Recorded.UNKNOWN;
     }
 
-    /** What is wrong with the name of its process; null for nothing. */
+    /** What is wrong with the name of the event's process; null for nothing. */
     public @Nullable MalformedException withoutProcess() {
         if (process == null) {
             return place.wrong(lacks(":process"));
@@ -133,8 +141,8 @@ public record Event(
     /** A hint for a missing field, if the event has one with a similar name or the same meaning. */
     public String hint(String keyword) {
         if (fields != null) {
-            for (int i = 0; i < fields.entries().size(); i += 2) {
-                String key = fields.entries().get(i).text();
+            for (int i = 0; i < fields.size(); i++) {
+                String key = fields.key(i).text();
                 if (!NEEDED.contains(key)
                         && (keyword.equals(Nearest.of(key, List.of(keyword)))
                                 || FieldNames.beginAlike(key.substring(1), keyword.substring(1))

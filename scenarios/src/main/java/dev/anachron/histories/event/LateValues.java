@@ -27,20 +27,19 @@ public final class LateValues {
             return end;
         } else if (argument instanceof Edn.Vec asked
                 && end instanceof Edn.Vec told
-                && asked.items().size() == told.items().size()
+                && asked.size() == told.size()
                 && lacksValue(argument)) {
             List<Edn> items = new ArrayList<>(asked.items());
-            for (int i = TransactionSyntax.matches(asked) ? 0 : items.size() - 1;
-                    i < items.size();
-                    i++) {
-                items.set(i, filled(items.get(i), told.items().get(i)));
+            int first = TransactionSyntax.matches(asked) ? 0 : items.size() - 1;
+            for (int i = first; i < items.size(); i++) {
+                items.set(i, filled(items.get(i), told.get(i)));
             }
             return new Edn.Vec(items, asked.line(), asked.column());
         }
         return argument;
     }
 
-    /** Whether it is like {@code nil}, {@code [key nil]} or {@code [[:w key nil]]}. */
+    /** Whether an argument is like {@code nil}, {@code [key nil]} or {@code [[:w key nil]]}. */
     public static boolean lacksValue(Edn argument) {
         if (!(argument instanceof Edn.Vec all)) {
             return argument instanceof Edn.Nil;
@@ -58,7 +57,7 @@ public final class LateValues {
     private static boolean isBlank(Edn value) {
         return value instanceof Edn.Nil
                 || (value instanceof Edn.Vec pair
-                        && pair.items().size() == 2
+                        && pair.size() == 2
                         && pair.items().stream().allMatch(Edn.Nil.class::isInstance));
     }
 

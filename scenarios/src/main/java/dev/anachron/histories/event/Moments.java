@@ -89,7 +89,7 @@ public final class Moments {
         }
     }
 
-    /** The time of each event: that of the file if it can be used, otherwise one millisecond per event. */
+    /** The time of each event: the file's if it can be used, otherwise one millisecond per event. */
     private long[] moments() {
         long[] moments = Arrays.copyOf(times, events);
         remark = whyNot(moments);

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /**
  * An operation of the nemesis, from its call to its completion.
  *
- * @param words the parts of its {@code :f}
+ * @param words the parts of the operation's {@code :f}
  */
 record NemesisOperation(List<String> words, NemesisValue value, long fromNanos, long toNanos) {
     private static final Set<String> BEGINS = Set.of("start", "begin", "began");
@@ -56,7 +56,7 @@ record NemesisOperation(List<String> words, NemesisValue value, long fromNanos, 
                 words, saysMore ? next.value : value, fromNanos, Math.max(fromNanos, next.toNanos));
     }
 
-    /** Whether Anachron wrote it. Its value then describes the whole fault. */
+    /** Whether Anachron wrote the operation, whose value then describes the whole fault. */
     boolean isSimulated() {
         return words.equals(List.of("fault", "began")) || words.equals(List.of("fault", "ended"));
     }

@@ -2,9 +2,7 @@ package dev.anachron.histories.event;
 
 import dev.anachron.histories.edn.Edn;
 import dev.anachron.histories.edn.EdnReader;
-import dev.anachron.text.Characters;
 import dev.anachron.text.MalformedException;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,15 +36,14 @@ final class NemesisValue {
         return name().equals("no-target") || name().startsWith("nemesis already disrupting");
     }
 
-    /** The nodes that it lists without results. */
+    /** The nodes that the value lists without results. */
     List<String> targets() {
         List<Edn> items = value instanceof Edn.Str ? List.of(value) : items(value);
-        return items.stream()
-                        .allMatch(edn -> !(edn instanceof Edn.Fields)
-                                && !isCollection(edn)
-                                && !edn.name().contains(" "))
-                ? items.stream().map(Edn::name).toList()
-                : List.of();
+        boolean names = items.stream()
+                .noneMatch(item -> item instanceof Edn.Fields
+                        || isCollection(item)
+                        || item.name().contains(" "));
+        return names ? items.stream().map(Edn::name).toList() : List.of();
     }
 
     SortedSet<String> nodes() {
@@ -71,10 +68,7 @@ final class NemesisValue {
         SortedMap<String, SortedSet<String>> grudge = new TreeMap<>();
         if ((marked == null ? value : marked) instanceof Edn.Fields map
                 && byNode(map).values().stream().allMatch(NemesisValue::isCollection)) {
-            byNode(map)
-                    .forEach((node, others) -> grudge.put(
-                            node,
-                            new TreeSet<>(items(others).stream().map(Edn::name).toList())));
+            byNode(map).forEach((node, others) -> grudge.put(node, names(others)));
         }
         return marked != null || grudge.values().stream().allMatch(grudge.keySet()::containsAll)
                 ? grudge
@@ -82,14 +76,13 @@ final class NemesisValue {
     }
 
     private @Nullable Edn oldGrudge() {
+        if (!name().startsWith(OLD_GRUDGE)) {
+            return null;
+        }
         try {
-            return name().startsWith(OLD_GRUDGE)
-                    ? new EdnReader(
-                                    Characters.of(name().substring(OLD_GRUDGE.length()), 1, 1),
-                                    false)
-                            .next()
-                    : null;
-        } catch (IOException | MalformedException e) {
+            List<Edn> values = EdnReader.first(1, name().substring(OLD_GRUDGE.length()), 1, 1);
+            return values.isEmpty() ? null : values.getFirst();
+        } catch (MalformedException e) {
             return null; // shown as it is
         }
     }
@@ -122,10 +115,14 @@ final class NemesisValue {
 
     private static SortedMap<String, Edn> byNode(Edn.Fields map) {
         SortedMap<String, Edn> byNode = new TreeMap<>();
-        for (int i = 0; i < map.entries().size(); i += 2) {
-            byNode.put(map.entries().get(i).name(), map.entries().get(i + 1));
+        for (int i = 0; i < map.size(); i++) {
+            byNode.put(map.key(i).name(), map.value(i));
         }
         return byNode;
+    }
+
+    private static SortedSet<String> names(Edn nodes) {
+        return new TreeSet<>(items(nodes).stream().map(Edn::name).toList());
     }
 
     private static boolean isCollection(Edn value) {

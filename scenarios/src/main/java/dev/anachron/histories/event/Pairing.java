@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the completion of each invocation: the next event of the same process. A process has one
- * operation at a time. It may continue after an {@code :info}, as jepsen.history allows; then the
+ * operation at a time. A process may continue after an {@code :info}, as jepsen.history allows; then the
  * outcome of the earlier operation stays unknown.
  */
 public final class Pairing implements Events {
@@ -57,7 +57,7 @@ public final class Pairing implements Events {
     }
 
     /**
-     * The operations in the order of their beginnings. Those without an end may have taken effect.
+     * The operations in the order of their beginnings. An operation without an end may have taken effect.
      */
     public List<Recorded> operations() {
         moments.settle(operations);
@@ -160,10 +160,12 @@ public final class Pairing implements Events {
     }
 
     private void reportNoValue(Recorded operation, Event invocation) {
+        reportNoValue(invocation, "the argument of the :" + operation.function.text());
+    }
+
+    private void reportNoValue(Event event, String expected) {
         findings.add(
-                invocation.place(),
-                "this has no :value; expected the argument of the :" + operation.function.text()
-                        + invocation.hint(":value"));
+                event.place(), "this has no :value; expected " + expected + event.hint(":value"));
     }
 
     private void completed(Client process, Event event, int place) {
@@ -182,10 +184,10 @@ public final class Pairing implements Events {
         }
         Function function = event.function() == null ? operation.function : function(event);
         if (function != null && function != operation.function) {
+            String begun = operation.function.text();
             findings.add(
                     event.place(),
-                    process.endsAnother(
-                            function.text(), operation.function.text(), operation.place.line()));
+                    process.endsAnother(function.text(), begun, operation.place.line()));
         }
         operation.outcome = event.outcome();
         operation.returnedNanos = place;
@@ -199,10 +201,7 @@ public final class Pairing implements Events {
         if (operation.outcome == Outcome.OK
                 && operation.function.answers()
                 && event.value() == null) {
-            findings.add(
-                    event.place(),
-                    "this has no :value; expected the result of the :" + operation.function.text()
-                            + event.hint(":value"));
+            reportNoValue(event, "the result of the :" + operation.function.text());
         }
         operation.last |= Recorded.last(event);
         operation.returned = event.more(":returned");

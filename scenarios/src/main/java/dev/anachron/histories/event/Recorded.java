@@ -15,29 +15,29 @@ public final class Recorded {
 
     public final Client process;
     public Function function;
-    /** The place of its name. */
+    /** The place of the operation's name. */
     public final Edn place;
     /** The argument; nil for none. */
     public Edn argument;
     /** The key in Porcupine's format. */
     public @Nullable Edn key;
-    /** Whether it is a read after all other operations, when the store has had time to converge. */
+    /** Whether the operation is a read after all other operations, when the store has had time to converge. */
     public boolean last;
 
     /** The key in the end of an operation in Porcupine's format. */
     public @Nullable Edn answeredKey;
 
     public final @Nullable Edn token;
-    /** The client to whose session it belongs, if the history has it. */
+    /** The client to whose session the operation belongs, if the history names one. */
     public final @Nullable Edn client;
     /** The version of the value in the answer. */
     public @Nullable Edn version;
     /** The node that answered. */
     public @Nullable String node;
 
-    /** The position of its beginning among all events; later the time of that. */
+    /** The number of the event that begins the operation, until {@link Moments} replaces it by its time. */
     public long invokedNanos;
-    /** The position of its end among all events; later the time of that. */
+    /** The number of the event that ends the operation, until {@link Moments} replaces it by its time. */
     public long returnedNanos = SimTime.NEVER;
 
     public Outcome outcome = Outcome.INFO;
@@ -45,15 +45,14 @@ public final class Recorded {
     public @Nullable Edn result;
     /** The result of an addition, or {@code false} for a condition that was not met. */
     public @Nullable Edn returned;
-    /** The reason for its failure. */
+    /** The reason why the operation failed. */
     public @Nullable String error;
 
     Recorded(Client process, Function function, Event event, Edn place, long invoked) {
         this.process = process;
         this.function = function;
         this.place = place;
-        this.argument =
-                event.value() == null ? new Edn.Nil(place.line(), place.column()) : event.value();
+        this.argument = event.value() == null ? place.nilHere() : event.value();
         this.key = event.more(":key");
         this.token = event.more(":token");
         this.client = event.more(":client");

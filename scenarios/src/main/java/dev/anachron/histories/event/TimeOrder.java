@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Notes where the times of events contradict their order, since the verdict follows the order. A recorder that stalls
- * logs an event late, but never swaps two whole operations, as joined logs do. Those are refused.
+ * logs an event late, but never swaps two whole operations, as joined logs do. Such swaps are refused.
  */
 public final class TimeOrder {
     /** Only {@code :index} vouches for the place of an event that is logged this late. */

@@ -27,9 +27,8 @@ public final class TransactionSyntax {
 
     static boolean isOne(Edn item) {
         return item instanceof Edn.Vec micro
-                && (micro.items().size() == 3 || micro.items().size() == 2)
-                && (micro.items().getFirst() instanceof Edn.Word
-                        || micro.items().getFirst() instanceof Edn.Str)
+                && (micro.size() == 3 || micro.size() == 2)
+                && (micro.get(0) instanceof Edn.Word || micro.get(0) instanceof Edn.Str)
                 && kind(micro.items().getFirst().name()) != null;
     }
 

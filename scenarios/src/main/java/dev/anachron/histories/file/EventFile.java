@@ -47,7 +47,7 @@ final class EventFile {
     }
 
     /**
-     * Returns a reader that has taken all events. They are kept in memory only if they must be sorted.
+     * Returns a reader that has taken all events. The events are kept in memory only if they must be sorted.
      *
      * @param worthSorting asks the first reader, which got the order of the file
      */

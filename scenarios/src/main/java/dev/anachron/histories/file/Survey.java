@@ -27,7 +27,7 @@ final class Survey implements Events {
         any = true;
         invocations |= event.typeKeyword().equals(":invoke");
         named |= event.process() != null || !event.hint(":process").isEmpty();
-        pairs &= event.value() instanceof Edn.Vec pair && pair.items().size() == 2;
+        pairs &= event.value() instanceof Edn.Vec pair && pair.size() == 2;
     }
 
     @Override

@@ -18,7 +18,6 @@ import dev.anachron.text.SavedText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.CharacterCodingException;
-import java.nio.file.Path;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -47,16 +46,8 @@ public final class TransactionFile {
      * Reads a history of transactions; null if the file has none or cannot be read. In this case
      * {@link HistoryFile} finds the reason.
      *
-     * @param single whether to read single operations as transactions, too
-     * @throws IllFormedHistoryException if it has transactions and cannot be checked
+     * @throws IllFormedHistoryException if the file has transactions and cannot be checked
      */
-    public static @Nullable ReadTransactions read(
-            Path path, HistoryFile.As as, @Nullable Workload asked, boolean single)
-            throws IllFormedHistoryException {
-        return read(new Rereadable(path), as, asked, single ? Single.ALL : Single.NONE);
-    }
-
-    /** Reads transactions from a file or pipe that can be read again afterwards. */
     public static @Nullable ReadTransactions read(
             Rereadable file, HistoryFile.As as, @Nullable Workload asked, Single single)
             throws IllFormedHistoryException {

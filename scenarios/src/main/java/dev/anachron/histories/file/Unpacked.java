@@ -18,7 +18,7 @@ final class Unpacked {
     /** More bytes than the reader of characters takes for them, with its buffers. */
     private static final int READ_AHEAD = 32 * HEAD;
 
-    /** The first two bytes of gzip. They count instead of the name, since a pipe has no ending. */
+    /** The first two bytes of gzip. These bytes count instead of the name, since a pipe has no ending. */
     private static final byte[] GZIP = {0x1f, (byte) 0x8b};
 
     private Unpacked() {}
@@ -40,14 +40,10 @@ final class Unpacked {
         // People take these two files for histories, and "save it as UTF-8" would mislead them.
         if (begins(in, "PK".getBytes(StandardCharsets.US_ASCII))) {
             throw new MalformedException(
-                    1,
-                    1,
                     "this is a zip archive, or a workbook; unpack it first (unzip), or save its table as text");
         }
         if (begins(in, "JEPSEN".getBytes(StandardCharsets.US_ASCII))) {
             throw new MalformedException(
-                    1,
-                    1,
                     "this is Jepsen's own copy of a test; check the history.edn that lies beside it");
         }
         in.mark(READ_AHEAD);

@@ -156,8 +156,8 @@ public final class EdnHistory {
     /** The map with its misspelt fields as they were meant, so that each causes only one message. */
     private Edn.Fields corrected(Edn.Fields map) {
         Edn.Fields corrected = map;
-        for (int i = 0; i < map.entries().size(); i += 2) {
-            if (map.entries().get(i) instanceof Edn.Word key && key.isKeyword()) {
+        for (int i = 0; i < map.size(); i++) {
+            if (map.key(i) instanceof Edn.Word key && key.isKeyword()) {
                 String meant = names.meant(
                         key.name(),
                         name -> map.get(":" + name) != null,
@@ -166,7 +166,7 @@ public final class EdnHistory {
                         key::column);
                 if (meant != null) {
                     List<Edn> entries = new ArrayList<>(corrected.entries());
-                    entries.set(i, new Edn.Word(":" + meant, key.line(), key.column()));
+                    entries.set(2 * i, key.wordHere(":" + meant));
                     corrected = new Edn.Fields(entries, map.line(), map.column());
                 }
             }
@@ -176,11 +176,9 @@ public final class EdnHistory {
 
     private void take(Edn next, Events events) throws IOException, MalformedException {
         if (next instanceof Edn.Word word && !word.isKeyword()) {
-            MalformedException prefix = Noise.prefix(
-                    " ".repeat(Math.min(word.column() - 1, Noise.ENOUGH))
-                            + word.word()
-                            + in.peek(Noise.ENOUGH),
-                    word.line());
+            String indent = " ".repeat(Math.min(word.column() - 1, Noise.ENOUGH));
+            MalformedException prefix =
+                    Noise.prefix(indent + word.word() + in.peek(Noise.ENOUGH), word.line());
             if (prefix != null) {
                 throw prefix;
             }

@@ -78,10 +78,8 @@ final class JsonArrays {
         Shape shape = shapes.get(operation.command().key());
         if (operation.command() instanceof Command.Append append
                 && collections.contains(append.key())) {
-            return with(
-                    operation,
-                    new Command.Append(append.key(), element(append.item())),
-                    operation.value());
+            Command ofList = new Command.Append(append.key(), element(append.item()));
+            return with(operation, ofList, operation.value());
         }
         if (!(operation.value() instanceof Value.Listing listing)) {
             return operation;
@@ -108,7 +106,7 @@ final class JsonArrays {
         return item instanceof Value.Text ? new Value.Word(item.text()) : item;
     }
 
-    private static Operation with(Operation o, Command command, Value value) {
-        return o.part(command, o.outcome(), value);
+    private static Operation with(Operation operation, Command command, Value value) {
+        return operation.part(command, operation.outcome(), value);
     }
 }

@@ -21,9 +21,9 @@ final class JsonEvent {
     /** The event with Jepsen's keywords. */
     static Edn.Fields inEdn(Edn.Fields map) {
         List<Edn> entries = new ArrayList<>(map.entries().size());
-        for (int i = 0; i < map.entries().size(); i += 2) {
-            Edn key = field(map, map.entries().get(i));
-            Edn value = map.entries().get(i + 1);
+        for (int i = 0; i < map.size(); i++) {
+            Edn key = field(map, map.key(i));
+            Edn value = map.value(i);
             entries.add(key);
             entries.add(
                     value instanceof Edn.Str text && KEYWORDS.contains(key.text())
@@ -35,13 +35,11 @@ final class JsonEvent {
 
     private static Edn field(Edn.Fields map, Edn key) {
         String name = ":" + key.name().replaceFirst("^:", "").toLowerCase(Locale.ROOT);
-        return FIELDS.contains(name) && map.get(name) == null
-                ? new Edn.Word(name, key.line(), key.column())
-                : key;
+        return FIELDS.contains(name) && map.get(name) == null ? key.wordHere(name) : key;
     }
 
     private static Edn keyword(Edn.Str text) {
         String name = text.string();
-        return new Edn.Word(name.startsWith(":") ? name : ":" + name, text.line(), text.column());
+        return text.wordHere(name.startsWith(":") ? name : ":" + name);
     }
 }

@@ -99,9 +99,14 @@ public final class JsonHistory {
             return misspelt;
         }
 
-        /** Whether it has an answer, which is optional. */
+        /** Whether the line has an answer, which is optional. */
         boolean answers() {
             return node.hasNonNull("value");
+        }
+
+        Edn answerAsEdn() throws MalformedException {
+            String json = required("value").toString();
+            return EdnReader.first(1, json, number, column("value")).getFirst();
         }
 
         JsonNode required(String field) throws MalformedException {
@@ -117,6 +122,10 @@ public final class JsonHistory {
                 throw wrong(field, "this has no whole number '" + field + "'");
             }
             return value.longValue();
+        }
+
+        long number(String field, long otherwise) throws MalformedException {
+            return node.has(field) ? number(field) : otherwise;
         }
 
         String string(String field) throws MalformedException {
@@ -200,12 +209,8 @@ public final class JsonHistory {
     private static Circumstances circumstances(Line line) throws MalformedException {
         return new Circumstances(
                 line.node().path("leaderless").asBoolean(false),
-                line.node().has("lastFaultNanos")
-                        ? line.number("lastFaultNanos")
-                        : Circumstances.UNKNOWN.lastFaultNanos(),
-                line.node().has("finalReadsNanos")
-                        ? line.number("finalReadsNanos")
-                        : SimTime.NEVER);
+                line.number("lastFaultNanos", Circumstances.UNKNOWN.lastFaultNanos()),
+                line.number("finalReadsNanos", SimTime.NEVER));
     }
 
     /** The properties of the whole run, from the first line. */
@@ -259,15 +264,11 @@ public final class JsonHistory {
             throw line.wrong("returnedNanos", "this ends before it begins");
         }
         Operation before = last.put(operation.process(), operation);
-        if (before == null) {
-            return;
-        }
-        String process = "process " + operation.process();
-        if (before.returnedNanos() > operation.invokedNanos()) {
+        if (before != null && before.returnedNanos() > operation.invokedNanos()) {
             throw line.wrong(
                     "process",
-                    process + " invokes this while its operation " + before.id()
-                            + " is open; expected the end of that first");
+                    "process " + operation.process() + " invokes this while its operation "
+                            + before.id() + " is open; expected the end of that first");
         }
     }
 
@@ -333,11 +334,11 @@ public final class JsonHistory {
      */
     public static @Nullable Version version(String text) {
         Matcher version = VERSION.matcher(text);
-        return version.matches()
-                ? new Version(
-                        version.group(2) == null ? 0 : Long.parseLong(version.group(2)),
-                        Long.parseLong(version.group(1)))
-                : null;
+        if (!version.matches()) {
+            return null;
+        }
+        long epoch = version.group(2) == null ? 0 : Long.parseLong(version.group(2));
+        return new Version(epoch, Long.parseLong(version.group(1)));
     }
 
     private Command command(Line line) throws MalformedException {
@@ -380,13 +381,9 @@ public final class JsonHistory {
         }
         return switch (function) {
             case READ -> new Command.Read(key);
-            case WRITE -> {
-                boolean fenced = line.node().has("token");
-                yield new Command.Write(
-                        key,
-                        value(argument),
-                        fenced ? line.number("token") : Command.Write.NO_TOKEN);
-            }
+            case WRITE ->
+                new Command.Write(
+                        key, value(argument), line.number("token", Command.Write.NO_TOKEN));
             case CAS -> Values.swap(key, argument);
             case ADD ->
                 type == ObjectType.SET || (type == ObjectType.AUTO && argument instanceof Edn.Str)
@@ -407,16 +404,7 @@ public final class JsonHistory {
     }
 
     private Edn lateArgument(Edn nil, Line line) throws MalformedException {
-        Edn argument = line.answers()
-                ? LateValues.filled(
-                        nil,
-                        EdnReader.first(
-                                        1,
-                                        line.required("value").toString(),
-                                        line.number(),
-                                        line.column("value"))
-                                .getFirst())
-                : nil;
+        Edn argument = line.answers() ? LateValues.filled(nil, line.answerAsEdn()) : nil;
         if (!(argument instanceof Edn.Nil)) {
             late = true;
             ((ObjectNode) line.node()).putNull("value"); // it is no answer
@@ -445,7 +433,7 @@ public final class JsonHistory {
                     Action.Kind.valueOf(action.string("did").toUpperCase(Locale.ROOT)),
                     action.string("key"),
                     value(action.required("value"), line, 1),
-                    node.has("version") ? action.number("version") : 0,
+                    action.number("version", 0),
                     node.has("writer") ? action.string("writer") : ""));
         }
         return new Value.Actions(actions);

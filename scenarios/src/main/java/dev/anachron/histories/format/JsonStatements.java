@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 
 /** Reads the statements of a transaction in {@code history.jsonl}. */
 final class JsonStatements {
-    /** A statement in the form of scenarios. Those that wait do not matter here. */
+    /** A statement in the form of scenarios. Statements that wait do not matter here. */
     private static final Pattern STATEMENT = Pattern.compile(
             "[\\[ ](?:(write|add|append) ([^= ]+)=(\\2(?=[+-]))?([+-]?\\d+)|read ([^ ,*\\]]++\\*?)"
                     + "|only if sum ([<>])= (-?\\d+))");

@@ -187,15 +187,9 @@ public final class LogHistory {
             throw cutOff(line, column);
         }
         String error = error(rest, parts);
+        Edn process = parts.getFirst();
         return new Event(
-                parts.get(0),
-                parts.get(1),
-                parts.get(2),
-                parts.get(3),
-                error,
-                null,
-                parts.get(0),
-                nanos);
+                process, parts.get(1), parts.get(2), parts.get(3), error, null, process, nanos);
     }
 
     /** The text of an error, which Jepsen prints without quotes, so it need not be EDN. */

@@ -4,8 +4,7 @@ import dev.anachron.histories.Format;
 import dev.anachron.histories.notation.ClassNotation;
 import dev.anachron.text.MalformedException;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -84,7 +83,33 @@ public record Recognition(Format format, Layout layout) {
      * Other files with a similar beginning: those of Anachron, and those that Jepsen writes beside
      * a history.
      */
-    private static final Map<Pattern, String> OTHERS = others();
+    private static final List<OtherFile> OTHERS = List.of(
+            new OtherFile(
+                    "^\\{\\s*\"Partitions\"",
+                    "this is what Porcupine's viewer draws; check the result that it was made of"),
+            new OtherFile(
+                    "^\\{\\s*\"(traceEvents|displayTimeUnit)\"",
+                    "this is a file of trace events for Perfetto; check the result that it was made of"),
+            new OtherFile(
+                    "^\\{\\s*\"format\"\\s*:\\s*\\d+,\\s*\"anachron\"",
+                    "this holds verdicts, and no history; check the folder that it comes from"),
+            new OtherFile(
+                    "^\\{\\s*\"atNanos\"",
+                    "this is the trace of a run; check the history.jsonl that lies beside it"),
+            new OtherFile(
+                    "^[^{\\n]*[: ,\"](type|process|f|value)\"?[ :][^{\\n]*}",
+                    "this begins in the middle of an event. Was the beginning cut off? Take the whole file"),
+            new OtherFile(
+                    "^\\{\\s*:(valid\\?|stats|perf|timeline|exceptions|workload|results|clock|linear)\\s",
+                    "these are the results of a Jepsen test; check the history.edn that lies beside them"),
+            new OtherFile(
+                    "^\\(\\?<", "this is a log for ShiViz; check the result that it was made of"),
+            new OtherFile(
+                    "^id,client,process,f,",
+                    "this is a table for spreadsheets; check the result that it was made of"));
+
+    /** @param beginning a regular expression */
+    private record OtherFile(String beginning, String advice) {}
 
     /**
      * Examines the beginning of a file.
@@ -96,20 +121,20 @@ public record Recognition(Format format, Layout layout) {
         String all =
                 NOTES.matcher(beginning.replace("\ufeff", "")).replaceFirst("").strip();
         if (all.isEmpty()) {
-            throw new MalformedException(1, 1, "there is nothing in this; " + EXPECTED);
+            throw new MalformedException("there is nothing in this; " + EXPECTED);
         }
         Format written = asked == Format.AUTO ? ClassNotation.of(all) : asked;
         if (written == Format.LINES || written == Format.LANES) {
             return new Recognition(
                     written, written == Format.LANES ? Layout.LANES : Layout.TIMED_LINES);
         }
-        for (Map.Entry<Pattern, String> other : OTHERS.entrySet()) {
-            if (other.getKey().matcher(all).find()) {
-                throw new MalformedException(1, 1, other.getValue());
+        for (OtherFile other : OTHERS) {
+            if (Pattern.compile(other.beginning).matcher(all).find()) {
+                throw new MalformedException(other.advice);
             }
         }
         if (isLogOfTest(all) && asked != Format.ANACHRON && asked != Format.PLUME) {
-            return new Recognition(asked == Format.AUTO ? Format.JEPSEN : asked, Layout.LOG);
+            return ofEvents(asked, Layout.LOG);
         }
         String text = withoutNoise(all);
         if (asked == Format.ANACHRON) {
@@ -119,22 +144,19 @@ public record Recognition(Format format, Layout layout) {
             return new Recognition(Format.PLUME, Layout.PLUME);
         }
         if (asked == Format.PLUME) {
-            throw new MalformedException(
-                    1, 1, "this is not Plume's text; " + PlumeHistory.EXPECTED);
+            throw new MalformedException("this is not Plume's text; " + PlumeHistory.EXPECTED);
         }
         if (JSON.matcher(text).find()) {
             return ofJson(text, asked);
         }
         if (TABLE.matcher(text).find() && !LogHistory.begins(text)) {
-            throw new MalformedException(1, 1, "this is a table;" + FOR_EXAMPLE);
+            throw new MalformedException("this is a table;" + FOR_EXAMPLE);
         }
         if (asked == Format.AUTO && !text.startsWith("{") && ClassNotation.resemblesLanes(all)) {
             return new Recognition(Format.LANES, Layout.LANES);
         }
         if ("{[(#;".indexOf(text.charAt(0)) < 0) {
-            return new Recognition(
-                    asked == Format.AUTO ? Format.JEPSEN : asked,
-                    LogHistory.begins(text) ? Layout.LINES : Layout.LOG);
+            return ofEvents(asked, LogHistory.begins(text) ? Layout.LINES : Layout.LOG);
         }
         return new Recognition(asked == Format.AUTO ? ofEdn(text) : asked, Layout.EDN);
     }
@@ -165,6 +187,10 @@ public record Recognition(Format format, Layout layout) {
         return test.find() && !OF_PROCESS.matcher(text).region(0, test.start()).find();
     }
 
+    private static Recognition ofEvents(Format asked, Layout layout) {
+        return new Recognition(asked == Format.AUTO ? Format.JEPSEN : asked, layout);
+    }
+
     private static boolean isValue(String line) {
         return "{[(#;".indexOf(line.charAt(0)) >= 0
                 && !Noise.is(line)
@@ -176,8 +202,6 @@ public record Recognition(Format format, Layout layout) {
         if (OPERATION.matcher(text).find() && !events && asked == Format.AUTO) {
             if (text.startsWith("[")) {
                 throw new MalformedException(
-                        1,
-                        1,
                         "these are operations in a JSON array; expected one operation a line, as in"
                                 + " history.jsonl");
             }
@@ -185,15 +209,13 @@ public record Recognition(Format format, Layout layout) {
         }
         if (PORCUPINE.matcher(text).find()) {
             throw new MalformedException(
-                    1,
-                    1,
                     "these are Porcupine's operations, whose Input and Output only your model"
                             + " understands;" + FOR_EXAMPLE);
         }
         if (!EVENT.matcher(text).find()) {
-            throw new MalformedException(1, 1, "this is JSON, but no operation; " + EXPECTED);
+            throw new MalformedException("this is JSON, but no operation; " + EXPECTED);
         }
-        return new Recognition(asked == Format.AUTO ? Format.JEPSEN : asked, Layout.JSON);
+        return ofEvents(asked, Layout.JSON);
     }
 
     private static Format ofEdn(String text) {
@@ -202,35 +224,5 @@ public record Recognition(Format format, Layout layout) {
         return first.contains(":key ") && !first.contains(":index ")
                 ? Format.PORCUPINE_KV
                 : Format.JEPSEN;
-    }
-
-    private static Map<Pattern, String> others() {
-        Map<Pattern, String> others = new LinkedHashMap<>();
-        others.put(
-                Pattern.compile("^\\{\\s*\"Partitions\""),
-                "this is what Porcupine's viewer draws; check the result that it was made of");
-        others.put(
-                Pattern.compile("^\\{\\s*\"(traceEvents|displayTimeUnit)\""),
-                "this is a file of trace events for Perfetto; check the result that it was made of");
-        others.put(
-                Pattern.compile("^\\{\\s*\"format\"\\s*:\\s*\\d+,\\s*\"anachron\""),
-                "this holds verdicts, and no history; check the folder that it comes from");
-        others.put(
-                Pattern.compile("^\\{\\s*\"atNanos\""),
-                "this is the trace of a run; check the history.jsonl that lies beside it");
-        others.put(
-                Pattern.compile("^[^{\\n]*[: ,\"](type|process|f|value)\"?[ :][^{\\n]*}"),
-                "this begins in the middle of an event. Was the beginning cut off? Take the whole file");
-        others.put(
-                Pattern.compile(
-                        "^\\{\\s*:(valid\\?|stats|perf|timeline|exceptions|workload|results|clock|linear)\\s"),
-                "these are the results of a Jepsen test; check the history.edn that lies beside them");
-        others.put(
-                Pattern.compile("^\\(\\?<"),
-                "this is a log for ShiViz; check the result that it was made of");
-        others.put(
-                Pattern.compile("^id,client,process,f,"),
-                "this is a table for spreadsheets; check the result that it was made of");
-        return others;
     }
 }

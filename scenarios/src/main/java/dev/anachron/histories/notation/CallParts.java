@@ -35,19 +35,12 @@ record CallParts(String name, String key, String inner, String outer, boolean co
                     found.group(2), found.group(1), found.group(3).strip(), found.group(4), false);
         } else if (found.usePattern(BRACKETS).matches()) {
             String[] inside = found.group(2).strip().split("\\s*[,=]\\s*", 2);
-            return new CallParts(
-                    found.group(1),
-                    inside[0],
-                    inside.length > 1 ? inside[1] : "",
-                    found.group(3),
-                    false);
+            String inner = inside.length > 1 ? inside[1] : "";
+            return new CallParts(found.group(1), inside[0], inner, found.group(3), false);
         } else if (found.usePattern(WORDS).matches()) {
-            return new CallParts(
-                    found.group(1),
-                    found.group(2),
-                    Objects.toString(found.group(3), ""),
-                    Objects.toString(found.group(4), ""),
-                    false);
+            String inner = Objects.toString(found.group(3), "");
+            String outer = Objects.toString(found.group(4), "");
+            return new CallParts(found.group(1), found.group(2), inner, outer, false);
         }
         return found.usePattern(COMPACT).matches()
                 ? new CallParts(found.group(1), found.group(2), "", found.group(3), true)

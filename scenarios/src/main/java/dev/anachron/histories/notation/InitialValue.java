@@ -22,7 +22,7 @@ public final class InitialValue {
     public static @Nullable Edn written(String text) {
         try {
             return new CallSyntax(1, 1)
-                    .value(LookAlikes.plain(text).replaceFirst("^#\\{", "{"), "option");
+                    .value(PlainSigns.plain(text).replaceFirst("^#\\{", "{"), "option");
         } catch (MalformedException e) {
             return null;
         }

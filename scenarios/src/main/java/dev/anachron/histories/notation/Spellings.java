@@ -37,7 +37,7 @@ final class Spellings {
     /** Whether a read shows that the history appends more than a letter at a time. */
     private final boolean appendsWords;
 
-    /** Whether every call has the form of an append or a read of that text. */
+    /** Whether every call has the form of an append or a read of the text without a name. */
     private final boolean onlyText;
 
     /** @param lanes whether the calls are those of lanes, since only these may append to a text without a name */
@@ -83,7 +83,7 @@ final class Spellings {
         return onlyText && !OF_THE_FIELD.matcher(call).lookingAt();
     }
 
-    /** Whether it appends to that text, or reads it. {@code Abort} and {@code Read} do neither. */
+    /** Whether a call appends to the text without a name, or reads it. {@code Abort} and {@code Read} do neither. */
     boolean isOfText(String call) {
         if (!OF_TEXT.matcher(call).matches() || !oneText()) {
             return false;

@@ -3,12 +3,12 @@ package dev.anachron.histories.notation;
 import dev.anachron.histories.Function;
 import dev.anachron.histories.edn.Edn;
 import dev.anachron.histories.event.Event;
-import dev.anachron.histories.event.Recorded;
+import dev.anachron.text.MalformedException;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * An operation as a teacher wrote it.
@@ -41,9 +41,7 @@ record WrittenOperation(
                             .noneMatch(other -> other.function == Function.ENQUEUE
                                     && other.key.text().equals(key.text())
                                     && isEmpty(other.argument));
-            return nothing
-                    ? new Call(function, key, argument, new Edn.Nil(result.line(), result.column()))
-                    : this;
+            return nothing ? new Call(function, key, argument, result.nilHere()) : this;
         }
 
         private static boolean isEmpty(Edn value) {
@@ -52,7 +50,7 @@ record WrittenOperation(
     }
 
     /** The operation's beginning or end, as Jepsen would have recorded it. */
-    Event event(Call call, int process, boolean end) {
+    Event event(Call call, int process, boolean end) throws MalformedException {
         Map<String, Edn> fields = new LinkedHashMap<>();
         fields.put(":process", new Edn.Num(process, line, column));
         fields.put(":client", new Edn.Str(client, line, column));
@@ -64,21 +62,9 @@ record WrittenOperation(
         if (end && !version.isEmpty()) {
             fields.put(":version", new Edn.Str(version, line, column));
         }
-        Edn.Fields map = new Edn.Fields(
-                fields.entrySet().stream()
-                        .flatMap(entry -> Stream.of(
-                                new Edn.Word(entry.getKey(), line, column), entry.getValue()))
-                        .toList(),
-                line,
-                column);
-        return new Event(
-                map.get(":process"),
-                map.get(":type"),
-                map.get(":f"),
-                map.get(":value"),
-                null,
-                map,
-                map,
-                Recorded.UNKNOWN);
+        List<Edn> entries = new ArrayList<>();
+        fields.forEach(
+                (key, value) -> entries.addAll(List.of(new Edn.Word(key, line, column), value)));
+        return Event.of(new Edn.Fields(entries, line, column));
     }
 }

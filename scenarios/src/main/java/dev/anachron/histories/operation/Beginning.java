@@ -164,11 +164,15 @@ public final class Beginning {
     }
 
     /** The operation with its initial values replaced, and with another number. */
-    public Operation seen(Operation o, int id) {
-        boolean first =
-                o.ok() && o.isRead() && o.value().equals(nothing.get(o.command().key()));
-        Operation seen =
-                first ? o.part(o.command(), o.outcome(), Value.nothing(o.value().text())) : o;
-        return o.id() == id ? seen : seen.numbered(id);
+    public Operation seen(Operation operation, int id) {
+        Value value = operation.value();
+        boolean first = operation.ok()
+                && operation.isRead()
+                && value.equals(nothing.get(operation.command().key()));
+        Operation seen = first
+                ? operation.part(
+                        operation.command(), operation.outcome(), Value.nothing(value.text()))
+                : operation;
+        return operation.id() == id ? seen : seen.numbered(id);
     }
 }

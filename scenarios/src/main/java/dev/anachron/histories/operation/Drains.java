@@ -32,8 +32,8 @@ public final class Drains {
         return lastNanos.isEmpty()
                 ? null
                 : NothingLost.ofQueues(
-                        in -> in.returnedNanos()
-                                < lastNanos.getOrDefault(in.command().key(), Long.MIN_VALUE),
-                        in -> unanswered.contains(in.command().key()));
+                        enqueue -> enqueue.returnedNanos()
+                                < lastNanos.getOrDefault(enqueue.command().key(), Long.MIN_VALUE),
+                        enqueue -> unanswered.contains(enqueue.command().key()));
     }
 }

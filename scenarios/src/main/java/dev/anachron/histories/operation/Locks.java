@@ -27,22 +27,22 @@ import org.jspecify.annotations.Nullable;
 record Locks(boolean leased, boolean owned) {
     private static final Value HELD = Value.of(1);
 
-    /** The meaning in these operations. */
-    static Locks in(List<Recorded> operations, Names names) {
+    /** What the values mean in these operations. */
+    static Locks in(List<Recorded> operations, ObjectNaming naming) {
         Set<String> tokens = new HashSet<>();
         Set<String> owners = new HashSet<>();
         Set<String> released = new HashSet<>();
         boolean anonymous = false;
         boolean named = true;
-        boolean said = false;
+        boolean carriesToken = false;
         for (Recorded operation : operations) {
-            Edn argument = names.unwrapped(operation.argument);
+            Edn argument = naming.unwrapped(operation.argument);
             if (operation.function == Function.ACQUIRE) {
-                said |= operation.token != null;
+                carriesToken |= operation.token != null;
                 anonymous |= argument instanceof Edn.Nil;
                 named &= argument instanceof Edn.Str;
                 owners.add(String.valueOf(argument == null ? null : argument.text()));
-                Long token = token(operation, names);
+                Long token = token(operation, naming);
                 if (token != null) {
                     tokens.add(Long.toString(token));
                 }
@@ -54,43 +54,44 @@ record Locks(boolean leased, boolean owned) {
         }
         boolean leased = !tokens.isEmpty() && released.stream().anyMatch(tokens::contains);
         return new Locks(
-                leased || said || goesBack(operations, names),
+                leased || carriesToken || goesBack(operations, naming),
                 !anonymous && tokens.isEmpty() && (named || owners.containsAll(released)));
     }
 
     /** The token of a granted lock; null for none. */
-    private static @Nullable Long token(Recorded operation, Names names) {
+    private static @Nullable Long token(Recorded operation, ObjectNaming naming) {
         if (operation.outcome != Outcome.OK || operation.function != Function.ACQUIRE) {
             return null;
         }
-        Edn result = names.unwrapped(operation.result);
+        Edn result = naming.unwrapped(operation.result);
         if (result instanceof Edn.Fields map && map.get(":fence") instanceof Edn.Num fence) {
             return fence.number() == 0 ? null : fence.number(); // Hazelcast's value for no token
         }
-        Edn argument = names.unwrapped(operation.argument);
-        boolean said = argument != null && result != null && argument.text().equals(result.text());
-        return result instanceof Edn.Num number && !said ? number.number() : null;
+        Edn argument = naming.unwrapped(operation.argument);
+        boolean repeated =
+                argument != null && result != null && argument.text().equals(result.text());
+        return result instanceof Edn.Num number && !repeated ? number.number() : null;
     }
 
     /**
      * Whether a later lock got a token that is not greater. Tokens that restart with each
      * connection do not count.
      */
-    private static boolean goesBack(List<Recorded> operations, Names names) {
+    private static boolean goesBack(List<Recorded> operations, ObjectNaming naming) {
         Map<Client, Long> last = new HashMap<>();
         boolean fences = false;
         boolean back = false;
         boolean byConnection = true;
         Recorded before = null;
         for (Recorded operation : operations) {
-            Long token = token(operation, names);
+            Long token = token(operation, naming);
             if (token == null) {
                 continue;
             }
-            fences |= names.unwrapped(operation.result) instanceof Edn.Fields;
+            fences |= naming.unwrapped(operation.result) instanceof Edn.Fields;
             Long own = last.put(operation.process, token);
             byConnection &= own == null ? token == 1 : token > own;
-            Long earlier = before == null ? null : token(before, names);
+            Long earlier = before == null ? null : token(before, naming);
             if (before != null
                     && earlier != null
                     && before.returnedNanos < operation.invokedNanos) {
@@ -101,30 +102,30 @@ record Locks(boolean leased, boolean owned) {
         return back && (fences || !byConnection);
     }
 
-    Command acquire(OperationPayload said) {
+    Command acquire(OperationPayload payload) {
         return leased
-                ? new Command.Acquire(said.key())
-                : new Command.PutIfAbsent(said.key(), holder(said));
+                ? new Command.Acquire(payload.key())
+                : new Command.PutIfAbsent(payload.key(), holder(payload));
     }
 
-    Command release(OperationPayload said) {
+    Command release(OperationPayload payload) {
         if (owned) {
-            return new Command.CompareAndSet(said.key(), holder(said), Value.NIL);
+            return new Command.CompareAndSet(payload.key(), holder(payload), Value.NIL);
         }
         if (!leased) {
-            return new Command.Delete(said.key());
+            return new Command.Delete(payload.key());
         }
         return new Command.Release(
-                said.key(), said.argument() instanceof Edn.Num number ? number.number() : 0);
+                payload.key(), payload.argument() instanceof Edn.Num number ? number.number() : 0);
     }
 
-    private Value holder(OperationPayload said) {
-        return owned ? Values.of(said.argument()) : HELD;
+    private Value holder(OperationPayload payload) {
+        return owned ? Values.of(payload.argument()) : HELD;
     }
 
     /** The answer to an acquisition. */
-    Value granted(Recorded operation, Names names) {
-        Long token = token(operation, names);
+    Value granted(Recorded operation, ObjectNaming naming) {
+        Long token = token(operation, naming);
         return leased ? new Value.Grant(token == null ? 0 : token, 0) : Value.of(true);
     }
 }

@@ -25,49 +25,45 @@ record OperationPayload(
     static final String ONLY = "x";
 
     /** Removes the wrapping. */
-    static OperationPayload of(Recorded operation, Names names) throws MalformedException {
+    static OperationPayload of(Recorded operation, ObjectNaming naming) throws MalformedException {
         if (operation.function == Function.TRANSACTION) {
-            return ofTransaction(operation, names);
+            return ofTransaction(operation, naming);
         }
         Edn result = operation.outcome == Outcome.OK ? operation.result : null;
         if (operation.key != null) {
             agree(operation, operation.key, operation.answeredKey);
             return agreed(
                     operation,
-                    names.of(operation.key),
+                    naming.nameOf(operation.key),
                     operation.function,
                     operation.argument,
                     result);
         }
-        if (names.keyed()) {
+        if (naming.keyed()) {
             throw operation.place.wrong(
                     "this has no :key, which other operations have; expected one");
         }
         if (operation.function == Function.CAS
                 && operation.argument instanceof Edn.Vec flat
-                && flat.items().size() == 3) {
+                && flat.size() == 3) {
             List<String> parts = flat.items().stream().map(Edn::shortened).toList();
             throw Edn.expected(
                     flat,
                     "[key [expected new]], here [" + parts.get(0) + " [" + parts.get(1) + " "
-                            + parts.get(2) + "]]" + (names.tupled() ? "" : ", or [expected new]"));
+                            + parts.get(2) + "]]" + (naming.tupled() ? "" : ", or [expected new]"));
         }
-        if (!names.tupled()) {
+        if (!naming.tupled()) {
             return agreed(operation, ONLY, operation.function, operation.argument, result);
         }
-        if (!(operation.argument instanceof Edn.Vec tuple) || tuple.items().size() != 2) {
+        if (!(operation.argument instanceof Edn.Vec tuple) || tuple.size() != 2) {
             throw Edn.expected(operation.argument, "[key value], as the first operation has it");
         }
-        Edn key = tuple.items().get(0);
-        Edn value = names.unversioned(tuple.items().get(1));
-        if (result instanceof Edn.Vec pair && pair.items().size() == 2) {
-            agree(operation, key, pair.items().get(0));
-            return agreed(
-                    operation,
-                    names.of(key),
-                    operation.function,
-                    value,
-                    names.unversioned(pair.items().get(1)));
+        Edn key = tuple.get(0);
+        Edn value = naming.unversioned(tuple.get(1));
+        if (result instanceof Edn.Vec pair && pair.size() == 2) {
+            agree(operation, key, pair.get(0));
+            Edn answer = naming.unversioned(pair.get(1));
+            return agreed(operation, naming.nameOf(key), operation.function, value, answer);
         }
         if (result != null && operation.function.answers()) {
             throw Edn.expected(
@@ -79,11 +75,11 @@ record OperationPayload(
         if (result instanceof Edn.Vec && operation.function.repeats()) {
             agree(operation, operation.argument, result);
         }
-        return new OperationPayload(operation.function, names.of(key), value, null);
+        return new OperationPayload(operation.function, naming.nameOf(key), value, null);
     }
 
     /** Reads Elle's {@code [[:append key value]]}. */
-    private static OperationPayload ofTransaction(Recorded operation, Names names)
+    private static OperationPayload ofTransaction(Recorded operation, ObjectNaming naming)
             throws MalformedException {
         List<Edn> asked = micro(operation.argument, true);
         Edn result = operation.outcome == Outcome.OK ? operation.result : null;
@@ -94,7 +90,7 @@ record OperationPayload(
                 && function != Function.APPEND) {
             throw Edn.expected(asked.get(0), "one of :r, :w, :append");
         }
-        String key = names.of(asked.get(1));
+        String key = naming.nameOf(asked.get(1));
         if (answered == null) {
             return new OperationPayload(function, key, asked.get(2), null);
         }
@@ -114,8 +110,8 @@ record OperationPayload(
                 && (result.name().equalsIgnoreCase("ok")
                         || (result instanceof Edn.Word && !(argument instanceof Edn.Word)))
                 && !(denied(result) && !function.mayBeDenied());
-        boolean said = !(argument instanceof Edn.Nil) && !(result instanceof Edn.Nil);
-        if (function.repeats() && said && !answer) {
+        boolean bothGiven = !(argument instanceof Edn.Nil) && !(result instanceof Edn.Nil);
+        if (function.repeats() && bothGiven && !answer) {
             agree(operation, argument, result, "the same, or nil");
         }
         return new OperationPayload(function, key, argument, result);
@@ -157,16 +153,13 @@ record OperationPayload(
 
     private static List<Edn> micro(Edn value, boolean asked) throws MalformedException {
         if (value instanceof Edn.Vec all
-                && all.items().size() == 1
-                && all.items().get(0) instanceof Edn.Vec micro) {
-            if (micro.items().size() == 3) {
+                && all.size() == 1
+                && all.get(0) instanceof Edn.Vec micro) {
+            if (micro.size() == 3) {
                 return micro.items();
             }
-            if (asked && micro.items().size() == 2 && TransactionSyntax.reads(value)) {
-                return List.of(
-                        micro.items().get(0),
-                        micro.items().get(1),
-                        new Edn.Nil(micro.line(), micro.column()));
+            if (asked && micro.size() == 2 && TransactionSyntax.reads(value)) {
+                return List.of(micro.get(0), micro.get(1), micro.nilHere());
             }
         }
         throw Edn.expected(value, "a transaction of one operation, as [[:r key nil]]");

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +47,7 @@ public final class Translation {
 
     private final Findings findings;
     private final List<Recorded> recorded;
-    private final Names names;
+    private final ObjectNaming naming;
     private final boolean addsByWriting;
     private final Set<Function> functions = EnumSet.noneOf(Function.class);
     private final ObjectType type;
@@ -77,7 +78,7 @@ public final class Translation {
         this.findings = findings;
         this.operations = new ArrayList<>(recorded.size());
         this.lines = new ArrayList<>(recorded.size());
-        this.names = Names.in(recorded);
+        this.naming = ObjectNaming.in(recorded);
         this.addsByWriting = (asked == ObjectType.AUTO || asked == ObjectType.SET) && writesAdd();
         if (addsByWriting) {
             recorded.stream()
@@ -98,25 +99,33 @@ public final class Translation {
                 || functions.contains(Function.TRANSACTION)
                 || asked == ObjectType.LIST_APPEND
                 || initial instanceof Edn.Vec
-                || recorded.stream()
-                        .anyMatch(operation -> ((operation.function == Function.WRITE
-                                                || operation.function == Function.PUT_IF_ABSENT)
-                                        && names.unwrapped(operation.argument) instanceof Edn.Vec)
-                                || (operation.function == Function.CAS && swapsLists(operation)));
-        this.locks = Locks.in(recorded, names);
+                || hasArgument(Function.WRITE, Edn.Vec.class)
+                || hasArgument(Function.PUT_IF_ABSENT, Edn.Vec.class)
+                || recorded.stream().anyMatch(this::swapsLists);
+        this.locks = Locks.in(recorded, naming);
         this.type = asked == ObjectType.AUTO ? guessed() : asked;
     }
 
     /** Whether texts are appended to lists, and not to other texts. */
     private boolean appendsTexts(ObjectType asked) {
+        return hasArgument(Function.APPEND, Edn.Str.class)
+                && (asked == ObjectType.LIST_APPEND || someReadReturns(Edn.Vec.class));
+    }
+
+    /** Whether some operation with this function has an argument of this kind. */
+    private boolean hasArgument(Function function, Class<? extends Edn> kind) {
         return recorded.stream()
-                        .anyMatch(recorded -> recorded.function == Function.APPEND
-                                && names.unwrapped(recorded.argument) instanceof Edn.Str)
-                && (asked == ObjectType.LIST_APPEND
-                        || recorded.stream()
-                                .anyMatch(recorded -> recorded.function == Function.READ
-                                        && recorded.outcome == Outcome.OK
-                                        && names.unwrapped(recorded.result) instanceof Edn.Vec));
+                .anyMatch(call -> call.function == function
+                        && kind.isInstance(naming.unwrapped(call.argument)));
+    }
+
+    private boolean someReadReturns(Class<? extends Edn> kind) {
+        return successfulReads().anyMatch(read -> kind.isInstance(naming.unwrapped(read.result)));
+    }
+
+    private Stream<Recorded> successfulReads() {
+        return recorded.stream()
+                .filter(call -> call.function == Function.READ && call.outcome == Outcome.OK);
     }
 
     /** Whether a write adds an item to a set, as in Jepsen's test of comments. */
@@ -127,14 +136,10 @@ public final class Translation {
     /** Whether reads return sets, although no set was written. */
     private boolean writesAdd() {
         return recorded.stream()
-                        .allMatch(recorded -> recorded.function == Function.READ
-                                || (recorded.function == Function.WRITE
-                                        && !(names.unwrapped(recorded.argument)
-                                                instanceof Edn.Members)))
-                && recorded.stream()
-                        .anyMatch(recorded -> recorded.function == Function.READ
-                                && recorded.outcome == Outcome.OK
-                                && names.unwrapped(recorded.result) instanceof Edn.Members);
+                        .allMatch(call ->
+                                call.function == Function.READ || call.function == Function.WRITE)
+                && !hasArgument(Function.WRITE, Edn.Members.class)
+                && someReadReturns(Edn.Members.class);
     }
 
     /** Whether {@code :add} inserts items. Only the reads of the objects that are added to can show it. */
@@ -142,23 +147,19 @@ public final class Translation {
         Set<String> addedTo = new HashSet<>();
         for (Recorded operation : recorded) {
             if (operation.function == Function.ADD) {
-                if (!isNumber(names.unwrapped(operation.argument))) {
+                if (!isNumber(naming.unwrapped(operation.argument))) {
                     return true;
                 }
                 addedTo.add(object(operation));
             }
         }
-        return recorded.stream()
-                .anyMatch(recorded -> recorded.function == Function.READ
-                        && recorded.outcome == Outcome.OK
-                        && addedTo.contains(object(recorded))
-                        && isSet(recorded));
+        return successfulReads().anyMatch(read -> addedTo.contains(object(read)) && isSet(read));
     }
 
     /** The name of an operation's object; empty if it is malformed, which its translation reports. */
     private String object(Recorded operation) {
         try {
-            return OperationPayload.of(operation, names).key();
+            return OperationPayload.of(operation, naming).key();
         } catch (MalformedException e) {
             return "";
         }
@@ -175,12 +176,13 @@ public final class Translation {
 
     /** A vector with a version comes from a run, which writes the siblings of a counter like this. */
     private boolean isSet(Recorded read) {
-        Edn result = names.unwrapped(read.result);
+        Edn result = naming.unwrapped(read.result);
         return result instanceof Edn.Members || (result instanceof Edn.Vec && read.version == null);
     }
 
     private boolean swapsLists(Recorded operation) {
-        return names.unwrapped(operation.argument) instanceof Edn.Vec pair
+        return operation.function == Function.CAS
+                && naming.unwrapped(operation.argument) instanceof Edn.Vec pair
                 && pair.items().stream().anyMatch(Edn.Vec.class::isInstance);
     }
 
@@ -194,10 +196,7 @@ public final class Translation {
             return ObjectType.SET;
         }
         boolean onlyLists = functions.contains(Function.APPEND)
-                && recorded.stream()
-                        .noneMatch(recorded -> recorded.function == Function.APPEND
-                                && names.unwrapped(recorded.argument) instanceof Edn.Str
-                                && !ofTexts);
+                && (ofTexts || !hasArgument(Function.APPEND, Edn.Str.class));
         return onlyLists && ObjectType.LIST_APPEND.functions().containsAll(functions)
                 ? ObjectType.LIST_APPEND
                 : ObjectType.of(functions);
@@ -205,7 +204,7 @@ public final class Translation {
 
     /** Whether values had versions, which are not checked. */
     public boolean versioned() {
-        return names.versioned();
+        return naming.versioned();
     }
 
     public ObjectType type() {
@@ -220,8 +219,8 @@ public final class Translation {
         for (Recorded operation : recorded) {
             if (operation.function == Function.TRANSACTION
                     && operation.argument instanceof Edn.Vec all
-                    && all.items().size() > 1) {
-                findings.add(all, several(all.items().size()));
+                    && all.size() > 1) {
+                findings.add(all, several(all.size()));
                 return;
             }
         }
@@ -233,11 +232,11 @@ public final class Translation {
                 if (!type.knows(call.function)) {
                     throw call.place.wrong(type.refusal(call.function));
                 }
-                OperationPayload said = OperationPayload.of(call, names);
+                OperationPayload payload = OperationPayload.of(call, naming);
                 if (call.function == Function.DRAIN) {
-                    drained(call, said);
+                    drained(call, payload);
                 } else {
-                    add(call, command(call, said), said);
+                    add(call, command(call, payload), payload);
                 }
             } catch (MalformedException e) {
                 findings.add(e);
@@ -268,14 +267,14 @@ public final class Translation {
     }
 
     /** Adds one removal for each item that was removed together, and a last one that finds nothing. */
-    private void drained(Recorded operation, OperationPayload said) throws MalformedException {
+    private void drained(Recorded operation, OperationPayload payload) throws MalformedException {
         if (type != ObjectType.UNORDERED_QUEUE) {
             throw operation.place.wrong(
                     "a :drain in a history that has other objects than queues; expected only "
                             + ":enqueue, :dequeue and :drain");
         }
-        Command take = new Command.Dequeue(said.key(), Command.Dequeue.Takes.ALL);
-        Edn result = said.result();
+        Command take = new Command.Dequeue(payload.key(), Command.Dequeue.Takes.ALL);
+        Edn result = payload.result();
         List<Edn> items = result == null || result instanceof Edn.Nil
                 ? List.of()
                 : Values.each(result, "a list of what came out", item -> item);
@@ -285,7 +284,7 @@ public final class Translation {
         add(operation, take, operation.outcome, Value.NIL);
     }
 
-    private void add(Recorded operation, Command command, OperationPayload said)
+    private void add(Recorded operation, Command command, OperationPayload payload)
             throws MalformedException {
         if (foundNothing(operation)) {
             add(operation, command, Outcome.OK, Value.NIL);
@@ -293,25 +292,23 @@ public final class Translation {
         }
         boolean locks =
                 operation.function == Function.ACQUIRE || operation.function == Function.RELEASE;
-        if (locks && operation.outcome == Outcome.OK && OperationPayload.denied(said.result())) {
+        if (locks && operation.outcome == Outcome.OK && OperationPayload.denied(payload.result())) {
             add(operation, command, Outcome.FAIL, Value.NIL);
             return;
         }
-        boolean refused = refused(operation, said);
-        add(
-                operation,
-                command,
-                refused ? Outcome.OK : operation.outcome,
-                refused ? Value.of(false) : value(operation, said, command));
+        if (refused(operation, payload)) {
+            add(operation, command, Outcome.OK, Value.of(false));
+        } else {
+            add(operation, command, operation.outcome, value(operation, payload, command));
+        }
     }
 
     private void add(Recorded operation, Command command, Outcome outcome, Value value) {
+        String client =
+                operation.client instanceof Edn.Str name ? name.string() : operation.process.text();
         operations.add(new Operation(
                 operations.size(),
-                party(
-                        operation.client instanceof Edn.Str name
-                                ? name.string()
-                                : operation.process.text()),
+                party(client),
                 operation.process.number(),
                 command,
                 operation.invokedNanos,
@@ -339,8 +336,8 @@ public final class Translation {
     }
 
     private static Version version(Recorded operation) {
-        Version version = operation.version instanceof Edn.Str said
-                ? JsonHistory.version(said.string())
+        Version version = operation.version instanceof Edn.Str text
+                ? JsonHistory.version(text.string())
                 : null;
         return version == null ? Version.NONE : version;
     }
@@ -349,22 +346,23 @@ public final class Translation {
      * Whether the condition was not met, which is an answer. A failure alone only means that
      * nothing happened.
      */
-    private static boolean refused(Recorded operation, OperationPayload said) {
+    private static boolean refused(Recorded operation, OperationPayload payload) {
         if (!operation.function.conditional() || operation.outcome == Outcome.INFO) {
             return false;
         }
         if (operation.outcome == Outcome.OK) {
-            return OperationPayload.denied(said.result())
-                    && !OperationPayload.denied(said.argument());
+            return OperationPayload.denied(payload.result())
+                    && !OperationPayload.denied(payload.argument());
         }
         return (operation.returned != null && operation.returned.text().equals("false"))
                 || (operation.error != null && DIFFERED.matcher(operation.error).find());
     }
 
-    private Command command(Recorded operation, OperationPayload said) throws MalformedException {
-        String key = said.key();
-        Edn argument = said.argument();
-        return switch (said.function()) {
+    private Command command(Recorded operation, OperationPayload payload)
+            throws MalformedException {
+        String key = payload.key();
+        Edn argument = payload.argument();
+        return switch (payload.function()) {
             case READ -> reads.computeIfAbsent(key, Command.Read::new);
             case WRITE ->
                 new Command.Write(
@@ -384,15 +382,15 @@ public final class Translation {
                 new Command.Append(key, ofTexts ? Values.element(argument) : Values.item(argument));
             case DELETE -> new Command.Delete(key);
             case PUT_IF_ABSENT -> new Command.PutIfAbsent(key, Values.of(argument));
-            case ACQUIRE -> locks.acquire(said);
-            case RELEASE -> locks.release(said);
+            case ACQUIRE -> locks.acquire(payload);
+            case RELEASE -> locks.release(payload);
             case ENQUEUE -> new Command.Enqueue(key, queued(argument));
             case DEQUEUE -> type.dequeue(key);
             case GENERATE ->
                 new Command.PutIfAbsent(
-                        said.result() == null ? NONE : said.result().text(),
+                        payload.result() == null ? NONE : payload.result().text(),
                         operation.process.number());
-            case DRAIN, TRANSACTION -> throw new AssertionError("said before");
+            case DRAIN, TRANSACTION -> throw new AssertionError("handled before");
         };
     }
 
@@ -421,7 +419,7 @@ public final class Translation {
         return argument instanceof Edn.Nil ? 1 : Values.number(argument);
     }
 
-    private Value value(Recorded operation, OperationPayload said, Command command)
+    private Value value(Recorded operation, OperationPayload payload, Command command)
             throws MalformedException {
         if (operation.outcome != Outcome.OK) {
             return Value.NIL;
@@ -432,12 +430,12 @@ public final class Translation {
         if (command instanceof Command.Add) {
             return operation.returned == null ? Value.NIL : Values.of(operation.returned);
         }
-        Edn result = said.result();
+        Edn result = payload.result();
         if (result == null || !command.answers()) {
             return Value.NIL;
         }
         if (command instanceof Command.Acquire) {
-            return locks.granted(operation, names);
+            return locks.granted(operation, naming);
         }
         return command instanceof Command.Read ? read(result) : Values.queued(result);
     }

@@ -34,7 +34,7 @@ final class Actions {
      * The more specific workload: a history of registers in which something was appended is one of
      * lists.
      */
-    Workload named(Workload workload) {
+    Workload specific(Workload workload) {
         return workload == Workload.REGISTERS && micro.lists() ? Workload.LIST_APPEND : workload;
     }
 
@@ -57,12 +57,10 @@ final class Actions {
             }
         } else if (!workload.functions().contains(event.functionName())) {
             String written = event.functionName();
+            String unknown =
+                    "unknown :f :" + written + Nearest.expectation(written, workload.functions());
             throw event.placeOfFunction()
-                    .wrong(
-                            event.function() == null
-                                    ? event.lacks(":f")
-                                    : "unknown :f :" + written
-                                            + Nearest.expectation(written, workload.functions()));
+                    .wrong(event.function() == null ? event.lacks(":f") : unknown);
         }
     }
 
@@ -73,21 +71,20 @@ final class Actions {
      */
     void add(Workload workload, Event began, @Nullable Event ended) throws MalformedException {
         switch (workload) {
-            case LIST_APPEND, REGISTERS -> micro(began, ended);
-            case BANK, MONOTONIC -> map(workload, began, ended);
-            case DIRTY_READS -> rows(began, ended);
-            case PAIRS -> pair(began, ended != null);
+            case LIST_APPEND, REGISTERS -> addMicroOperations(began, ended);
+            case BANK, MONOTONIC -> addMap(workload, began, ended);
+            case DIRTY_READS -> addRows(began, ended);
+            case PAIRS -> addPair(began, ended != null);
         }
     }
 
-    private void micro(Event began, @Nullable Event ended) throws MalformedException {
+    private void addMicroOperations(Event began, @Nullable Event ended) throws MalformedException {
         Edn asked = began.value();
         if (asked == null) {
-            throw began.place()
-                    .wrong("this has no :value; expected " + MicroOperations.EXPECTED
-                            + began.hint(":value"));
+            String expected = MicroOperations.EXPECTED + began.hint(":value");
+            throw began.place().wrong("this has no :value; expected " + expected);
         }
-        several |= !(asked instanceof Edn.Vec all && all.items().size() == 1);
+        several |= !(asked instanceof Edn.Vec all && all.size() == 1);
         if (ended != null && ended.value() == null && TransactionSyntax.reads(asked)) {
             throw Edn.expected(ended.place(), "a :value with what the transaction read");
         }
@@ -102,14 +99,11 @@ final class Actions {
      * Adds the operations of a map: the values that were read, or the results of increments. A
      * transfer does not show balances.
      */
-    private void map(Workload workload, Event began, @Nullable Event ended)
+    private void addMap(Workload workload, Event began, @Nullable Event ended)
             throws MalformedException {
         Edn value = ended == null ? null : ended.value();
         boolean reads = began.functionName().equals("read");
-        if (!reads && !began.functionName().startsWith("inc")) {
-            return;
-        }
-        if (value == null) {
+        if (value == null || !(reads || began.functionName().startsWith("inc"))) {
             return;
         }
         if (workload == Workload.BANK && value instanceof Edn.Vec balances) {
@@ -121,14 +115,14 @@ final class Actions {
         if (reads && map.entries().isEmpty()) {
             builder.addList(0, new int[0], 0); // otherwise it would look like a transfer
         }
-        for (int i = 0; i < map.entries().size(); i += 2) {
-            Edn number = map.entries().get(i + 1);
+        for (int i = 0; i < map.size(); i++) {
+            Edn number = map.value(i);
             if (!(number instanceof Edn.Num || number instanceof Edn.Nil)) {
                 throw Edn.expected(number, "a whole number of 64 bits");
             }
             builder.add(
                     reads ? Kind.READ : Kind.WRITE,
-                    micro.keyOf(map.entries().get(i)),
+                    micro.keyOf(map.key(i)),
                     increments == null ? micro.valueOf(number) : increments.valueOf(number));
         }
     }
@@ -144,7 +138,7 @@ final class Actions {
     }
 
     /** Adds the operations of a write to all rows, or of a read of them. */
-    private void rows(Event began, @Nullable Event ended) {
+    private void addRows(Event began, @Nullable Event ended) {
         if (began.functionName().equals("read")) {
             List<Edn> items =
                     ended != null && ended.value() instanceof Edn.Vec all ? all.items() : List.of();
@@ -160,21 +154,21 @@ final class Actions {
     }
 
     /** An insert succeeds only if the transaction found neither row of its pair. */
-    private void pair(Event began, boolean succeeded) throws MalformedException {
+    private void addPair(Event began, boolean succeeded) throws MalformedException {
         if (!Workloads.isPair(began.value())
                 || !(began.value() instanceof Edn.Vec tuple)
-                || !(tuple.items().get(1) instanceof Edn.Vec rows)) {
+                || !(tuple.get(1) instanceof Edn.Vec rows)) {
             throw Edn.expected(
                     began.value() == null ? began.place() : began.value(),
                     "[key [id nil]] or [key [nil id]]");
         }
-        String pair = tuple.items().get(0).canonical();
+        String pair = tuple.get(0).canonical();
         int[] keys = {builder.keys().of(pair + "a"), builder.keys().of(pair + "b")};
         for (int i = 0; succeeded && i < keys.length; i++) {
             builder.add(Kind.READ_BY_CONDITION, keys[i], Transactions.NOTHING);
         }
-        int own = rows.items().get(0) instanceof Edn.Nil ? 1 : 0;
-        builder.add(Kind.WRITE, keys[own], micro.valueOf(rows.items().get(own)));
+        int own = rows.get(0) instanceof Edn.Nil ? 1 : 0;
+        builder.add(Kind.WRITE, keys[own], micro.valueOf(rows.get(own)));
     }
 
     /** The value of a row. In Jepsen's tests all rows are -1 at first. */
@@ -185,13 +179,12 @@ final class Actions {
     }
 
     /** Examines all events of registers that only grow, before any of them is added. */
-    void increments(List<Event> events) {
+    void examineIncrements(List<Event> events) {
         increments = new Increments(events, micro, initial);
         increments.addUnknown(builder);
     }
 
-    /** Sets the number of rows. */
-    void rows(int number) {
+    void setRows(int number) {
         rows = number;
     }
 }

@@ -65,9 +65,9 @@ final class Increments {
 
     private void each(@Nullable Edn value, BiConsumer<Integer, Long> action) {
         if (value instanceof Edn.Fields map) {
-            for (int i = 0; i < map.entries().size(); i += 2) {
-                if (map.entries().get(i + 1) instanceof Edn.Num number) {
-                    action.accept(micro.keyOf(map.entries().get(i)), number.number());
+            for (int i = 0; i < map.size(); i++) {
+                if (map.value(i) instanceof Edn.Num number) {
+                    action.accept(micro.keyOf(map.key(i)), number.number());
                 }
             }
         }

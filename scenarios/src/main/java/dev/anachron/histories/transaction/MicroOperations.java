@@ -57,20 +57,21 @@ final class MicroOperations {
             List<Edn> parts = items(item);
             Kind kind = TransactionSyntax.kind(parts.get(0).name());
             if (kind == Kind.WRITE) {
-                if (asked == Workload.LIST_APPEND) {
-                    throw Edn.expected(
-                            parts.get(0),
-                            ":append, since --model " + Workload.LIST_APPEND.text() + " was given");
-                }
+                refuseIfAsked(Workload.LIST_APPEND, parts.get(0), ":append");
                 shapes.writes(keyOf(parts.get(1)), parts.get(1), parts.get(0));
             } else if (kind == Kind.APPEND) {
-                if (registers) {
-                    throw Edn.expected(
-                            parts.get(0),
-                            ":w, since --model " + Workload.REGISTERS.text() + " was given");
-                }
+                refuseIfAsked(Workload.REGISTERS, parts.get(0), ":w");
                 shapes.appends(keyOf(parts.get(1)), parts.get(1), parts.get(0));
             }
+        }
+    }
+
+    /** Refuses an operation if the user named this workload, which has another one in its place. */
+    private void refuseIfAsked(Workload workload, Edn found, String expected)
+            throws MalformedException {
+        if (asked == workload) {
+            throw Edn.expected(
+                    found, expected + ", since --model " + workload.text() + " was given");
         }
     }
 
@@ -145,10 +146,8 @@ final class MicroOperations {
     private void add(Kind kind, Edn name, @Nullable Edn value, boolean answered)
             throws MalformedException {
         int key = keyOf(name);
-        if (kind == Kind.APPEND) {
-            lists = true;
-            builder.add(kind, key, written(value));
-        } else if (kind == Kind.WRITE) {
+        if (kind.writes()) {
+            lists |= kind == Kind.APPEND;
             builder.add(kind, key, written(value));
         } else if (!answered) {
             builder.add(kind, key, Transactions.UNKNOWN);

@@ -28,8 +28,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Combines the events of a history into transactions. It keeps only events of unfinished
- * transactions, so a long history fits into memory. The first event that shows the subject of the
+ * Combines the events of a history into transactions. Only events of unfinished
+ * transactions are kept, so a long history fits into memory. The first event that shows the subject of the
  * history decides whether it has transactions.
  */
 public final class TransactionEvents implements Events {
@@ -48,7 +48,7 @@ public final class TransactionEvents implements Events {
     private final @Nullable Workload asked;
     private @Nullable Workload workload;
     private boolean others;
-    /** Whether an event could not be read. It may be the one that another event lacks. */
+    /** Whether an event could not be read. That event may be the one that another event lacks. */
     private boolean missed;
 
     private final Moments moments;
@@ -100,7 +100,7 @@ public final class TransactionEvents implements Events {
         if (workload == null && asked == null) {
             workload = workloads.remaining();
         }
-        return workload == null || others ? null : actions.named(workload);
+        return workload == null || others ? null : actions.specific(workload);
     }
 
     /** Complete after {@link #transactions}. */
@@ -118,11 +118,11 @@ public final class TransactionEvents implements Events {
         return actions.several();
     }
 
-    /** All transactions. Those without an end may have taken effect. */
+    /** All transactions. A transaction without an end may have taken effect. */
     public Transactions transactions() {
         if (workload == Workload.MONOTONIC) {
             builder.growing();
-            actions.increments(doubtful);
+            actions.examineIncrements(doubtful);
         }
         acceptAll();
         moments.settle();
@@ -172,7 +172,7 @@ public final class TransactionEvents implements Events {
     }
 
     private void acceptAll() {
-        actions.rows(workloads.rows());
+        actions.setRows(workloads.rows());
         doubtful.forEach(this::accept);
         doubtful.clear();
     }
@@ -238,10 +238,8 @@ public final class TransactionEvents implements Events {
         }
         String begun = running.began.functionName();
         if (event.function() != null && !event.functionName().equals(begun)) {
-            findings.add(
-                    event.function(),
-                    client.endsAnother(
-                            event.functionName(), begun, running.began.place().line()));
+            int line = running.began.place().line();
+            findings.add(event.function(), client.endsAnother(event.functionName(), begun, line));
         }
         records.ended(running.transaction, outcome, event, place);
         if (timed) {
@@ -257,21 +255,11 @@ public final class TransactionEvents implements Events {
     }
 
     private Event withLateValues(Event began, Event ended) {
-        Edn place = began.place();
-        Edn asked = Objects.requireNonNullElse(
-                began.value(), new Edn.Nil(place.line(), place.column()));
+        Edn asked = Objects.requireNonNullElse(began.value(), began.place().nilHere());
         if (ended.value() == null || actions.ofRun() || !LateValues.lacksValue(asked)) {
             return began;
         }
-        Event whole = new Event(
-                began.process(),
-                began.type(),
-                began.function(),
-                LateValues.filled(asked, ended.value()),
-                began.error(),
-                began.fields(),
-                place,
-                began.loggedNanos());
+        Event whole = began.withValue(LateValues.filled(asked, ended.value()));
         if (asked instanceof Edn.Nil && TransactionSyntax.matches(whole.value())) {
             announce(whole);
         }

@@ -36,7 +36,7 @@ final class Workloads {
         writes |= function.equals("write");
         if (function.equals("read") && value instanceof Edn.Vec all && rows == 0) {
             repeats |= repeats(all);
-            rows = all.items().size();
+            rows = all.size();
         }
         if (writes && repeats) {
             return Workload.DIRTY_READS;
@@ -56,9 +56,9 @@ final class Workloads {
     /** Whether a value is {@code [key [id nil]]} or {@code [key [nil id]]}. */
     static boolean isPair(@Nullable Edn value) {
         return value instanceof Edn.Vec tuple
-                && tuple.items().size() == 2
-                && tuple.items().get(1) instanceof Edn.Vec rows
-                && rows.items().size() == 2
+                && tuple.size() == 2
+                && tuple.get(1) instanceof Edn.Vec rows
+                && rows.size() == 2
                 && rows.items().stream().filter(Edn.Nil.class::isInstance).count() == 1;
     }
 
@@ -102,15 +102,15 @@ final class Workloads {
     }
 
     private static boolean numbers(Edn.Fields map) {
-        for (int i = 1; i < map.entries().size(); i += 2) {
-            if (!isWhole(map.entries().get(i))) {
+        for (int i = 0; i < map.size(); i++) {
+            if (!isWhole(map.value(i))) {
                 return false;
             }
         }
         return !map.entries().isEmpty();
     }
 
-    /** Whether it is a whole number, even if it is too large to be judged. */
+    /** Whether a value is a whole number, even one that is too large to be judged. */
     private static boolean isWhole(Edn value) {
         return value instanceof Edn.Num
                 || (value instanceof Edn.Word word && word.text().matches("-?\\d+"));

@@ -52,16 +52,12 @@ final class WriteIdKeys {
             return;
         }
         for (Edn read : Values.each(implied, "reads", edn -> edn)) {
-            if (!(read instanceof Edn.Vec parts) || parts.items().size() != 3) {
+            if (!(read instanceof Edn.Vec parts) || parts.size() != 3) {
                 throw Edn.expected(read, "[key value id]");
             }
             builder.knownToHaveRead();
-            new OfEvent(List.of(parts.items().get(2)), Set.of())
-                    .add(
-                            0,
-                            Kind.READ,
-                            keys.applyAsInt(parts.items().get(0)),
-                            parts.items().get(1));
+            int key = keys.applyAsInt(parts.get(0));
+            new OfEvent(List.of(parts.get(2)), Set.of()).add(0, Kind.READ, key, parts.get(1));
         }
     }
 
@@ -74,7 +70,7 @@ final class WriteIdKeys {
         Edn ids = event.more(IDS);
         if (!(ids instanceof Edn.Vec all)
                 || !(event.value() instanceof Edn.Vec operations)
-                || all.items().size() != operations.items().size()) {
+                || all.size() != operations.size()) {
             throw Edn.expected(
                     ids == null ? event.place() : ids,
                     IDS + " with an entry for each operation, as in the first transaction");
@@ -115,12 +111,12 @@ final class WriteIdKeys {
     }
 
     private void addList(Kind how, int key, List<Edn> items, Edn id) throws MalformedException {
-        if (!(id instanceof Edn.Vec ids) || ids.items().size() != items.size()) {
+        if (!(id instanceof Edn.Vec ids) || ids.size() != items.size()) {
             throw Edn.expected(id, "an id for each item of the list that was read");
         }
         int[] list = new int[items.size()];
         for (int i = 0; i < list.length; i++) {
-            list[i] = written(ids.items().get(i), items.get(i));
+            list[i] = written(ids.get(i), items.get(i));
         }
         builder.addList(how, key, list, list.length);
     }

@@ -37,7 +37,7 @@ public record Lab(String name, String secret, List<Task> tasks) {
     /** A hunt with a fixed number of runs. An empty list leaves the choice to the hunt. */
     public record HuntPlan(long runs, List<RandomFaultKind> faults, List<Integer> nodes) {}
 
-    /** Whether it has no secret, so that its points do not count. */
+    /** Whether the lab has no secret, so that its points do not count. */
     public boolean isForPractice() {
         return secret.isBlank() || secret.strip().equalsIgnoreCase(NO_SECRET);
     }

@@ -30,9 +30,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a scenario says under {@code sweep:}.
  *
- * @param place null if it has no such section
+ * @param place null if the scenario has no such section
  * @param about the scenario's subject; empty for none
- * @param seeds null if it names none
+ * @param seeds null if the section names none
  */
 public record SweepSection(
         @Nullable SourcePosition place,

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Writes the scenario for a test of Maelstrom. Places are in its src/maelstrom. */
+/** Writes the scenario for a test of Maelstrom. Files that comments name are in Maelstrom's src/maelstrom. */
 public final class MaelstromScenario {
     /** Before the final reads (core.clj). */
     private static final long WAIT_NANOS = 10 * SimTime.SECOND;
@@ -62,7 +62,7 @@ public final class MaelstromScenario {
         promises().stream().limit(1).forEach(promise -> lines.add(2, "about: " + promise));
         if (readsInTheEnd()) {
             lines.add("final-reads: { heal: "
-                    + Quantities.durationText(fromNanos + test.timeLimitNanos()) + ", wait: "
+                    + endOfLoad() + ", wait: "
                     + Quantities.durationText(WAIT_NANOS) + " }");
         }
         List<String> partitions = partitions();
@@ -71,6 +71,10 @@ public final class MaelstromScenario {
         }
         lines.add("expect: { " + String.join(", ", expectations()) + " }");
         return lines.stream().collect(Collectors.joining("\n", "", "\n"));
+    }
+
+    private String endOfLoad() {
+        return Quantities.durationText(fromNanos + test.timeLimitNanos());
     }
 
     private boolean readsInTheEnd() {
@@ -130,10 +134,9 @@ public final class MaelstromScenario {
     }
 
     private long timeoutNanos() {
+        // The timeout of lin-kv is from workload/lin_kv.clj.
         return test.workload() == MaelstromWorkload.LIN_KV
-                ? Math.max(
-                        SimTime.SECOND,
-                        10 * test.latencyMillis() * SimTime.MILLI) // workload/lin_kv.clj
+                ? Math.max(SimTime.SECOND, 10 * test.latencyMillis() * SimTime.MILLI)
                 : TIMEOUT_NANOS;
     }
 
@@ -151,9 +154,7 @@ public final class MaelstromScenario {
         return ", arrivals: closed, rate: " + Digits.text(test.perSecond() / test.clients(), 6)
                 + "/s"
                 + (fromNanos == 0 ? "" : ", from: " + Quantities.durationText(fromNanos))
-                + (readsInTheEnd()
-                        ? ""
-                        : ", until: " + Quantities.durationText(fromNanos + test.timeLimitNanos()));
+                + (readsInTheEnd() ? "" : ", until: " + endOfLoad());
     }
 
     private String workload() {

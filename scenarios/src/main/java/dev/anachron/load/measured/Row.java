@@ -5,7 +5,7 @@ import dev.anachron.text.SourcePosition;
 import java.util.List;
 
 /**
- * A row of a CSV file. It has several lines if a quoted cell has.
+ * A row of a CSV file, which has several lines if a quoted cell has.
  *
  * @param line the number of its first line
  * @param starts the index of each cell in the written text

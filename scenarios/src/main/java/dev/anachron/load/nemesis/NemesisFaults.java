@@ -87,7 +87,7 @@ public final class NemesisFaults {
             List<String> core,
             RandomStream random) {
         NemesisFaults havoc = new NemesisFaults(nemesis, kinds, shards, random);
-        havoc.rage();
+        havoc.drawStrikes();
         if (nemesis.core()) {
             havoc.leaveBroken(core);
         }
@@ -112,7 +112,7 @@ public final class NemesisFaults {
         return random.shuffled(nodes).subList(0, nodes.size() / 2 + 1).stream();
     }
 
-    private void rage() {
+    private void drawStrikes() {
         RandomStream when = random.child("when");
         long at = nemesis.fromNanos();
         for (int i = 1; i <= STRIKES_AT_MOST; i++) {

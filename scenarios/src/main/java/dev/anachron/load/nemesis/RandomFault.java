@@ -30,7 +30,7 @@ public record RandomFault(
         this(kind, atNanos, null, null, forNanos, argument);
     }
 
-    /** Whether it never ends. */
+    /** Whether the fault never ends. */
     public boolean forGood() {
         return kind.forGood() && forNanos == SimTime.NEVER && until == null;
     }

@@ -45,7 +45,7 @@ public enum RandomFaultKind {
         FOR_GOOD
     }
 
-    /** How often a hunt draws it, compared with the others. */
+    /** How often a hunt draws this kind, compared with the others. */
     public final int weight;
 
     private final InNemesis inNemesis;
@@ -70,12 +70,12 @@ public enum RandomFaultKind {
         return settings;
     }
 
-    /** Whether its victims are down or cut off, so that they are no survivors of a nemesis. */
+    /** Whether the victims of this kind are down or cut off, so that they are no survivors of a nemesis. */
     public boolean takesOut() {
         return inNemesis == InNemesis.TAKES_OUT || forGood();
     }
 
-    /** Whether a nemesis may let it last for ever, for nodes that stay broken. */
+    /** Whether a nemesis may let such a fault last for ever, for nodes that stay broken. */
     public boolean forGood() {
         return inNemesis == InNemesis.FOR_GOOD;
     }

@@ -319,7 +319,7 @@ public final class UnusedSettings {
                 case "every" ->
                     problems.effect(entry, planned.everyNanos() >= leftNanos ? reason : null);
                 case "upgrade", "rolling-restart" ->
-                    new Turns(setup, planned, entry.place(), problems).check();
+                    new RestartTurns(setup, planned, entry.place(), problems).check();
                 default -> {}
             }
         }

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Opens the scenario of a result, a sweep, a kept test or a link. Its runs stay the same, although its text may change. */
+/** Opens the scenario of a result, a sweep, a kept test or a link. The runs stay the same, although the text may change. */
 public final class StoredScenario {
     private static final String LENIENT = "lenient";
     private static final String VARIANTS = "variants";

@@ -13,8 +13,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entries of a map, for the reader of a section. It reports unknown keys, and replaces values
- * that cannot be read by harmless ones.
+ * The entries of a map, for the reader of a section. Unknown keys are reported, and values
+ * that cannot be read are replaced by harmless ones.
  */
 public final class Fields {
     private final Mapping mapping;
@@ -67,7 +67,7 @@ public final class Fields {
         return new Fields(mapping, hasUnknownKey, problems);
     }
 
-    /** As {@link #of}, for a section that may be missing. It has no fields then. */
+    /** As {@link #of}, for a section that may be missing, and then has no fields. */
     public static @Nullable Fields ofOptional(
             @Nullable Tree tree, String what, List<String> keys, Problems problems) {
         return tree == null ? none(problems) : of(tree, what, keys, problems);

@@ -19,7 +19,7 @@ import tools.jackson.dataformat.yaml.YAMLFactory;
 import tools.jackson.dataformat.yaml.YAMLParser;
 
 /**
- * Reads YAML 1.2 into a {@link Tree}. It refuses features that could surprise readers of a
+ * Reads YAML 1.2 into a {@link Tree}. The parser refuses features that could surprise readers of a
  * scenario: anchors, aliases, tags, duplicate keys and further documents.
  */
 public final class TreeParser {
@@ -101,7 +101,7 @@ public final class TreeParser {
             return null;
         }
         Attempt attempt = attempt(text, origin, keys);
-        String repaired = attempt.tree == null || attempt.damaged ? Typing.plain(text) : text;
+        String repaired = attempt.tree == null || attempt.damaged ? SyntaxRepair.plain(text) : text;
         if (!repaired.equals(text)) {
             attempt = attempt(repaired, origin, keys);
         }
@@ -215,8 +215,9 @@ public final class TreeParser {
         }
         boolean quoted = isQuoted();
         boolean word = keys.isWord(written, quoted);
-        boolean number =
-                role == Role.VALUE && !quoted && Quantities.looksNumeric(Typing.word(written));
+        boolean number = role == Role.VALUE
+                && !quoted
+                && Quantities.looksNumeric(SyntaxRepair.word(written));
         String text = word || number ? word(written) : written;
         if (!quoted && !word && !number) {
             checkUnquoted(place, text, keys);
@@ -230,18 +231,18 @@ public final class TreeParser {
 
     /** The name or quantity at this token, as it was meant. */
     private String word(String written) {
-        damaged |= !isQuoted() && Typing.hasDamagedSyntax(written);
-        return Typing.word(written);
+        damaged |= !isQuoted() && SyntaxRepair.hasDamagedSyntax(written);
+        return SyntaxRepair.word(written);
     }
 
     /** Gives a notice if a text without quotes is not what its author may have meant. */
     private void checkUnquoted(SourcePosition place, String text, KeyPath keys) {
-        boolean opens = !text.isEmpty() && Typing.isTypographicQuote(text.charAt(0));
-        if (opens && text.chars().skip(1).noneMatch(Typing::isTypographicQuote)) {
+        boolean opens = !text.isEmpty() && SyntaxRepair.isTypographicQuote(text.charAt(0));
+        if (opens && text.chars().skip(1).noneMatch(SyntaxRepair::isTypographicQuote)) {
             damaged = true; // YAML has ended the text between its quotes
         } else if (opens
                 && keys.role() == Role.VALUE
-                && Typing.isTypographicQuote(text.charAt(text.length() - 1))) {
+                && SyntaxRepair.isTypographicQuote(text.charAt(text.length() - 1))) {
             problems.notice(
                     place,
                     "the typographic quotes of " + Text.quoted(text)

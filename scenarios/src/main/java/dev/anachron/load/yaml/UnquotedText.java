@@ -60,7 +60,7 @@ final class UnquotedText {
 
     /** The beginning of a line's rest, up to the next key or the brace that ends the map. */
     static String withinBraces(String rest) {
-        int quoted = Typing.endOfQuotes(rest, 0);
+        int quoted = SyntaxRepair.endOfQuotes(rest, 0);
         if (quoted > 0) {
             return rest.substring(0, quoted + 1);
         }
@@ -98,7 +98,7 @@ final class UnquotedText {
         String begins = "that begins with " + first;
         if (first == '"' || first == '\'') {
             int end = text.indexOf(first, 1);
-            boolean more = end > 0 && Typing.endOfQuotes(text, 0) < 0 && !text.contains(": ");
+            boolean more = end > 0 && SyntaxRepair.endOfQuotes(text, 0) < 0 && !text.contains(": ");
             return braces && more ? begins : "";
         }
         if (first == '{' || first == '[') {

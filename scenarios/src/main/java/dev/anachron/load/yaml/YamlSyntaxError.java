@@ -65,7 +65,7 @@ record YamlSyntaxError(int line, int column, String text) {
             boolean within = block >= 0 && (line.isBlank() || indent > block);
             // The lines next to the mistake are compared with each other.
             lines.add(within && lines.size() + 2 < stopped ? "" : line);
-            block = within ? block : Typing.beginsBlock(line) ? indent : -1;
+            block = within ? block : SyntaxRepair.beginsBlock(line) ? indent : -1;
         }
         return lines;
     }

@@ -15,7 +15,7 @@ public interface YamlText {
     boolean file();
 
     /**
-     * The path of a file that this text names. It must be in the same folder or below, so that a
+     * The path of a file that this text names. That file must be in the same folder or below, so that a
      * file from others cannot show what else is on this machine.
      */
     default String pathBeside(String other, String expected) throws UnreadableFileException {

@@ -16,7 +16,7 @@ import java.util.Collections;
 import java.util.List;
 
 /** Checks that a fault which restarts nodes one after the other has time for all of them. */
-record Turns(Setup setup, PlannedFault planned, SourcePosition place, Problems problems) {
+record RestartTurns(Setup setup, PlannedFault planned, SourcePosition place, Problems problems) {
 
     void check() {
         if (planned.fault() instanceof RollingRestart rolling) {

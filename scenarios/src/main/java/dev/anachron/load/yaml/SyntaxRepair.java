@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  * replaced them by similar ones: spaces, quotes, dashes and colons. Texts in quotes and
  * blocks stay as they are. Almost every character keeps its line and column, which messages need.
  */
-final class Typing {
+final class SyntaxRepair {
     private static final String SPACES = "\\p{Zs}&&[^ ]";
     private static final String INVISIBLE = "\\u00ad\\u200b\\u200e\\u200f\\u2060\\ufeff";
 
@@ -59,7 +59,7 @@ final class Typing {
     /** Replaces the characters in quotes during the repair. No file may contain it. */
     private static final char HIDDEN = '\1';
 
-    private Typing() {}
+    private SyntaxRepair() {}
 
     /** A name or a quantity with the characters that were meant. */
     static String word(String written) {
@@ -177,7 +177,7 @@ final class Typing {
                 plain.append('\n');
                 continue;
             }
-            String indented = INDENTATION.matcher(line).replaceFirst(Typing::spaces);
+            String indented = INDENTATION.matcher(line).replaceFirst(SyntaxRepair::spaces);
             int indent = indented.length() - indented.stripLeading().length();
             if (block < 0 || indent <= block) {
                 indented = plainLine(escaped ? unescaped(indented) : indented);

@@ -3,7 +3,7 @@ package dev.anachron.histories.notation;
 import java.util.List;
 
 /** Replaces the signs that Word and PDF put in place of plain ones, one for one, so that columns stay. */
-final class LookAlikes {
+final class PlainSigns {
     /** The first sign of each text stands for the others. */
     private static final List<String> ALIKE = List.of(
             " \u00a0\u2000\u2001\u2002\u2003\u2004\u2005\u2006\u2007\u2008\u2009\u200a\u202f\u205f\u3000",
@@ -22,7 +22,7 @@ final class LookAlikes {
 
     private static final String LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
 
-    private LookAlikes() {}
+    private PlainSigns() {}
 
     static String plain(String text) {
         StringBuilder plain = new StringBuilder();

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param with the whole scenario with these changes only; null if they do not fit without the others
  */
-public record Ineffective(List<String> sets, Function<List<String>, @Nullable Mapping> with) {
+public record UndoneChanges(List<String> sets, Function<List<String>, @Nullable Mapping> with) {
 
     /** A change without effect in these variants. */
     public record Undone(Entry change, String set, List<String> variants) {
@@ -96,7 +96,7 @@ public record Ineffective(List<String> sets, Function<List<String>, @Nullable Ma
     /** The tree with all keys in one order, since a change may put a key elsewhere. */
     private static Tree sorted(Tree tree) {
         if (tree instanceof Items list) {
-            return list.withEach(Ineffective::sorted);
+            return list.withEach(UndoneChanges::sorted);
         }
         return tree instanceof Mapping mapping
                 ? new Mapping(

@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * @param versioned whether every value has a version, {@code [version value]}, as in Jepsen's test
  *     of etcd. The version is nil before an operation, and a number afterwards
  */
-record Names(boolean keyed, boolean tupled, boolean quoted, boolean versioned) {
-    /** Finds it in the operations of a history. */
-    static Names in(List<Recorded> operations) {
+record ObjectNaming(boolean keyed, boolean tupled, boolean quoted, boolean versioned) {
+    /** The naming that the operations of a history show. */
+    static ObjectNaming in(List<Recorded> operations) {
         boolean tupled = tuplesIn(operations);
         Set<String> texts = new HashSet<>();
         Set<String> others = new HashSet<>();
@@ -33,7 +33,7 @@ record Names(boolean keyed, boolean tupled, boolean quoted, boolean versioned) {
                 others.add(key.text());
             }
         }
-        return new Names(
+        return new ObjectNaming(
                 operations.stream().anyMatch(recorded -> recorded.key != null),
                 tupled,
                 texts.stream().anyMatch(others::contains),
@@ -45,40 +45,38 @@ record Names(boolean keyed, boolean tupled, boolean quoted, boolean versioned) {
      * {@code [1 …]}.
      */
     private static boolean versioned(List<Recorded> operations) {
-        boolean asked = operations.stream()
-                .allMatch(recorded -> recorded.argument instanceof Edn.Vec tuple
-                        && tuple.items().size() == 2
-                        && pair(tuple.items().get(1))
-                        && second(tuple) instanceof Edn.Vec value
-                        && value.items().get(0) instanceof Edn.Nil);
-        return asked
+        return operations.stream()
+                        .allMatch(recorded -> version(recorded.argument) instanceof Edn.Nil)
                 && operations.stream()
                         .anyMatch(recorded -> recorded.outcome == Outcome.OK
-                                && recorded.result instanceof Edn.Vec tuple
-                                && pair(tuple)
-                                && pair(second(tuple))
-                                && ((Edn.Vec) second(tuple)).items().get(0) instanceof Edn.Num);
+                                && version(recorded.result) instanceof Edn.Num);
     }
 
-    private static Edn second(Edn.Vec pair) {
-        return pair.items().get(1);
+    /** The version in {@code [key [version value]]}; null for any other form. */
+    private static @Nullable Edn version(@Nullable Edn value) {
+        return value instanceof Edn.Vec tuple
+                        && tuple.size() == 2
+                        && tuple.get(1) instanceof Edn.Vec pair
+                        && pair.size() == 2
+                ? pair.get(0)
+                : null;
     }
 
     /** A value without the name of its object. */
     @Nullable
     Edn unwrapped(@Nullable Edn value) {
-        return tupled && value instanceof Edn.Vec pair && pair.items().size() == 2
-                ? unversioned(pair.items().get(1))
+        return tupled && value instanceof Edn.Vec pair && pair.size() == 2
+                ? unversioned(pair.get(1))
                 : value;
     }
 
     /** A value without its version. */
     Edn unversioned(Edn value) {
-        return versioned && value instanceof Edn.Vec pair && pair(pair) ? second(pair) : value;
+        return versioned && value instanceof Edn.Vec pair && pair.size() == 2 ? pair.get(1) : value;
     }
 
     /** The name of an object: a text as it is, anything else in EDN's notation. */
-    String of(Edn key) {
+    String nameOf(Edn key) {
         return key instanceof Edn.Str string && !quoted ? string.string() : key.text();
     }
 
@@ -89,15 +87,15 @@ record Names(boolean keyed, boolean tupled, boolean quoted, boolean versioned) {
         if (operation.function == Function.TRANSACTION) {
             return operation.argument instanceof Edn.Vec all
                             && !all.items().isEmpty()
-                            && all.items().get(0) instanceof Edn.Vec micro
-                            && micro.items().size() > 1
-                    ? micro.items().get(1)
+                            && all.get(0) instanceof Edn.Vec micro
+                            && micro.size() > 1
+                    ? micro.get(1)
                     : null;
         }
         return tupled
                         && operation.argument instanceof Edn.Vec pair
                         && !pair.items().isEmpty()
-                ? pair.items().get(0)
+                ? pair.get(0)
                 : null;
     }
 
@@ -106,13 +104,14 @@ record Names(boolean keyed, boolean tupled, boolean quoted, boolean versioned) {
      * a value of two parts instead, since a read of a tuple names its object.
      */
     private static boolean tuplesIn(List<Recorded> operations) {
-        if (operations.isEmpty()
-                || operations.getFirst().key != null
-                || !pair(operations.getFirst().argument)) {
+        Recorded first = operations.isEmpty() ? null : operations.getFirst();
+        if (first == null
+                || first.key != null
+                || !(first.argument instanceof Edn.Vec tuple)
+                || tuple.size() != 2) {
             return false;
         }
-        Recorded first = operations.getFirst();
-        boolean named = first.function != Function.CAS || swapsTuple(first.argument);
+        boolean named = first.function != Function.CAS || tuple.get(1) instanceof Edn.Vec;
         List<Recorded> reads = operations.stream()
                 .filter(recorded ->
                         recorded.function.answers() && recorded.function != Function.TRANSACTION)
@@ -120,13 +119,5 @@ record Names(boolean keyed, boolean tupled, boolean quoted, boolean versioned) {
         boolean asksNobody =
                 reads.stream().allMatch(recorded -> recorded.argument instanceof Edn.Nil);
         return named && (reads.isEmpty() || !asksNobody);
-    }
-
-    private static boolean swapsTuple(Edn argument) {
-        return argument instanceof Edn.Vec pair && pair.items().get(1) instanceof Edn.Vec;
-    }
-
-    private static boolean pair(Edn argument) {
-        return argument instanceof Edn.Vec pair && pair.items().size() == 2;
     }
 }

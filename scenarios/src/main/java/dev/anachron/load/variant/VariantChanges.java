@@ -14,11 +14,11 @@ import java.util.List;
  * Changes what a variant says itself: {@code variants.lease.faults.1}. A variant is a map of paths,
  * so the change goes into the entry that says it already, or becomes another entry.
  */
-public final class InVariant {
+public final class VariantChanges {
     private static final String START = "variants.";
     private static final String ALONE = "entry";
 
-    private InVariant() {}
+    private VariantChanges() {}
 
     /** Whether the change is about a part of a variant, and not about a whole one. */
     public static boolean concerns(Entry change) {
