@@ -33,8 +33,8 @@ final class SavedLine {
 
     private static List<String> cells(String row) {
         char separator = row.chars()
-                .filter(c -> "\t;,".indexOf(c) >= 0)
-                .mapToObj(c -> (char) c)
+                .filter(sign -> "\t;,".indexOf(sign) >= 0)
+                .mapToObj(sign -> (char) sign)
                 .findFirst()
                 .orElseThrow();
         List<String> cells = new ArrayList<>();

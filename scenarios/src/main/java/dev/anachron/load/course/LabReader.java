@@ -78,7 +78,7 @@ public final class LabReader {
                     points,
                     (int) seeds,
                     StoredScenario.ifHeaded(source.beside(direct(scenario), "a scenario")),
-                    !fields.has("hunt") ? null : hunt(fields.section("hunt", HUNT_KEYS)));
+                    fields.has("hunt") ? hunt(fields.section("hunt", HUNT_KEYS)) : null);
         } catch (UnreadableFileException e) {
             fields.refuse("scenario", String.valueOf(e.getMessage()));
             return null;
@@ -100,12 +100,9 @@ public final class LabReader {
     }
 
     private static long atLeast(long least, String text) throws Malformed {
-        return Quantities.whole(
-                text,
-                least,
-                AT_MOST,
-                () -> Text.quoted(text) + " is outside its bounds; expected at least " + least
-                        + " and at most " + AT_MOST);
+        String complaint =
+                " is outside its bounds; expected at least " + least + " and at most " + AT_MOST;
+        return Quantities.whole(text, least, AT_MOST, () -> Text.quoted(text) + complaint);
     }
 
     /** The path from the lab's folder, if an absolute one or one with {@code ..} leads into it. */

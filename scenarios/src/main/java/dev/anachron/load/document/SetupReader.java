@@ -67,7 +67,6 @@ public final class SetupReader {
     }
 
     /** The set-up; null if there is a problem. There may also be problems if it is not null. */
-    @SuppressWarnings("ReferenceEquality") // the very same object is meant
     public @Nullable Setup setup(Mapping tree) {
         Fields top = ScenarioReader.top(tree, problems);
         long duration = top.require("duration", "10s", Quantities::positiveDuration, SimTime.NEVER);
@@ -95,10 +94,7 @@ public final class SetupReader {
         if (cluster != null) {
             boolean transactions = cluster.transactions();
             fitting = catalogues.checkers().stream()
-                    .filter(checker -> checker == Checkers.DURABILITY
-                            || checker == Checkers.NO_EXCEPTIONS
-                            || checker == NoStorms.CHECKER
-                            || Checkers.STEP_RULES.contains(checker)
+                    .filter(checker -> fitsAnyClients(checker)
                             || Checkers.OF_TRANSACTIONS.contains(checker) == transactions)
                     .toList();
         }
@@ -131,19 +127,23 @@ public final class SetupReader {
                         .anyMatch(protocol ->
                                 protocol.getClass() == cluster.protocol().getClass());
         Measuring measuring = MeasureReader.read(top, parties, duration, builtIn);
-        Setup setup = timeouts == null
-                ? null
-                : new Setup(
-                        duration,
-                        timeouts.fitted(tree.section("cluster")),
-                        network,
-                        clients,
-                        script,
-                        faults,
-                        finalReads,
-                        measuring);
-        logs = setup != null && setup.usesLogs();
+        if (timeouts == null) {
+            return null;
+        }
+        Cluster fitted = timeouts.fitted(tree.section("cluster"));
+        Setup setup = new Setup(
+                duration, fitted, network, clients, script, faults, finalReads, measuring);
+        logs = setup.usesLogs();
         return setup;
+    }
+
+    /** Whether a checker judges single operations and transactions alike. */
+    @SuppressWarnings("ReferenceEquality") // the very same object is meant
+    private static boolean fitsAnyClients(Checker checker) {
+        return checker == Checkers.DURABILITY
+                || checker == Checkers.NO_EXCEPTIONS
+                || checker == NoStorms.CHECKER
+                || Checkers.STEP_RULES.contains(checker);
     }
 
     /** Reads the clients and the script again, since each version must serve them as the cluster does. */

@@ -163,7 +163,6 @@ public record KnobsReader(Mapping root, Function<Mapping, Problems> trial, Probl
     /** Whether the scenario can be loaded with both ends of a scale, or with every alternative. */
     private boolean isTaken(Knob knob, @Nullable Tree offer) {
         SourcePosition place = offer == null ? root.place() : offer.place();
-
         List<String> tried = knob.scale()
                 ? List.of(knob.values().getFirst(), knob.values().getLast())
                 : knob.values();

@@ -3,6 +3,7 @@ package dev.anachron.load.nemesis;
 import dev.anachron.base.Latency;
 import dev.anachron.base.Shards;
 import dev.anachron.base.SimTime;
+import dev.anachron.load.nemesis.DrawnSetting.Unit;
 import dev.anachron.load.section.ClusterReader;
 import dev.anachron.load.section.LatencyReader;
 import dev.anachron.load.section.Limit;
@@ -109,12 +110,11 @@ public final class NemesisReader {
     private Nemesis read(long durationNanos, Shards shards) {
         long from = fields.require("from", "1s", Quantities::moment, 0L);
         long havoc = fields.require("havoc", "10s", Quantities::positiveDuration, 1L);
-
         Nemesis.Swarm swarm = swarm();
         Nemesis nemesis = new Nemesis(
                 from,
                 havoc,
-                kinds(fields.read("lasts", DrawnSetting.Unit.DURATION::read, LASTS)),
+                kinds(fields.read("lasts", Unit.DURATION::read, LASTS)),
                 LatencyReader.read(fields.find("every"), EVERY, problems),
                 fields.read("at-once", text -> between(text, 1, Limit.AT_ONCE.most()), AT_ONCE),
                 fields.read("survivors", NemesisReader::survivors, Nemesis.MAJORITY),
@@ -135,12 +135,11 @@ public final class NemesisReader {
         List<Tree.Entry> entries =
                 tree instanceof Tree.Mapping mapping ? mapping.entries() : withoutRanges(tree);
         for (Tree.Entry entry : entries) {
-            int index = KINDS.indexOf(entry.key());
-            RandomFaultKind kind = index < 0 ? null : RandomFaultKind.OF_NEMESIS.get(index);
-            if (kind == null) {
-                problems.unknown(entry.place(), "kind for a nemesis", entry.key(), KINDS);
-            } else if (kinds.put(kind.text(), ranges(kind, entry.value(), lasts)) != null) {
-                problems.add(entry.place(), "the kind " + kind.text() + " is named twice");
+            if (problems.checkName(entry.place(), "kind for a nemesis", entry.key(), KINDS)) {
+                RandomFaultKind kind = RandomFaultKind.OF_NEMESIS.get(KINDS.indexOf(entry.key()));
+                if (kinds.put(kind.text(), ranges(kind, entry.value(), lasts)) != null) {
+                    problems.add(entry.place(), "the kind " + kind.text() + " is named twice");
+                }
             }
         }
         if (tree != null && entries.isEmpty()) {
@@ -166,13 +165,10 @@ public final class NemesisReader {
                 ? Fields.none(problems)
                 : Fields.ofMap(tree, what, keys, example(kind, lasts), problems);
         if (own != null) {
-            ranges.put(
-                    Nemesis.LASTS,
-                    own.read(Nemesis.LASTS, DrawnSetting.Unit.DURATION::read, lasts));
+            ranges.put(Nemesis.LASTS, own.read(Nemesis.LASTS, Unit.DURATION::read, lasts));
             for (DrawnSetting setting : kind.settings()) {
-                ranges.put(
-                        setting.name(),
-                        own.read(setting.name(), setting.unit()::read, setting.usual()));
+                String name = setting.name();
+                ranges.put(name, own.read(name, setting.unit()::read, setting.usual()));
             }
         }
         return ranges;
@@ -187,20 +183,20 @@ public final class NemesisReader {
     }
 
     private static List<Key> keys(RandomFaultKind kind) {
-        List<Key> keys = new ArrayList<>(
-                List.of(new Key(Nemesis.LASTS, "How long this fault lasts: a range.")));
-        kind.settings()
-                .forEach(setting ->
-                        keys.add(new Key(setting.name(), "The range from which it is drawn.")));
+        List<Key> keys = new ArrayList<>();
+        keys.add(new Key(Nemesis.LASTS, "How long this fault lasts: a range."));
+        for (DrawnSetting setting : kind.settings()) {
+            keys.add(new Key(setting.name(), "The range from which it is drawn."));
+        }
         return keys;
     }
 
     /** An example for the settings of a kind, with its default range. */
     private static String example(RandomFaultKind kind, Span lasts) {
         DrawnSetting first = kind.settings().isEmpty()
-                ? new DrawnSetting(Nemesis.LASTS, DrawnSetting.Unit.DURATION, lasts)
+                ? new DrawnSetting(Nemesis.LASTS, Unit.DURATION, lasts)
                 : kind.settings().getFirst();
-        DrawnSetting.Unit unit = first.unit();
+        Unit unit = first.unit();
         Span usual = first.usual();
         return "such as { " + first.name() + ": " + unit.text(usual.low()) + ".."
                 + unit.text(usual.high()) + " }";
@@ -215,12 +211,8 @@ public final class NemesisReader {
     }
 
     static int between(String text, long low, long high) throws Malformed {
-        return (int) Quantities.whole(
-                text,
-                low,
-                high,
-                () -> Text.quoted(text) + " is outside its bounds; expected " + low + " to "
-                        + high);
+        String complaint = " is outside its bounds; expected " + low + " to " + high;
+        return (int) Quantities.whole(text, low, high, () -> Text.quoted(text) + complaint);
     }
 
     private static String survivors(String text) throws Malformed {
@@ -286,6 +278,6 @@ public final class NemesisReader {
                 swarm.flag("kinds", false),
                 List.copyOf(nodes),
                 Tree.itemsOf(swarm.find("latency")),
-                swarm.optional("reads", DrawnSetting.Unit::anyShare));
+                swarm.optional("reads", Unit::anyShare));
     }
 }

@@ -218,12 +218,10 @@ public final class ClusterReader {
 
     private static int count(String text) throws Malformed {
         if (!text.matches("-?[\\d.,_ ]+")) {
+            String list = NameFormats.asList(text);
+            String example = list.isEmpty() ? "[n1, n2, n3]" : list;
             throw new Malformed(
-                    text,
-                    "is not a number of nodes; expected for example 3"
-                            + (NameFormats.asList(text).isEmpty()
-                                    ? " or [n1, n2, n3]"
-                                    : " or " + NameFormats.asList(text)));
+                    text, "is not a number of nodes; expected for example 3 or " + example);
         }
         return (int) Quantities.whole(text, 1, NODES_AT_MOST, () -> wrongSize(text));
     }
@@ -301,25 +299,26 @@ public final class ClusterReader {
     private @Nullable Protocol protocol(Tree tree, List<Protocol> protocols, Shards shards) {
         List<String> names = protocols.stream().map(Protocol::name).toList();
         String name = Fields.scalar(tree, text -> text, problems);
-        if (name != null && !names.contains(name)) {
-            if (name.equals(ProgramProtocol.NAME)) {
-                problems.add(
-                        tree.place(),
-                        "this scenario needs your program; expected --with and its"
-                                + " file, for example --with ./node.py");
-            } else if (SystemProfile.NAMES.contains(name)) {
-                problems.add(
-                        tree.place(),
-                        "'" + name + "' is a system, not a protocol; expected system: " + name);
-            } else {
-                problems.unknown(tree.place(), "protocol", name, names, OWN_PROTOCOL);
-            }
+        if (name == null) {
+            return null;
         }
-        return protocols.stream()
-                .filter(protocol -> protocol.name().equals(name))
-                .findFirst()
-                .map(found -> !fields.has("shards") ? found : found.sharded(shards))
-                .orElse(null);
+        if (names.contains(name)) {
+            Protocol found = protocols.get(names.indexOf(name));
+            return fields.has("shards") ? found.sharded(shards) : found;
+        }
+        if (name.equals(ProgramProtocol.NAME)) {
+            problems.add(
+                    tree.place(),
+                    "this scenario needs your program; expected --with and its"
+                            + " file, for example --with ./node.py");
+        } else if (SystemProfile.NAMES.contains(name)) {
+            problems.add(
+                    tree.place(),
+                    "'" + name + "' is a system, not a protocol; expected system: " + name);
+        } else {
+            problems.unknown(tree.place(), "protocol", name, names, OWN_PROTOCOL);
+        }
+        return null;
     }
 
     /** The objections to the settings, the shards and the number of nodes, of a cluster or of one of its versions. */

@@ -25,17 +25,12 @@ import java.util.stream.Stream;
 
 /** The types of messages and timers that a scenario may name. */
 public final class MessageTypes {
-    public static final List<String> OF_CLIENTS = Stream.of(
-                    Request.class, Response.class, SessionMessage.class)
-            .flatMap(MessageTypes::records)
-            .sorted()
-            .toList();
+    public static final List<String> OF_CLIENTS =
+            sortedNames(List.of(Request.class, Response.class, SessionMessage.class));
 
     /** A user who takes over a run can intercept these, too. */
-    private static final List<String> OF_TCP = Stream.of(
-                    ConnectionClosed.class, ConnectionRefused.class)
-            .flatMap(MessageTypes::records)
-            .toList();
+    private static final List<String> OF_TCP =
+            sortedNames(List.of(ConnectionClosed.class, ConnectionRefused.class));
 
     private final Problems problems;
     /** The known types; empty if the protocol is unknown or declares none. */
@@ -73,10 +68,11 @@ public final class MessageTypes {
      * the class file depends on the compiler.
      */
     public static List<String> ofNodes(Protocol protocol) {
-        return protocol.messages().stream()
-                .flatMap(MessageTypes::records)
-                .sorted()
-                .toList();
+        return sortedNames(protocol.messages());
+    }
+
+    private static List<String> sortedNames(List<? extends Class<?>> types) {
+        return types.stream().flatMap(MessageTypes::records).sorted().toList();
     }
 
     /** The types of messages between the nodes of all these variants. */
@@ -90,7 +86,6 @@ public final class MessageTypes {
     /** The labels under the key {@code messages} of a lesson's step or a slide. */
     public static SortedMap<String, String> labels(Fields fields) {
         SortedMap<String, String> labels = new TreeMap<>();
-
         fields.entries("messages", "labels such as { Replicate: copy }")
                 .forEach(entry -> labels.put(entry.key(), entry.text()));
         return labels;

@@ -213,10 +213,7 @@ public final class SettingsReader {
     }
 
     private static long atMost(String text, long most, String why) throws Malformed {
-        return Quantities.whole(
-                text,
-                Long.MIN_VALUE,
-                most,
-                () -> Text.quoted(text) + " is too large; expected at most " + most + why);
+        String complaint = " is too large; expected at most " + most + why;
+        return Quantities.whole(text, Long.MIN_VALUE, most, () -> Text.quoted(text) + complaint);
     }
 }

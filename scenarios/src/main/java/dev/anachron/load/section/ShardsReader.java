@@ -24,14 +24,14 @@ record ShardsReader(Problems problems, List<String> nodes) {
     /** The shards; a single one with all nodes if the section cannot be read. */
     Shards read(Tree tree) {
         int before = problems.count();
-        List<Shard> shards = List.of();
-        if (tree instanceof Mapping mapping) {
-            shards = named(mapping);
-        } else if (tree instanceof Tree.Scalar) {
-            shards = numbered(tree);
-        } else {
-            problems.wrongKind(tree, "'shards'", EXAMPLE);
-        }
+        List<Shard> shards = switch (tree) {
+            case Mapping byName -> named(byName);
+            case Tree.Scalar count -> numbered(count);
+            case Tree.Items _ -> {
+                problems.wrongKind(tree, "'shards'", EXAMPLE);
+                yield List.of();
+            }
+        };
         return shards.isEmpty() || problems.count() > before
                 ? Shards.undivided(Parties.ids(nodes))
                 : Shards.of(shards);
@@ -43,12 +43,10 @@ record ShardsReader(Problems problems, List<String> nodes) {
     }
 
     private int count(String text) throws Malformed {
-        return (int) Quantities.whole(
-                text,
-                1,
-                nodes.size(),
-                () -> text + " shards of " + nodes.size() + " nodes; expected 1 to " + nodes.size()
-                        + ", so that each has a node");
+        int most = nodes.size();
+        String complaint = " shards of " + most + " nodes; expected 1 to " + most
+                + ", so that each has a node";
+        return (int) Quantities.whole(text, 1, most, () -> text + complaint);
     }
 
     private List<Shard> named(Mapping mapping) {

@@ -20,9 +20,10 @@ import org.jspecify.annotations.Nullable;
  * Finds changes of the command line that a variant undoes, because it sets the same value itself.
  * Such a variant runs as if there were no change, which must not go unnoticed.
  *
- * @param with the whole scenario with these changes only; null if they do not fit without the others
+ * @param sets the changes, each as {@code path=value}
+ * @param withOnly gives the whole scenario with some of the changes only; null if these do not fit without the others
  */
-public record UndoneChanges(List<String> sets, Function<List<String>, @Nullable Mapping> with) {
+public record UndoneChanges(List<String> sets, Function<List<String>, @Nullable Mapping> withOnly) {
 
     /** A change without effect in these variants. */
     public record Undone(Entry change, String set, List<String> variants) {
@@ -51,7 +52,7 @@ public record UndoneChanges(List<String> sets, Function<List<String>, @Nullable 
             }
             List<String> others = new ArrayList<>(sets);
             others.remove(i);
-            Mapping without = with.apply(others);
+            Mapping without = withOnly.apply(others);
             if (without != null) {
                 List<String> undoing = variants.stream()
                         .filter(plan -> undoes(plan, change, root, without))
@@ -95,16 +96,16 @@ public record UndoneChanges(List<String> sets, Function<List<String>, @Nullable 
 
     /** The tree with all keys in one order, since a change may put a key elsewhere. */
     private static Tree sorted(Tree tree) {
-        if (tree instanceof Items list) {
-            return list.withEach(UndoneChanges::sorted);
-        }
-        return tree instanceof Mapping mapping
-                ? new Mapping(
-                        mapping.place(),
-                        mapping.entries().stream()
+        return switch (tree) {
+            case Items list -> list.withEach(UndoneChanges::sorted);
+            case Mapping map ->
+                new Mapping(
+                        map.place(),
+                        map.entries().stream()
                                 .sorted(Comparator.comparing(Entry::key))
                                 .map(entry -> entry.withValue(sorted(entry.value())))
-                                .toList())
-                : tree;
+                                .toList());
+            case Tree.Scalar _ -> tree;
+        };
     }
 }

@@ -89,7 +89,7 @@ record KeyPath(Role role, String key, String section) {
         if (role == Role.VALUE || stored || offered) {
             return new KeyPath(Role.VALUE, next, section);
         }
-        if (next.equals("+") || next.chars().allMatch(c -> c >= '0' && c <= '9')) {
+        if (next.equals("+") || next.chars().allMatch(digit -> digit >= '0' && digit <= '9')) {
             return this; // an item of a list
         }
         return new KeyPath(

@@ -131,7 +131,7 @@ public final class TreeWriter {
         return text != null
                 && text.indexOf('\n') > 0
                 && !text.endsWith("\n\n")
-                && text.chars().allMatch(c -> c == '\n' || Unicode.printable(c))
+                && text.chars().allMatch(sign -> sign == '\n' || Unicode.printable(sign))
                 && text.lines().allMatch(line -> line.isEmpty() || line.equals(line.strip()));
     }
 
