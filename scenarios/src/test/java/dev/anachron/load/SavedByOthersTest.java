@@ -2,7 +2,7 @@ package dev.anachron.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.anachron.load.yaml.Names;
+import dev.anachron.load.yaml.Format;
 import dev.anachron.text.SavedText;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -132,7 +132,7 @@ class SavedByOthersTest {
 
     @Test
     void trueMayBeInCapitals() throws Exception {
-        assertThat(Names.oneOf(List.of("true", "false")).read("TRUE")).isEqualTo("true");
+        assertThat(Format.oneOf(List.of("true", "false")).read("TRUE")).isEqualTo("true");
     }
 
     @Test
