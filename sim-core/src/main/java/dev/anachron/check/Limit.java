@@ -36,12 +36,7 @@ public record Limit(Measure measure, String text, DoublePredicate kept) {
         if (measure.marking(number, run).meets(kept)) {
             return Verdict.valid("It is within the limit.");
         }
-        Measure whole = measure instanceof SelectedMeasure selected ? selected.whole() : measure;
-        List<Evidence> evidence = measure instanceof CountedErrors errors
-                ? errors.example(run)
-                : whole instanceof StalenessTime staleness
-                        ? staleness.example(run, SelectedMeasure.clientsOf(measure.name()))
-                        : Waits.evidence(measure.name(), run);
+        List<Evidence> evidence = example(run);
         String clause = MeasureSentences.clause(measure.name(), number, measure.unit(), run);
         String reason = Character.toUpperCase(clause.charAt(0)) + clause.substring(1) + ".";
         return Verdict.invalid(
@@ -50,5 +45,15 @@ public record Limit(Measure measure, String text, DoublePredicate kept) {
                                 ? List.of(new Evidence(-1, run.trace().events().endNanos(), reason))
                                 : evidence)
                 .with(new Violation.Exceeded(measure.name()));
+    }
+
+    private List<Evidence> example(Dossier run) {
+        if (measure instanceof CountedErrors errors) {
+            return errors.example(run);
+        }
+        Measure whole = measure instanceof SelectedMeasure selected ? selected.whole() : measure;
+        return whole instanceof StalenessTime staleness
+                ? staleness.example(run, measure.clients())
+                : Waits.evidence(measure.name(), run);
     }
 }

@@ -136,15 +136,20 @@ public final class Measures {
     /** The measures that the names ask for beyond the known ones. */
     public static Stream<Measure> beyond(List<Measure> known, Stream<String> names) {
         return names.distinct()
-                .<Measure>flatMap(name -> name.equals(BehindFor.NAME)
-                        ? Stream.of(new BehindFor())
-                        : OF_MAELSTROM.stream()
-                                        .anyMatch(measure -> measure.name().equals(name))
-                                ? OF_MAELSTROM.stream()
-                                : Stream.concat(FreshReads.named(name).stream(), ofClients(name)))
+                .flatMap(Measures::askedFor)
                 .distinct()
                 .filter(measure ->
                         known.stream().noneMatch(listed -> listed.name().equals(measure.name())));
+    }
+
+    /** The measures that a name may ask for. One figure of Maelstrom brings all the others. */
+    private static Stream<Measure> askedFor(String name) {
+        if (name.equals(BehindFor.NAME)) {
+            return Stream.of(new BehindFor());
+        }
+        return OF_MAELSTROM.stream().anyMatch(measure -> measure.name().equals(name))
+                ? OF_MAELSTROM.stream()
+                : Stream.concat(FreshReads.named(name).stream(), ofClients(name));
     }
 
     /** A further percentile, or a measure for some clients. */

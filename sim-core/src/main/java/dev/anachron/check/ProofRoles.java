@@ -21,7 +21,6 @@ import dev.anachron.trace.TraceEvent.Noted;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -132,36 +131,36 @@ public final class ProofRoles {
                 .orElse(conflict(Conflict.Kind.CHANGES, changes));
     }
 
-    /**
-     * The latest read that missed something by the store's own order, or else the latest one. Without a leader, a read that missed
-     * nothing is right if its client's next change is in the proof, too: the store put that change in the wrong place.
-     */
+    /** The latest read that missed something by the store's own order, or else the latest one. */
     private static Optional<Operation> wrongRead(List<Operation> proof, Dossier run) {
-        Predicate<Operation> missed =
-                read -> (!read.version().equals(Version.NONE) || read.value().equals(Value.NIL))
-                        && proof.stream()
-                                .anyMatch(operation -> operation.ok()
-                                        && operation.precedes(read)
-                                        && operation
-                                                .command()
-                                                .key()
-                                                .equals(read.command().key())
-                                        && read.version().precedes(operation.version()));
         return proof.stream()
                 .filter(operation -> operation.ok() && operation.isRead())
-                .max(Comparator.comparing(missed::test)
+                .max(Comparator.comparing((Operation read) -> followsNewerVersion(read, proof))
                         .thenComparingLong(Operation::invokedNanos)
                         .thenComparingInt(Operation::id))
-                .filter(read -> !WriteOrder.of(run.part(read)).leaderless()
-                        || !CommitTimes.of(run.part(read)).missed(read).isEmpty()
-                        || ObservedStaleness.firstMissed(read, run.part(read)).isPresent()
-                        || proof.stream()
-                                .noneMatch(operation -> operation.ok()
-                                        && !operation.isRead()
-                                        && operation
-                                                .client()
-                                                .owner()
-                                                .equals(read.client().owner())
-                                        && read.precedes(operation)));
+                .filter(read -> !isRightWithoutLeader(read, proof, run.part(read)));
+    }
+
+    private static boolean followsNewerVersion(Operation read, List<Operation> proof) {
+        String key = read.command().key();
+        return (!read.version().equals(Version.NONE) || read.value().equals(Value.NIL))
+                && proof.stream()
+                        .anyMatch(other -> other.ok()
+                                && other.precedes(read)
+                                && other.command().key().equals(key)
+                                && read.version().precedes(other.version()));
+    }
+
+    /** A read that missed nothing is right if its client's next change is in the proof, too: the store put that change in the wrong place. */
+    private static boolean isRightWithoutLeader(
+            Operation read, List<Operation> proof, Dossier part) {
+        return WriteOrder.of(part).leaderless()
+                && CommitTimes.of(part).missed(read).isEmpty()
+                && ObservedStaleness.firstMissed(read, part).isEmpty()
+                && proof.stream()
+                        .anyMatch(other -> other.ok()
+                                && !other.isRead()
+                                && other.sameClient(read)
+                                && read.precedes(other));
     }
 }

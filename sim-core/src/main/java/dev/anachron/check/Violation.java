@@ -61,6 +61,16 @@ public sealed interface Violation {
             @Nullable Value item,
             List<Operation> proof)
             implements Violation {
+        /** A wrong answer that contradicts no earlier read. */
+        public static WrongAnswer alone(
+                Operation answer,
+                @Nullable Change missed,
+                long sinceNanos,
+                @Nullable Value item,
+                List<Operation> proof) {
+            return new WrongAnswer(answer, missed, sinceNanos, null, false, item, proof);
+        }
+
         @Override
         public Optional<Operation> wrong() {
             return Optional.of(answer);

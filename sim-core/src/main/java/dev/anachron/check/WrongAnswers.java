@@ -25,7 +25,45 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the change that an answer should have shown. */
 public final class WrongAnswers {
-    private WrongAnswers() {}
+    private final Operation answer;
+    private final List<Operation> blamed;
+    private final Dossier part;
+    private final WriteOrder order;
+
+    /** The moment to which the measured staleness of the answer reaches back. A story must not claim more. */
+    private final long sinceNanos;
+
+    /** The committed changes that the answer lacks. */
+    private final List<Commit> lacking;
+
+    /** The lacking changes that a story may name. */
+    private final List<Commit> missed;
+
+    /** The blamed operations on the answer's object that had ended before it began. */
+    private final List<Operation> earlier;
+
+    private WrongAnswers(Operation answer, List<Operation> blamed, Dossier part) {
+        this.answer = answer;
+        this.blamed = blamed;
+        this.part = part;
+        this.order = WriteOrder.of(part);
+        this.sinceNanos = Staleness.of(part).stream()
+                .filter(staleness -> staleness.read().id() == answer.id() && staleness.stale())
+                .mapToLong(staleness -> answer.invokedNanos() - staleness.staleNanos())
+                .min()
+                .orElse(SimTime.NEVER);
+        this.lacking = answer.isRead() ? CommitTimes.of(part).missed(answer) : List.of();
+        // A sum does not tell which addition it lacks, unless it lacks all or has an older version.
+        this.missed = lacking.stream()
+                .filter(commit -> commit.atNanos() >= sinceNanos)
+                .filter(commit -> !(commit.command() instanceof Command.Add)
+                        || answer.version().compareTo(commit.entry()) < 0)
+                .toList();
+        this.earlier = blamed.stream()
+                .filter(operation ->
+                        operation.ok() && operation.precedes(answer) && isOnSameObject(operation))
+                .toList();
+    }
 
     /**
      * Explains a wrong answer. Prefers a change that the verdict names, then one that an earlier read had shown, then any that was committed.
@@ -33,148 +71,124 @@ public final class WrongAnswers {
      * @param blamed the operations of the verdict
      */
     public static WrongAnswer of(Operation answer, List<Operation> blamed, Dossier part) {
-        History history = part.history();
-        WriteOrder order = WriteOrder.of(part);
-        long sinceNanos = staleSinceNanos(answer, part);
-        List<Commit> lacking = answer.isRead() ? CommitTimes.of(part).missed(answer) : List.of();
-        // A sum does not tell which addition it lacks, unless it lacks all or has an older version.
-        List<Commit> missed = lacking.stream()
-                .filter(commit -> commit.atNanos() >= sinceNanos)
-                .filter(commit -> !(commit.command() instanceof Command.Add)
-                        || answer.version().compareTo(commit.entry()) < 0)
-                .toList();
+        return new WrongAnswers(answer, blamed, part).explain();
+    }
+
+    private WrongAnswer explain() {
         Optional<Operation> observed = ObservedStaleness.firstMissed(answer, part)
-                .filter(operation -> !(operation.command() instanceof Command.Add)
-                        || Operations.sum(answer) == 0);
-        List<Operation> earlier = blamed.stream()
-                .filter(operation -> operation.ok()
-                        && operation.precedes(answer)
-                        && operation.command().key().equals(answer.command().key()))
-                .toList();
+                .filter(write ->
+                        !(write.command() instanceof Command.Add) || Operations.sum(answer) == 0);
+        Optional<Operation> named =
+                earlier.stream().filter(this::isLackedChange).findFirst();
+        // The last blamed read, if the answer differs from it.
         Operation before = earlier.stream()
                 .filter(Operation::isRead)
                 .reduce((_, later) -> later)
+                .filter(read -> !part.kind(answer).shows(read.value(), answer.value()))
                 .orElse(null);
-        Value dropped = before == null ? null : dropped(before, answer, history);
-        boolean wentBack =
-                before != null && !part.kind(answer).shows(before.value(), answer.value());
-        boolean older = before != null
-                && (order.precedes(order.seen(answer), before.version())
-                        || before.client().equals(before.servedBy()))
-                && wentBack;
-        boolean sumFell = before != null
-                && (Operations.sum(answer) < Operations.sum(before)
+        if (named.isEmpty() && before != null) {
+            Value dropped = droppedSince(before);
+            boolean older = isOlderThanRead(before);
+            if (older
+                    || sumFellSince(before)
+                    || dropped != null
+                    || (missed.isEmpty() && observed.isEmpty())) {
+                return new WrongAnswer(
+                        answer,
+                        shownBy(before, dropped),
+                        before.returnedNanos(),
+                        before,
+                        older,
+                        dropped,
+                        blamed);
+            }
+        }
+        return named.or(() -> firstAcknowledged(observed))
+                .map(write -> missing(write, before))
+                .orElseGet(this::withoutAcknowledgedChange);
+    }
+
+    /** The earlier one of the first missed commit that was acknowledged, and of the write that the history shows to be missed. */
+    private Optional<Operation> firstAcknowledged(Optional<Operation> observed) {
+        Optional<Operation> committed = missed.stream()
+                .flatMap(commit -> writer(commit.entry(), commit.command()).stream())
+                .filter(write -> write.precedes(answer))
+                .findFirst();
+        return Stream.concat(committed.stream(), observed.stream())
+                .min(Comparator.comparingLong(Operation::returnedNanos));
+    }
+
+    /** The answer lacks an acknowledged write. An earlier read is named only if the same client had seen something newer. */
+    private WrongAnswer missing(Operation write, @Nullable Operation before) {
+        boolean wentBack = before != null && isOlderThanRead(before) && before.sameClient(answer);
+        return new WrongAnswer(
+                answer,
+                Change.of(write),
+                write.returnedNanos(),
+                wentBack ? before : null,
+                wentBack,
+                Operations.setItem(write.command()),
+                blamed);
+    }
+
+    private WrongAnswer withoutAcknowledgedChange() {
+        if (missed.isEmpty()) {
+            Value item = blamed.stream()
+                    .map(operation -> Operations.setItem(operation.command()))
+                    .filter(Objects::nonNull)
+                    .findFirst()
+                    .orElse(null);
+            return WrongAnswer.alone(answer, null, 0, item, blamed);
+        }
+        Commit commit = missed.getFirst();
+        Change change = new Change(commit.entry(), commit.command(), null);
+        return WrongAnswer.alone(
+                answer, change, commit.atNanos(), Operations.setItem(commit.command()), blamed);
+    }
+
+    private boolean isOnSameObject(Operation operation) {
+        return operation.command().key().equals(answer.command().key());
+    }
+
+    private boolean isOlderThanRead(Operation before) {
+        return order.precedes(order.seen(answer), before.version())
+                || before.client().equals(before.servedBy());
+    }
+
+    private boolean sumFellSince(Operation before) {
+        return (Operations.sum(answer) < Operations.sum(before)
                         || answer.value().equals(Value.NIL))
                 && lacking.stream().anyMatch(commit -> commit.command() instanceof Command.Add);
-        Optional<Operation> named = earlier.stream()
-                .filter(operation -> !operation.isRead()
-                        && !operation.version().equals(Version.NONE)
-                        && lacks(answer, operation, missed, earlier, part)
-                        && (!answer.isRead() || operation.returnedNanos() >= sinceNanos))
-                .findFirst();
-        if (named.isEmpty()
-                && before != null
-                && wentBack
-                && (older
-                        || sumFell
-                        || dropped != null
-                        || (missed.isEmpty() && observed.isEmpty()))) {
-            return new WrongAnswer(
-                    answer,
-                    shownBy(before, dropped, history, order),
-                    before.returnedNanos(),
-                    before,
-                    older,
-                    dropped,
-                    blamed);
-        }
-        Optional<Operation> acknowledged = named.or(() -> Stream.concat(
-                        missed.stream()
-                                .flatMap(commit ->
-                                        writer(commit.entry(), commit.command(), history).stream())
-                                .filter(operation -> operation.precedes(answer))
-                                .findFirst()
-                                .stream(),
-                        observed.stream())
-                .min(Comparator.comparingLong(Operation::returnedNanos)));
-        if (acknowledged.isPresent()) {
-            Operation write = acknowledged.get();
-            Change change = Change.of(write);
-            boolean ofSameClient = older
-                    && before != null
-                    && before.client().owner().equals(answer.client().owner());
-            return new WrongAnswer(
-                    answer,
-                    change,
-                    write.returnedNanos(),
-                    ofSameClient ? before : null,
-                    ofSameClient,
-                    Operations.setItem(write.command()),
-                    blamed);
-        }
-        if (!missed.isEmpty()) {
-            Commit commit = missed.getFirst();
-            Change change = new Change(commit.entry(), commit.command(), null);
-            return new WrongAnswer(
-                    answer,
-                    change,
-                    commit.atNanos(),
-                    null,
-                    false,
-                    Operations.setItem(commit.command()),
-                    blamed);
-        }
-        Value item = blamed.stream()
-                .map(operation -> Operations.setItem(operation.command()))
-                .filter(Objects::nonNull)
-                .findFirst()
-                .orElse(null);
-        return new WrongAnswer(answer, null, 0, null, false, item, blamed);
     }
 
-    /** The moment to which the measured staleness of a read reaches back. A story must not claim more. */
-    private static long staleSinceNanos(Operation read, Dossier part) {
-        return Staleness.of(part).stream()
-                .filter(staleness -> staleness.read().id() == read.id() && staleness.stale())
-                .mapToLong(staleness -> read.invokedNanos() - staleness.staleNanos())
-                .min()
-                .orElse(SimTime.NEVER);
+    private boolean isLackedChange(Operation operation) {
+        return !operation.isRead()
+                && !operation.version().equals(Version.NONE)
+                && lacks(operation)
+                && (!answer.isRead() || operation.returnedNanos() >= sinceNanos);
     }
 
-    /** Whether an answer does not show a change that had been acknowledged: by its items, or else by the order of versions. */
-    private static boolean lacks(
-            Operation answer,
-            Operation change,
-            List<Commit> missed,
-            List<Operation> earlier,
-            Dossier part) {
+    /** Whether the answer does not show a change that had been acknowledged: by its items, or else by the order of versions. */
+    private boolean lacks(Operation change) {
         return switch (change.command()) {
             case Command.Insert insert ->
-                !Value.items(answer.value()).contains(insert.item())
-                        && !wasRemoved(insert.item(), answer, part.history());
+                !Value.items(answer.value()).contains(insert.item()) && !wasRemoved(insert.item());
             case Command.Remove remove -> Value.items(answer.value()).contains(remove.item());
             case Command.Append append -> !Value.hasAppended(answer.value(), append.item());
             default ->
                 !answer.value().equals(Effect.of(change))
                         && !(answer.value() instanceof Value.Siblings)
-                        && isOlder(answer, change, missed, earlier, part);
+                        && isOlderThanChange(change);
         };
     }
 
-    /** Whether an answer shows a state from before a change. */
-    private static boolean isOlder(
-            Operation answer,
-            Operation change,
-            List<Commit> missed,
-            List<Operation> earlier,
-            Dossier part) {
+    private boolean isOlderThanChange(Operation change) {
         // Clients know that a write is newer than a value which one of them had got before it
         // began.
         boolean overwrote = change.command() instanceof Command.Write
                 && earlier.stream()
                         .anyMatch(operation -> operation.version().equals(answer.version())
                                 && operation.precedes(change));
-        WriteOrder order = WriteOrder.of(part);
         return overwrote
                 || missed.stream().anyMatch(commit -> commit.entry().equals(change.version()))
                 || Losses.writes(part).contains(change)
@@ -182,36 +196,33 @@ public final class WrongAnswers {
                         answer.isRead() ? order.seen(answer) : answer.version(), change.version());
     }
 
-    private static boolean wasRemoved(Value item, Operation read, History history) {
-        Command removal = new Command.Remove(read.command().key(), item);
-        return history.operations().stream()
+    private boolean wasRemoved(Value item) {
+        Command removal = new Command.Remove(answer.command().key(), item);
+        return part.history().operations().stream()
                 .anyMatch(operation -> operation.command().equals(removal)
-                        && operation.invokedNanos() < read.returnedNanos());
+                        && operation.invokedNanos() < answer.returnedNanos());
     }
 
-    /** An item that an earlier read had and a later one lacks, although nobody removed it. */
-    private static @Nullable Value dropped(Operation before, Operation read, History history) {
-        Set<Value> kept = new LinkedHashSet<>(Value.items(read.value()));
+    /** An item that an earlier read had and the answer lacks, although nobody removed it. */
+    private @Nullable Value droppedSince(Operation before) {
+        Set<Value> kept = new LinkedHashSet<>(Value.items(answer.value()));
         return Value.items(before.value()).stream()
-                .filter(item -> !kept.contains(item) && !wasRemoved(item, read, history))
+                .filter(item -> !kept.contains(item) && !wasRemoved(item))
                 .findFirst()
                 .orElse(null);
     }
 
-    /** The change that put an item into what a read returned, or else the one that made its version. */
-    private static @Nullable Change shownBy(
-            Operation read, @Nullable Value item, History history, WriteOrder order) {
-        Optional<Operation> inserted = history.operations().stream()
+    /** The change that put an item into what an earlier read returned, or else the one that made its version. */
+    private @Nullable Change shownBy(Operation read, @Nullable Value item) {
+        Optional<Operation> inserted = part.history().operations().stream()
                 .filter(operation -> operation.ok()
                         && item != null
                         && item.equals(Operations.setItem(operation.command()))
-                        && operation.command().key().equals(read.command().key()))
+                        && isOnSameObject(operation))
                 .findFirst();
         WriteOrder.Write write = order.find(read.version());
         Command command = write == null ? null : write.command();
-        return inserted.or(() -> writer(read.version(), command, history)
-                        .filter(operation ->
-                                operation.command().key().equals(read.command().key())))
+        return inserted.or(() -> writer(read.version(), command).filter(this::isOnSameObject))
                 .map(Change::of)
                 .orElse(
                         read.version().equals(Version.NONE)
@@ -219,9 +230,9 @@ public final class WrongAnswers {
                                 : new Change(read.version(), command, null));
     }
 
-    private static Optional<Operation> writer(
-            Version version, @Nullable Command command, History history) {
-        return history.operations().stream()
+    /** The acknowledged change with this version and, if one is given, this command. */
+    private Optional<Operation> writer(Version version, @Nullable Command command) {
+        return part.history().operations().stream()
                 .filter(operation -> operation.ok()
                         && !operation.isRead()
                         && operation.version().equals(version)

@@ -41,12 +41,10 @@ public final class LossExample {
                                 && !Objects.equals(operation.servedBy(), read.servedBy()))
                 .forEach(operation -> latest.put(String.valueOf(operation.servedBy()), operation));
         Violation.WrongAnswer stale = WrongAnswers.of(read, List.of(read), run.part(read));
-        return new Violation.WrongAnswer(
+        return Violation.WrongAnswer.alone(
                 read,
                 stale.missed(),
                 stale.sinceNanos(),
-                null,
-                false,
                 stale.item(),
                 List.copyOf(latest.values()));
     }

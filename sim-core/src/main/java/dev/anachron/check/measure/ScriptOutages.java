@@ -13,12 +13,10 @@ import java.util.Map;
  * The outages of a client without a workload. An outage lasts from a missed step to the next. After the last of them it ends where the
  * script stops looking, since a long pause shows nothing (Hauer et al., Meaningful Availability, NSDI 2020).
  */
-final class ScriptOutages implements ClientOutages {
+final class ScriptOutages extends ClientOutages {
     private final Dossier run;
 
     private final Map<List<Object>, List<Interval>> byKind = new LinkedHashMap<>();
-    private final List<Interval> unavailable = new ArrayList<>();
-    private final List<Interval> observed = new ArrayList<>();
 
     /** @param steps by the name of their shard */
     ScriptOutages(Dossier run, Map<String, List<Operation>> steps) {
@@ -56,8 +54,12 @@ final class ScriptOutages implements ClientOutages {
                     unavailable.add(new Interval(nextNanos, later.callNanos));
                 }
                 next.put(kind, new Missed(step.invokedNanos(), toNanos));
+                Interval outage = new Interval(step.invokedNanos(), toNanos);
                 byKind.computeIfAbsent(List.of(shard, kind), _ -> new ArrayList<>())
-                        .add(new Interval(step.invokedNanos(), toNanos));
+                        .add(outage);
+                if (outage.toNanos() == run.endNanos()) {
+                    open.add(outage);
+                }
                 // A wait that ended before the window is excused, but a step without an answer
                 // never is.
                 if (!step.ok()
@@ -87,25 +89,7 @@ final class ScriptOutages implements ClientOutages {
     }
 
     @Override
-    public List<Interval> outages(RequestSeries series) {
+    List<Interval> outages(RequestSeries series) {
         return byKind.getOrDefault(List.of(series.part.shard().name(), series.kind), List.of());
-    }
-
-    @Override
-    public List<Interval> open() {
-        return byKind.values().stream()
-                .flatMap(List::stream)
-                .filter(outage -> outage.toNanos() == run.endNanos())
-                .toList();
-    }
-
-    @Override
-    public List<Interval> unavailable() {
-        return unavailable;
-    }
-
-    @Override
-    public List<Interval> observed() {
-        return observed;
     }
 }

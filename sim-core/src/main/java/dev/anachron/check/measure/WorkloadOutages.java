@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
  * The outages of a client with a workload. An outage lasts from a missed request until the last one of its {@linkplain RequestSeries
  * series} that was missed in a row stops showing trouble, or until an answer on time in that series.
  */
-final class WorkloadOutages implements ClientOutages {
+final class WorkloadOutages extends ClientOutages {
     private static final Dossier.Question<LongSummaryStatistics> TIMELY_ANSWER_NANOS =
             run -> OutageRules.withoutIdleClients(run)
                     .filter(request -> request.ok() && !Deadline.isMissed(request, run))
@@ -47,8 +47,6 @@ final class WorkloadOutages implements ClientOutages {
     private final List<Operation> requests;
     private final List<RequestSeries> all;
     private final Map<RequestSeries, List<Interval>> outages = new LinkedHashMap<>();
-    private final List<Interval> open = new ArrayList<>();
-    private final List<Interval> unavailable = new ArrayList<>();
 
     /** @param requests the requests of all the client's series, in the order of their calls */
     WorkloadOutages(
@@ -57,6 +55,7 @@ final class WorkloadOutages implements ClientOutages {
         this.workload = workload;
         this.requests = requests;
         this.all = all;
+        observed.add(workload);
         Measuring measuring = run.load().measuring();
         Interval running = new Interval(
                 measuring.skipsElection() ? measuring.window().fromNanos() : 0, SimTime.NEVER);
@@ -234,22 +233,7 @@ final class WorkloadOutages implements ClientOutages {
     }
 
     @Override
-    public List<Interval> outages(RequestSeries series) {
+    List<Interval> outages(RequestSeries series) {
         return outages.getOrDefault(series, List.of());
-    }
-
-    @Override
-    public List<Interval> open() {
-        return open;
-    }
-
-    @Override
-    public List<Interval> unavailable() {
-        return unavailable;
-    }
-
-    @Override
-    public List<Interval> observed() {
-        return List.of(workload);
     }
 }

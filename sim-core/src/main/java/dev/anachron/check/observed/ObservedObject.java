@@ -59,12 +59,11 @@ record ObservedObject(Accesses accesses, DataType type, List<ObservedRead> reads
 
     private static @Nullable DataType type(Accesses accesses, Dossier run) {
         ObjectKind kind = accesses.kind(run);
-        if (kind instanceof ObjectKind.Counter) {
-            return new Counter(accesses, run);
-        } else if (kind instanceof ObjectKind.Register) {
-            return new Register(accesses);
-        }
-        return kind.hasItems() ? new Elements(accesses, kind) : null;
+        return switch (kind) {
+            case ObjectKind.Counter _ -> new Counter(accesses, run);
+            case ObjectKind.Register _ -> new Register(accesses);
+            default -> kind.hasItems() ? new Elements(accesses, kind) : null;
+        };
     }
 
     /** The changes among these that a read lacks, and that no later one shows. */

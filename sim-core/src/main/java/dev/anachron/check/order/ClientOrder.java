@@ -166,7 +166,7 @@ public final class ClientOrder {
 
     /** Adds paths from each operation of an open client to those that it precedes, if both match. */
     public void linkOpen(Graph graph, IntPredicate both) {
-        linkOpen(graph, any -> 0, both, both);
+        linkOpen(graph, _ -> 0, both, both);
     }
 
     /** Calls {@link #link} for all open clients. The order of the others is that of their chains. */
@@ -193,7 +193,7 @@ public final class ClientOrder {
             int operation = step < 0 ? ~step : step;
             if ((step < 0 ? from : to).test(operation)) {
                 Latest latest =
-                        groups.computeIfAbsent(group.applyAsInt(operation), any -> new Latest());
+                        groups.computeIfAbsent(group.applyAsInt(operation), _ -> new Latest());
                 if (step < 0) {
                     latest.answer(operation, to.test(operation), graph);
                 } else {

@@ -362,11 +362,6 @@ public final class Dependencies {
         return found.toArray();
     }
 
-    /** The operations of a session that match, in order. */
-    int[] select(int session, IntPredicate matches) {
-        return Arrays.stream(chains[session]).filter(matches).toArray();
-    }
-
     /** The number of the operation's object. */
     public int object(int index) {
         return object[index];

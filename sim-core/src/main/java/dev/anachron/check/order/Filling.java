@@ -58,7 +58,7 @@ final class Filling {
         return clients.anyOpen()
                 ? List.of(
                         byClient(on, clients::answers),
-                        byClient(on, client -> clients.select(client, any -> true)),
+                        byClient(on, client -> clients.select(client, _ -> true)),
                         connections)
                 : List.of(connections);
     }

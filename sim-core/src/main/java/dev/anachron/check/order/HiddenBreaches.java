@@ -43,7 +43,7 @@ public final class HiddenBreaches {
         HiddenBreaches breaches = new HiddenBreaches(on);
         // Operations that overlap count as ordered here, which can only add a doubt.
         for (int client = 0; client < on.clientOrder().clients(); client++) {
-            if (breaches.possibleIn(on, on.clientOrder().select(client, any -> true))) {
+            if (breaches.possibleIn(on, on.clientOrder().select(client, _ -> true))) {
                 return true;
             }
         }

@@ -66,7 +66,7 @@ public final class InterleavingSearch {
         this.judged = judged;
         this.on = order.dependencies();
         int size = on.size();
-        this.open = new OpenEdges(order, any -> true);
+        this.open = new OpenEdges(order, _ -> true);
         this.readers = new int[size];
         this.initialReaders = new int[on.objects()];
         this.current = new int[on.objects()];
@@ -201,7 +201,7 @@ public final class InterleavingSearch {
         if (on.isChange(operation) && read[on.object(operation)]) {
             current[on.object(operation)] = operation;
         }
-        open.place(operation, any -> {});
+        open.place(operation, _ -> {});
     }
 
     private void undo() {
@@ -209,7 +209,7 @@ public final class InterleavingSearch {
         done[on.chain(operation)]--;
         count(operation, 1);
         current[on.object(operation)] = overwritten.removeLast();
-        open.takeBack(operation, any -> {});
+        open.takeBack(operation, _ -> {});
     }
 
     private void count(int operation, int by) {

@@ -36,10 +36,10 @@ final class LeastOrder {
     private static void addOwnChanges(Order order, BitSet own, int[] reads) {
         ClientOrder clients = order.dependencies().clientOrder();
         int client = clients.client(reads[0]);
-        clients.link(client, order.ownEdges(), any -> 0, own::get, Serialization.setOf(reads)::get);
+        clients.link(client, order.ownEdges(), _ -> 0, own::get, Serialization.setOf(reads)::get);
         // In another order, an earlier change could hide a later one.
         if (!order.dependencies().growsOnly(0)) {
-            clients.link(client, order.ownEdges(), any -> 0, own::get, own::get);
+            clients.link(client, order.ownEdges(), _ -> 0, own::get, own::get);
         }
     }
 
@@ -49,7 +49,7 @@ final class LeastOrder {
         IntPredicate writes = now ->
                 !own.get(now) && on.operation(now).ok() && Effect.of(on.operation(now)) != null;
         for (int client = 0; client < on.clientOrder().clients(); client++) {
-            on.clientOrder().link(client, order.ownEdges(), any -> 0, writes, writes);
+            on.clientOrder().link(client, order.ownEdges(), _ -> 0, writes, writes);
         }
     }
 

@@ -120,7 +120,7 @@ public final class Order {
      * order.
      */
     public static Order ofView(Dependencies on, int client) {
-        int[] ofClient = on.clientOrder().select(client, any -> true);
+        int[] ofClient = on.clientOrder().select(client, _ -> true);
         boolean[] within = on.change.clone();
         for (int operation : ofClient) {
             within[operation] = true;
@@ -212,7 +212,7 @@ public final class Order {
      * a read of the change that it found.
      */
     public Order withReadsOfOpenClients() {
-        on.clientOrder().linkOpen(ownEdges(), any -> 0, i -> !on.isChange(i), any -> true);
+        on.clientOrder().linkOpen(ownEdges(), _ -> 0, i -> !on.isChange(i), _ -> true);
         for (int client = 0; client < on.clientOrder().clients(); client++) {
             if (on.clientOrder().isOpen(client)) {
                 addFound(on.clientOrder().steps(client));

@@ -1,7 +1,17 @@
 package dev.anachron.check.order;
 
+import dev.anachron.base.Command;
 import dev.anachron.base.Counts;
+import dev.anachron.base.Value;
 import dev.anachron.check.Verdict;
+import dev.anachron.check.Verdict.Evidence;
+import dev.anachron.history.History;
+import dev.anachron.history.Operation;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -40,10 +50,49 @@ public final class Reads {
     public static @Nullable Verdict thinAir(Dependencies on) {
         for (int i = 0; i < on.size(); i++) {
             if (on.source(i) == Source.THIN_AIR) {
-                return Witness.thinAir(on, i);
+                return neverWritten(on, i);
             }
         }
         return null;
+    }
+
+    /** The verdict on a read of a value that was never written. */
+    private static Verdict neverWritten(Dependencies on, int read) {
+        Operation operation = on.operation(read);
+        Value expected = Effect.expected(operation);
+        List<Evidence> evidence = new ArrayList<>(List.of(Witness.evidence(on, read)));
+        for (int i = 0; i < on.size() && !operation.ok(); i++) {
+            if (on.saw(i, read)) {
+                evidence.add(Witness.evidence(on, i));
+            }
+        }
+        return Verdict.invalid(
+                on.history().words().text(operation) + ", but "
+                        + repeated(operation, on.history())
+                                .orElse((expected == null ? operation.value() : expected).text()
+                                        + " was never written to "
+                                        + operation.command().key())
+                        + ".",
+                evidence);
+    }
+
+    /** An item that a list has more often than it was appended. */
+    private static Optional<String> repeated(Operation read, History history) {
+        Map<Value, Integer> shown = new LinkedHashMap<>();
+        Map<Value, Integer> appended = new LinkedHashMap<>();
+        Value.items(read.value()).forEach(item -> shown.merge(item, 1, Integer::sum));
+        for (Operation operation : history.operations()) {
+            if (operation.command() instanceof Command.Append append
+                    && append.key().equals(read.command().key())) {
+                appended.merge(append.item(), 1, Integer::sum);
+            }
+        }
+        return appended.entrySet().stream()
+                .filter(entry -> shown.getOrDefault(entry.getKey(), 0) > entry.getValue())
+                .findFirst()
+                .map(entry -> entry.getKey().text() + " was appended "
+                        + (entry.getValue() == 1 ? "once" : entry.getValue() + " times")
+                        + ", and is there " + shown.get(entry.getKey()) + " times");
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.anachron.check.order;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -92,8 +93,7 @@ public final class ReadsOfGrowingObjects {
             if (!on.shows(read) || !on.inOrder(on.object(read))) {
                 continue;
             }
-            List<Integer> known =
-                    longest.computeIfAbsent(on.object(read), any -> new ArrayList<>());
+            List<Integer> known = longest.computeIfAbsent(on.object(read), _ -> new ArrayList<>());
             if (step >= 0) {
                 known.forEach(before -> addedAtTheEnd(before, read));
             } else {
@@ -210,11 +210,10 @@ public final class ReadsOfGrowingObjects {
      * @return the reads that tell more than others do
      */
     private int[] inOrder(int[] reads) {
-        List<Integer> longestFirst = new ArrayList<>();
-        for (int read : reads) {
-            longestFirst.add(read);
-        }
-        longestFirst.sort(Comparator.comparingInt(read -> -on.shown(read).length));
+        List<Integer> longestFirst = Arrays.stream(reads)
+                .boxed()
+                .sorted(Comparator.comparingInt(read -> -on.shown(read).length))
+                .toList();
         int[] longest = new int[on.objects()];
         IntList telling = new IntList();
         for (int read : longestFirst) {

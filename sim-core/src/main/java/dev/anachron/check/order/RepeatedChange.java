@@ -57,7 +57,7 @@ public record RepeatedChange(int change, int later, int seen) {
         for (int step : on.clientOrder().steps(client)) {
             int change = step < 0 ? ~step : step;
             if (on.isChange(change) && on.operation(change).ok()) {
-                IntList earlier = waiting.computeIfAbsent(on.object(change), any -> new IntList());
+                IntList earlier = waiting.computeIfAbsent(on.object(change), _ -> new IntList());
                 if (step < 0) {
                     earlier.add(change);
                 }

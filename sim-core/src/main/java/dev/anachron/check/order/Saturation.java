@@ -142,9 +142,8 @@ public final class Saturation {
 
     /** A read that found the initial state came before all changes of its object. */
     private void beforeAll(int read) {
-        for (int slot = writers.begin(on.object(read));
-                slot < writers.end(on.object(read));
-                slot++) {
+        int object = on.object(read);
+        for (int slot = writers.begin(object); slot < writers.end(object); slot++) {
             int first = writers.changes(slot)[0];
             if (first != read) {
                 order.add(read, first, read);
@@ -158,9 +157,8 @@ public final class Saturation {
     private void overwritten(int read, Clocks now) {
         int source = on.source(read);
         int earlier = hasManySlots(read) ? lastRead[read] : Dependencies.NONE;
-        for (int slot = writers.begin(on.object(read));
-                slot < writers.end(on.object(read));
-                slot++) {
+        int object = on.object(read);
+        for (int slot = writers.begin(object); slot < writers.end(object); slot++) {
             int last = writers.lastUpTo(slot, now.before(read, writers.chain(slot)));
             if (last < 0
                     || (earlier >= 0
@@ -180,9 +178,8 @@ public final class Saturation {
     private void overwriting(int read, Clocks now) {
         int source = on.source(read);
         int earliest = Dependencies.NONE;
-        for (int slot = writers.begin(on.object(read));
-                slot < writers.end(on.object(read));
-                slot++) {
+        int object = on.object(read);
+        for (int slot = writers.begin(object); slot < writers.end(object); slot++) {
             int[] all = writers.changes(slot);
             if (!now.precedes(source, all[all.length - 1])) {
                 continue;

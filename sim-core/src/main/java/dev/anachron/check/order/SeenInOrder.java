@@ -101,7 +101,7 @@ public final class SeenInOrder {
         };
         ClientOrder clients = ClientOrder.of(operations);
         for (int client = 0; client < clients.clients(); client++) {
-            clients.link(client, graph, any -> 0, any -> true, any -> true);
+            clients.link(client, graph, _ -> 0, _ -> true, _ -> true);
         }
         int[] next = new int[nodes];
         Arrays.fill(next, Dependencies.NONE);

@@ -167,7 +167,7 @@ public final class Serialization {
                     .link(
                             client,
                             order.ownEdges(),
-                            any -> 0,
+                            _ -> 0,
                             whole::isChange,
                             i -> whole.operation(i).isRead());
             return ofEach(order, whole.reads(client), Growth.NONE);
@@ -179,8 +179,7 @@ public final class Serialization {
         if (reads.length > 0) {
             BitSet read = setOf(reads);
             ClientOrder clients = order.dependencies().clientOrder();
-            clients.link(
-                    clients.client(reads[0]), order.ownEdges(), any -> 0, read::get, read::get);
+            clients.link(clients.client(reads[0]), order.ownEdges(), _ -> 0, read::get, read::get);
         }
         return ofEach(order, reads, growth);
     }

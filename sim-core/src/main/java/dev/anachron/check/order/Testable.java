@@ -85,9 +85,8 @@ public final class Testable {
                 continue;
             }
             int previous = on.previous(read);
-            for (int slot = writers.begin(on.object(read));
-                    slot < writers.end(on.object(read));
-                    slot++) {
+            int object = on.object(read);
+            for (int slot = writers.begin(object); slot < writers.end(object); slot++) {
                 int chain = writers.chain(slot);
                 int known = chain == on.chain(read) ? place - 1 : clocks.before(previous, chain);
                 if (on.place(writers.changes(slot)[0]) <= known) {

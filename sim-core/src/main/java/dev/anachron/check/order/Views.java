@@ -121,11 +121,10 @@ public final class Views {
      * @param known the order that a client must see, regardless of its reads
      */
     public @Nullable Verdict missing(IntFunction<Order> known) {
-        ClientOrder clients = on.clientOrder();
         // Reads that show several changes determine the order so far that pasts are not needed.
+        int[] everyClient = IntStream.range(0, on.clientOrder().clients()).toArray();
         return on.knowledge().shown()
-                ? missingBySaturation(
-                        known, IntStream.range(0, clients.clients()).toArray())
+                ? missingBySaturation(known, everyClient)
                 : missingByPasts(known);
     }
 

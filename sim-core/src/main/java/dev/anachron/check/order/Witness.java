@@ -6,7 +6,6 @@ import dev.anachron.check.TimedEvidence;
 import dev.anachron.check.Verdict;
 import dev.anachron.check.Verdict.Evidence;
 import dev.anachron.check.order.Cycle.PathStep;
-import dev.anachron.history.History;
 import dev.anachron.history.Operation;
 import dev.anachron.history.OperationWords;
 
@@ -14,11 +13,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.IntFunction;
@@ -73,45 +69,6 @@ public final class Witness {
                         .map(way -> witness.brief(way.getFirst().from()))
                         .collect(Collectors.joining(" or "))
                 + ".");
-    }
-
-    /** The verdict on a read of a value that was never written. */
-    public static Verdict thinAir(Dependencies on, int read) {
-        Operation operation = on.operation(read);
-        Value expected = Effect.expected(operation);
-        List<Evidence> evidence = new ArrayList<>(List.of(evidence(on, read)));
-        for (int i = 0; i < on.size() && !operation.ok(); i++) {
-            if (on.saw(i, read)) {
-                evidence.add(evidence(on, i));
-            }
-        }
-        return Verdict.invalid(
-                on.history().words().text(operation) + ", but "
-                        + repeated(operation, on.history())
-                                .orElse((expected == null ? operation.value() : expected).text()
-                                        + " was never written to "
-                                        + operation.command().key())
-                        + ".",
-                evidence);
-    }
-
-    /** An item that a list has more often than it was appended. */
-    private static Optional<String> repeated(Operation read, History history) {
-        Map<Value, Integer> shown = new LinkedHashMap<>();
-        Map<Value, Integer> appended = new LinkedHashMap<>();
-        Value.items(read.value()).forEach(item -> shown.merge(item, 1, Integer::sum));
-        for (Operation operation : history.operations()) {
-            if (operation.command() instanceof Command.Append append
-                    && append.key().equals(read.command().key())) {
-                appended.merge(append.item(), 1, Integer::sum);
-            }
-        }
-        return appended.entrySet().stream()
-                .filter(entry -> shown.getOrDefault(entry.getKey(), 0) > entry.getValue())
-                .findFirst()
-                .map(entry -> entry.getKey().text() + " was appended "
-                        + (entry.getValue() == 1 ? "once" : entry.getValue() + " times")
-                        + ", and is there " + shown.get(entry.getKey()) + " times");
     }
 
     private Verdict cycle(List<PathStep> cycle) {
@@ -329,9 +286,11 @@ public final class Witness {
 
     /** The verb for what a change did to its object. */
     private static String pastVerb(Operation operation) {
-        return operation.command() instanceof Command.Write
-                ? "wrote"
-                : operation.command() instanceof Command.Delete ? "deleted" : "left";
+        return switch (operation.command()) {
+            case Command.Write _ -> "wrote";
+            case Command.Delete _ -> "deleted";
+            default -> "left";
+        };
     }
 
     private String text(int operation) {
@@ -357,7 +316,7 @@ public final class Witness {
                 .toList();
     }
 
-    private static Evidence evidence(Dependencies on, int operation) {
+    static Evidence evidence(Dependencies on, int operation) {
         return TimedEvidence.of(on.operation(operation), on.history().words());
     }
 }

@@ -127,12 +127,11 @@ final class OlderAnswers {
 
     /** An earlier read with a newer answer; null for none. */
     private @Nullable Operation newer(Sight sight, Operation read) {
-        if (kind instanceof ObjectKind.Register) {
-            return newerValue(sight, read);
-        }
-        return kind instanceof ObjectKind.Counter
-                ? greaterSum(sight, read)
-                : newerItems(sight, read);
+        return switch (kind) {
+            case ObjectKind.Register _ -> newerValue(sight, read);
+            case ObjectKind.Counter _ -> greaterSum(sight, read);
+            default -> newerItems(sight, read);
+        };
     }
 
     private void learn(Sight sight, Operation read) {

@@ -18,7 +18,7 @@ public final class Sessions {
 
     /** Whether some client read an object that it had read or changed before. */
     public static boolean readKnownObject(History history) {
-        return follows(history, any -> true, Sessions::read, true);
+        return follows(history, _ -> true, Sessions::read, true);
     }
 
     static boolean readTwice(History history) {
