@@ -204,23 +204,29 @@ class WallsTest {
 
     /**
      * The package {@code check} holds both what all checkers use and their catalogues, so the rule
-     * is about files. Files of one package may know each other, as a sealed type and its cases do.
+     * is about files. A sealed type must name its cases, so that is no dependency.
      */
     @Test
-    void noCircleOfFilesInCheckLeavesItsPackage() {
+    void noFilesInCheckFormACircle() {
         Map<JavaClass, Set<JavaClass>> uses = new HashMap<>();
         for (JavaClass type : HOUSE.that(resideInAnyPackage(packages("check")))) {
-            Set<JavaClass> used = uses.computeIfAbsent(fileOf(type), _ -> new HashSet<>());
-            type.getDirectDependenciesFromSelf()
-                    .forEach(dependency -> used.add(fileOf(dependency.getTargetClass())));
+            JavaClass file = fileOf(type);
+            Set<JavaClass> used = uses.computeIfAbsent(file, _ -> new HashSet<>());
+            type.getDirectDependenciesFromSelf().stream()
+                    .map(dependency -> fileOf(dependency.getTargetClass()))
+                    .filter(target -> !target.equals(file) && !isCaseOf(file, target))
+                    .forEach(used::add);
         }
         List<String> inCircles = new ArrayList<>();
         uses.forEach((file, used) -> used.stream()
-                .filter(target -> !target.getPackageName().equals(file.getPackageName()))
                 .filter(target -> reachable(target, uses).contains(file))
                 .forEach(target -> inCircles.add(file.getName() + " -> " + target.getName())));
         assertThat(uses).isNotEmpty();
         assertThat(inCircles).isEmpty();
+    }
+
+    private static boolean isCaseOf(JavaClass type, JavaClass other) {
+        return type.getSubclasses().contains(other) && type.reflect().isSealed();
     }
 
     /** The top-level class in whose file a type is declared. */
