@@ -112,7 +112,7 @@ public record StatesAtMoment(
             for (Steps steps : interior.states()) {
                 long value = steps.value().get(atNanos, steps.at());
                 if (value >= 0) {
-                    fields.computeIfAbsent(party(steps.party()), node -> new LinkedHashMap<>())
+                    fields.computeIfAbsent(party(steps.party()), _ -> new LinkedHashMap<>())
                             .put(steps.name(), word(value));
                     if (steps.meaning().kind() == Meaning.Kind.EPOCH) {
                         eras.putIfAbsent(
@@ -122,7 +122,7 @@ public record StatesAtMoment(
             }
             Map<NodeId, Map<String, Long>> marks = new LinkedHashMap<>();
             for (Steps steps : interior.marks()) {
-                marks.computeIfAbsent(party(steps.party()), node -> new LinkedHashMap<>())
+                marks.computeIfAbsent(party(steps.party()), _ -> new LinkedHashMap<>())
                         .put(steps.name(), Math.max(0, steps.value().get(atNanos, steps.at())));
             }
             SortedMap<NodeId, SortedMap<Long, Entry>> logs = new TreeMap<>();
@@ -132,7 +132,7 @@ public record StatesAtMoment(
             interior.holdings().stream()
                     .filter(Holding::hasVersions)
                     .forEach(holding -> (holding.hint() ? hints : objects)
-                            .computeIfAbsent(holding.object(), object -> new TreeMap<>())
+                            .computeIfAbsent(holding.object(), _ -> new TreeMap<>())
                             .put(party(holding.party()), held(holding, atNanos)));
             return new StatesAtMoment(atNanos, fields, eras, logs, marks, objects, hints);
         }

@@ -103,12 +103,8 @@ final class BandLabels {
         ends.forEach(end -> rules.add(new Segment(end, plot.y(), end, plot.bottom())));
         canvas.add(new Mark.Lines(new Style.Paint(Role.FAINT, Pen.DOTTED), rules));
         if (hidden > 0) {
-            canvas.text(
-                    LOOK,
-                    Anchor.END,
-                    right,
-                    plot.y() - 7 - MOST_ROWS * ROW,
-                    "and " + hidden + " more without a label");
+            String more = "and " + hidden + " more without a label";
+            canvas.text(LOOK, Anchor.END, right, plot.y() - 7 - MOST_ROWS * ROW, more);
         }
     }
 }

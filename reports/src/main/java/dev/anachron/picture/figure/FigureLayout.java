@@ -122,7 +122,7 @@ final class FigureLayout {
                         tick -> Mark.Plot.TICK.width(tick.label()) + 2),
                 heights,
                 shaded.stream().map(band -> place.band(band.from(), band.to())).toList(),
-                MarkLayout.of(figure, place, canvas),
+                MarkLayout.of(place, canvas),
                 figure.x() instanceof Axis.Numbers x && x.isTime()
                         ? new Mark.Plot.Seconds(x.from(), x.to())
                         : null);

@@ -57,9 +57,9 @@ final class MarkLayout {
     }
 
     /** The marks of the plot. Their labels go to the canvas. */
-    static List<Mark.Simple> of(Figure figure, PlotScale place, Canvas canvas) {
+    static List<Mark.Simple> of(PlotScale place, Canvas canvas) {
         MarkLayout layout = new MarkLayout(place, canvas);
-        figure.series().forEach(layout::add);
+        place.figure().series().forEach(layout::add);
         layout.marks.forEach(layout::keepClear);
         return layout.marks;
     }
@@ -104,10 +104,10 @@ final class MarkLayout {
     /** The mark of a series in the legend. */
     static Mark.Simple key(Series series, Position at) {
         return switch (series) {
-            case Series.Points points -> key(series.role(), points.shape(), BIG_DOT, at);
-            case Series.Cards cards -> key(series.role(), cards.shape(), BIG_DOT, at);
-            case Series.Line line -> key(series.role(), line.dashed(), at);
-            case Series.Ways ways -> key(series.role(), ways.pen() == Series.Pen.DASHED, at);
+            case Series.Points points -> dotKey(series.role(), points.shape(), at);
+            case Series.Cards cards -> dotKey(series.role(), cards.shape(), at);
+            case Series.Line line -> lineKey(series.role(), line.dashed(), at);
+            case Series.Ways ways -> lineKey(series.role(), ways.pen() == Series.Pen.DASHED, at);
             default -> {
                 boolean thin = series instanceof Series.Spans spans
                         && spans.height() == Series.Height.THIN;
@@ -117,15 +117,12 @@ final class MarkLayout {
         };
     }
 
-    private static Mark.Simple key(Role role, Shape shape, double size, Position at) {
-        return new Mark.Dots(
-                new Style.Paint(role, shape.open() ? Pen.OUTLINE : Pen.FULL),
-                shape,
-                size,
-                List.of(at));
+    private static Mark.Simple dotKey(Role role, Shape shape, Position at) {
+        Pen pen = shape.open() ? Pen.OUTLINE : Pen.FULL;
+        return new Mark.Dots(new Style.Paint(role, pen), shape, BIG_DOT, List.of(at));
     }
 
-    private static Mark.Simple key(Role role, boolean dashed, Position at) {
+    private static Mark.Simple lineKey(Role role, boolean dashed, Position at) {
         return new Mark.Lines(
                 stroke(role, dashed), List.of(Segment.level(at.x() - 10, at.x() + 9, at.y())));
     }
@@ -150,7 +147,7 @@ final class MarkLayout {
             case Series.Ways ways -> ways(ways);
             case Series.Cells cells -> cells(cells);
             case Series.Rug rug -> rug(rug);
-            default -> {}
+            case Series.Labels _ -> {} // SideLabels writes them beside the plot
         }
     }
 
@@ -178,12 +175,9 @@ final class MarkLayout {
             }
             if (!point.note().isEmpty()) {
                 keepClear(at, BIG_DOT);
-                canvas.add(Label.naming(
-                        at,
-                        point.note(),
-                        LABEL,
-                        new Style.Paint(points.role(), Pen.THIN),
-                        place.plot().grown(-2, -1)));
+                Style lead = new Style.Paint(points.role(), Pen.THIN);
+                canvas.add(
+                        Label.naming(at, point.note(), LABEL, lead, place.plot().grown(-2, -1)));
             }
         }
         if (!plain.isEmpty()) {
@@ -234,11 +228,8 @@ final class MarkLayout {
         int most = Math.max(1, (int) (height / (2.4 * CELL_WORDS_LEAST)));
         List<Line> lines =
                 new ArrayList<>(lines(cell.mark(), TextStyle.plain(size, true), width, most));
-        lines.addAll(lines(
-                cell.words(),
-                TextStyle.plain(size, false),
-                width,
-                Math.max(most, 2 * most - lines.size())));
+        int mostBelow = Math.max(most, 2 * most - lines.size());
+        lines.addAll(lines(cell.words(), TextStyle.plain(size, false), width, mostBelow));
         double y = middle.y() - lines.stream().mapToDouble(Line::height).sum() / 2;
         for (Line line : lines) {
             y += line.height;

@@ -83,6 +83,18 @@ public sealed interface Series {
         public Line {
             vertices = List.copyOf(vertices);
         }
+
+        public static Line straight(String name, Role role, List<Vertex> vertices) {
+            return new Line(name, role, /* stepped= */ false, /* dashed= */ false, vertices);
+        }
+
+        public static Line steps(String name, Role role, List<Vertex> vertices) {
+            return new Line(name, role, /* stepped= */ true, /* dashed= */ false, vertices);
+        }
+
+        public Line dashedIf(boolean gaps) {
+            return new Line(name, role, stepped, gaps, vertices);
+        }
     }
 
     /** A translucent area within an outline, such as the band of a confidence interval. */

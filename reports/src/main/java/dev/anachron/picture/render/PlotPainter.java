@@ -138,22 +138,23 @@ final class PlotPainter {
 
     private static XYItemRenderer renderer(Mark.Simple mark) {
         Style.Paint paint = MarkPainter.paintOf(mark.style());
-        XYItemRenderer renderer = mark instanceof Mark.Boxes
-                ? bars()
-                : mark instanceof Mark.Dots dots ? dots(dots, paint.pen()) : line(paint.pen());
+        Color colour = MarkPainter.colour(paint);
+        XYItemRenderer renderer = switch (mark) {
+            case Mark.Boxes _ -> bars();
+            case Mark.Dots dots -> dots(dots, paint.pen());
+            case Mark.Lines _, Mark.Polyline _, Mark.Curve _ -> line(paint.pen());
+        };
         if (mark instanceof Mark.Polyline area && area.closed()) {
             renderer.setSeriesVisible(0, false);
+            double[] corners = area.places().stream()
+                    .flatMapToDouble(at -> DoubleStream.of(at.x(), at.y()))
+                    .toArray();
             renderer.addAnnotation(
                     new XYPolygonAnnotation(
-                            area.places().stream()
-                                    .flatMapToDouble(at -> DoubleStream.of(at.x(), at.y()))
-                                    .toArray(),
-                            null,
-                            null,
-                            MarkPainter.colour(paint)),
+                            corners, /* stroke= */ null, /* outlinePaint= */ null, colour),
                     Layer.BACKGROUND);
         }
-        renderer.setSeriesPaint(0, MarkPainter.colour(paint));
+        renderer.setSeriesPaint(0, colour);
         return renderer;
     }
 

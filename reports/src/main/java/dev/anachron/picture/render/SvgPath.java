@@ -1,5 +1,6 @@
 package dev.anachron.picture.render;
 
+import dev.anachron.picture.model.Box;
 import dev.anachron.picture.model.Mark;
 import dev.anachron.picture.model.Position;
 import dev.anachron.picture.model.Segment;
@@ -19,13 +20,7 @@ final class SvgPath {
             case Mark.Lines lines -> {
                 return of(lines.lines());
             }
-            case Mark.Boxes boxes ->
-                boxes.boxes()
-                        .forEach(box -> path.add("M", box.x(), box.y())
-                                .add("h", box.width())
-                                .add("v", box.height())
-                                .add("h", -box.width())
-                                .add("z"));
+            case Mark.Boxes boxes -> boxes.boxes().forEach(box -> path.rectangle("M", box));
             case Mark.Polyline line -> {
                 line.places()
                         .forEach(at ->
@@ -80,12 +75,7 @@ final class SvgPath {
                         .add("a", half, half, 0, 1, 0, size, 0)
                         .add("a", half, half, 0, 1, 0, -size, 0)
                         .add("z");
-            case SQUARE ->
-                path.add("m", -half, -half)
-                        .add("h", size)
-                        .add("v", size)
-                        .add("h", -size)
-                        .add("z");
+            case SQUARE -> path.rectangle("m", new Box(-half, -half, size, size));
             case TRIANGLE ->
                 path.add("m", 0, -half).add("l", half, size).add("h", -size).add("z");
             case DIAMOND, HOLLOW_DIAMOND ->
@@ -98,6 +88,14 @@ final class SvgPath {
                         .add("m", -size, 0)
                         .add("l", size, -size);
         };
+    }
+
+    private SvgPath rectangle(String move, Box box) {
+        add(move, box.x(), box.y());
+        return add("h", box.width())
+                .add("v", box.height())
+                .add("h", -box.width())
+                .add("z");
     }
 
     private SvgPath add(String command, double... numbers) {

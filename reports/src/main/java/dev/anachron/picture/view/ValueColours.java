@@ -52,7 +52,7 @@ public final class ValueColours {
         for (List<String> lane : lanes) {
             for (int i = 0; i < lane.size(); i++) {
                 neighbours
-                        .computeIfAbsent(lane.get(i), first -> new ArrayList<>())
+                        .computeIfAbsent(lane.get(i), _ -> new ArrayList<>())
                         .addAll(lane.subList(Math.max(0, i - 1), Math.min(lane.size(), i + 2)));
             }
         }
@@ -68,7 +68,7 @@ public final class ValueColours {
                         .filter(value -> !Value.isEmpty(value))
                         .forEach(value -> byPlace.computeIfAbsent(
                                         List.of(localValue.node(), localValue.key()),
-                                        first -> new ArrayList<>())
+                                        _ -> new ArrayList<>())
                                 .add(text(localValue.key(), value))));
         return byPlace.values().stream();
     }

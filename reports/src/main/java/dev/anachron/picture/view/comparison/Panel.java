@@ -115,10 +115,8 @@ record Panel(
         if (text.isEmpty()) {
             return;
         }
-        TextStyle look = TextStyle.of(
-                letters,
-                false,
-                column.showsHarm(row) || !amount.isExact() ? Role.VIOLATION : Role.MARK);
+        Role ink = column.showsHarm(row) || !amount.isExact() ? Role.VIOLATION : Role.MARK;
+        TextStyle look = TextStyle.of(letters, false, ink);
         double length = look.width(text);
         double start = left + width - INSET - length;
         if (amount.exists()) {
@@ -133,14 +131,12 @@ record Panel(
 
     private Mark dot(Style style, double x, double y, boolean atLeast) {
         double half = 0.6 * DOT * letters;
+        List<Position> arrowhead = List.of(
+                new Position(x - half, y - half),
+                new Position(x + half, y),
+                new Position(x - half, y + half));
         return atLeast
-                ? new Mark.Polyline(
-                        style,
-                        List.of(
-                                new Position(x - half, y - half),
-                                new Position(x + half, y),
-                                new Position(x - half, y + half)),
-                        true)
+                ? new Mark.Polyline(style, arrowhead, /* closed= */ true)
                 : Mark.Dots.circle(style, DOT * letters, x, y);
     }
 

@@ -32,13 +32,13 @@ final class EventOrder {
     private record Gap(long sinceNanos, double width, Kind kind) {}
 
     void add(long nanos) {
-        gaps.computeIfAbsent(nanos, first -> new ArrayList<>());
+        gaps.computeIfAbsent(nanos, _ -> new ArrayList<>());
     }
 
     void separate(long fromNanos, long toNanos, double width, Kind kind) {
         add(fromNanos);
         if (fromNanos < toNanos) {
-            gaps.computeIfAbsent(toNanos, first -> new ArrayList<>())
+            gaps.computeIfAbsent(toNanos, _ -> new ArrayList<>())
                     .add(new Gap(fromNanos, width, kind));
         }
     }

@@ -92,17 +92,11 @@ public final class Paints {
                     true);
         }
         double height = BANDS.getOrDefault(mark.style(), 0.0);
-        return height == 0
-                ? mark
-                : new Mark.Boxes(
-                        mark.style(),
-                        mark.lines().stream()
-                                .map(line -> new Box(
-                                        line.x(),
-                                        line.y() - height / 2,
-                                        line.endX() - line.x(),
-                                        height))
-                                .toList());
+        List<Box> bands = mark.lines().stream()
+                .map(line ->
+                        new Box(line.x(), line.y() - height / 2, line.endX() - line.x(), height))
+                .toList();
+        return height == 0 ? mark : new Mark.Boxes(mark.style(), bands);
     }
 
     /** The corners of slanted stripes, as far as a picture reaches. */

@@ -172,9 +172,9 @@ final class SweepMarks {
         for (int i = 1; i < vertices.size(); i++) {
             bar(role, Series.Pen.THIN, vertices.get(i - 1), vertices.get(i));
         }
-        add(new Series.Line(name, role, false, number % 2 == 1, vertices));
+        add(Series.Line.straight(name, role, vertices).dashedIf(number % 2 == 1));
         if (number % 2 == 1) {
-            dashed.add(new Series.Line("", role, false, true, vertices));
+            dashed.add(Series.Line.straight("", role, vertices).dashedIf(true));
         }
     }
 

@@ -99,7 +99,7 @@ public final class OperationTimeline {
         SortedMap<NodeId, List<Operation>> lanes = new TreeMap<>();
         for (Operation operation : run.history().operations()) {
             List<Operation> lane =
-                    lanes.computeIfAbsent(operation.client().owner(), client -> new ArrayList<>());
+                    lanes.computeIfAbsent(operation.client().owner(), _ -> new ArrayList<>());
             if (span.meets(operation.invokedNanos(), operation.returnedNanos())) {
                 lane.add(operation);
             }

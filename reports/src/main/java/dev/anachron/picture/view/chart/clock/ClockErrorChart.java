@@ -118,10 +118,10 @@ public final class ClockErrorChart extends Chart {
         for (Clocks clocks : wrong) {
             Role role = Role.numbered(Math.max(0, nodes.indexOf(clocks.node())));
             String name = clocks.node().name();
-            series.add(new Series.Line(name, role, false, false, line(clocks.wall())));
+            series.add(Series.Line.straight(name, role, line(clocks.wall())));
             if (!clocks.monotonic().equals(clocks.wall())) {
                 List<Series.Vertex> timers = line(clocks.monotonic());
-                series.add(new Series.Line(name + ", timers", role, false, true, timers));
+                series.add(Series.Line.straight(name + ", timers", role, timers).dashedIf(true));
             }
         }
         return series;

@@ -165,7 +165,7 @@ public final class ElectionTimesComparison extends Comparison {
             double reached = vertices.getLast().y();
             vertices.add(new Series.Vertex(NEAR_MILLIS, reached));
         }
-        return new Series.Line(curve.name(), curve.role(), true, curve.repeats(), vertices);
+        return Series.Line.steps(curve.name(), curve.role(), vertices).dashedIf(curve.repeats());
     }
 
     private Series marks(Curve curve) {

@@ -77,8 +77,7 @@ public final class LatencyDistributionChart extends Chart {
             double end =
                     Math.min(LAST_PERCENTILE, 100.0 * account.answered().size() / sent.count());
             if (end > 0) {
-                series.add(
-                        new Series.Line(name, role, true, false, PercentileLines.steps(sent, end)));
+                series.add(Series.Line.steps(name, role, PercentileLines.steps(sent, end)));
             }
             if (end < LAST_PERCENTILE) {
                 series.add(Series.Labels.single(

@@ -73,7 +73,7 @@ public final class MedianToTailComparison extends Comparison {
                     .map(end -> new Vertex(end.value(), rows.lane(line)))
                     .toList();
             if (ends.size() > 1) {
-                series.add(new Series.Line("", range.role, false, false, ends));
+                series.add(Series.Line.straight("", range.role, ends));
             }
             series.addAll(mark(range.role, range.median, rows.lane(line), "median", Shape.CIRCLE));
             series.addAll(mark(range.role, range.end, rows.lane(line), endName, Shape.DIAMOND));

@@ -12,7 +12,6 @@ import dev.anachron.picture.figure.Figure;
 import dev.anachron.picture.figure.Series;
 import dev.anachron.picture.model.Role;
 import dev.anachron.picture.view.chart.Comparison;
-import dev.anachron.picture.view.chart.Unit;
 import dev.anachron.picture.view.chart.VariantRows;
 import dev.anachron.picture.view.chart.VariantRows.Line;
 import dev.anachron.report.Grouping;
@@ -70,7 +69,8 @@ public final class TimeSpentComparison extends Comparison {
         if (longest == 0) {
             return Optional.empty();
         }
-        Unit unit = Unit.suiting(longest);
+        boolean inMillis = longest < SimTime.SECOND;
+        double unitNanos = inMillis ? SimTime.MILLI : SimTime.SECOND;
         boolean roomy = rows.lane(rows.lines().getLast()) < LABELLED_LANES;
         Map<Kind, List<Series.Span>> spans = new EnumMap<>(Kind.class);
         List<Series> series = new ArrayList<>();
@@ -79,12 +79,10 @@ public final class TimeSpentComparison extends Comparison {
             for (Map.Entry<Kind, Double> part :
                     bars.getOrDefault(line, Map.of()).entrySet()) {
                 long nanos = Math.round(part.getValue());
-                spans.computeIfAbsent(part.getKey(), _ -> new ArrayList<>())
-                        .add(new Series.Span(
-                                rows.lane(line),
-                                unit.of(from),
-                                unit.of(from + nanos),
-                                roomy && nanos >= 0.14 * longest ? SimTime.length(nanos) : ""));
+                String label = roomy && nanos >= 0.14 * longest ? SimTime.length(nanos) : "";
+                Series.Span span = new Series.Span(
+                        rows.lane(line), from / unitNanos, (from + nanos) / unitNanos, label);
+                spans.computeIfAbsent(part.getKey(), _ -> new ArrayList<>()).add(span);
                 from += nanos;
             }
             Row.Requests requests = line.requests();
@@ -101,7 +99,7 @@ public final class TimeSpentComparison extends Comparison {
                 tail
                         ? "Means of the slowest hundredth of the answers."
                         : "Means of typical requests.",
-                Axis.Numbers.fromZero("latency", unit.text(), unit.of(longest)),
+                Axis.Numbers.fromZero("latency", inMillis ? "ms" : "s", longest / unitNanos),
                 series));
     }
 

@@ -95,8 +95,7 @@ public final class ConsistencyMapChart extends Chart {
         SortedMap<String, Verdict> verdicts = judged.verdicts();
         SortedMap<Standing, List<String>> models = new TreeMap<>();
         for (Level level : Lattice.LEVELS) {
-            models.computeIfAbsent(
-                            Standing.of(verdicts.get(level.name())), standing -> new ArrayList<>())
+            models.computeIfAbsent(Standing.of(verdicts.get(level.name())), _ -> new ArrayList<>())
                     .add(level.name());
         }
         List<Series> series = new ArrayList<>();

@@ -49,8 +49,7 @@ public final class OddsChart extends Chart {
                 .filter(Turn::exact)
                 .map(turn -> new Point(vertex(turn.after()), true, words(turn)))
                 .toList();
-        Series courses =
-                new Series.Line("repetitions in which it happened", Role.FIRST, false, false, line);
+        Series courses = Series.Line.straight("repetitions in which it happened", Role.FIRST, line);
         Series decided = new Series.Points("what decided it", Role.MARK, Shape.DIAMOND, turns);
         return OverTime.figure(
                 run,

@@ -98,7 +98,7 @@ public final class OperationsChart extends Chart {
             if (lane < 0 || (judged.dossier().clientsOnly() && !drawn.add(bar))) {
                 continue;
             }
-            kinds.computeIfAbsent(kind(operation, stale), kind -> new ArrayList<>())
+            kinds.computeIfAbsent(kind(operation, stale), _ -> new ArrayList<>())
                     .add(new Span(lane, from, Math.max(from, to), ""));
         }
         // Rare kinds are drawn last, so that they stay visible.

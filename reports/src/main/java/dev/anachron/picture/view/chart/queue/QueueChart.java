@@ -99,12 +99,8 @@ public final class QueueChart extends Chart {
         List<Queue> queues = judged.dossier().answer(new Queues(windows));
         List<Series> series = new ArrayList<>();
         for (Queue queue : queues.subList(0, Math.min(ROLES.size(), queues.size()))) {
-            series.add(new Series.Line(
-                    queue.node.name(),
-                    ROLES.get(series.size()),
-                    true,
-                    false,
-                    windows.steps(window -> queue.longest[window])));
+            List<Series.Vertex> steps = windows.steps(window -> queue.longest[window]);
+            series.add(Series.Line.steps(queue.node.name(), ROLES.get(series.size()), steps));
         }
         int most = queues.isEmpty() ? 0 : queues.getFirst().most();
         return OverTime.figure(

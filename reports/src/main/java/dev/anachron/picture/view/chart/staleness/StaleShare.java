@@ -23,24 +23,22 @@ import java.util.stream.Collectors;
  * @param reads the number of reads whose staleness is known
  * @param stale the staleness of the stale ones
  * @param unanswered the reads that returned nothing, which are neither fresh nor stale
- * @param fate what happened to those
+ * @param fate what happened to the unanswered reads
  */
 record StaleShare(int reads, Quantiles stale, List<Operation> unanswered, String fate) {
     static final String AXIS = "staleness: time since the value was overwritten";
 
     static StaleShare of(Judged judged, List<ReadStaleness> reads) {
-        return of(reads, RequestAccount.ofReads(judged.dossier()));
-    }
-
-    static StaleShare of(List<ReadStaleness> reads, Optional<RequestAccount> latencies) {
+        Optional<RequestAccount> account = RequestAccount.ofReads(judged.dossier());
+        List<Sample> stale = reads.stream()
+                .filter(ReadStaleness::stale)
+                .map(read -> Sample.of(read.staleNanos()))
+                .toList();
         return new StaleShare(
                 reads.size(),
-                new Quantiles(reads.stream()
-                        .filter(ReadStaleness::stale)
-                        .map(read -> Sample.of(read.staleNanos()))
-                        .toList()),
-                latencies.map(RequestAccount::unanswered).orElse(List.of()),
-                latencies.map(RequestAccount::fate).orElse(""));
+                new Quantiles(stale),
+                account.map(RequestAccount::unanswered).orElse(List.of()),
+                account.map(RequestAccount::fate).orElse(""));
     }
 
     boolean anyStale() {

@@ -114,7 +114,7 @@ public final class StalenessDistributionChart extends Chart {
             steps.add(new Vertex(
                     share.stale().at(100 * passed).millis(), share.percent() * (1 - passed)));
         }
-        return new Series.Line(name, role, true, false, steps);
+        return Series.Line.steps(name, role, steps);
     }
 
     private static Figure.Guide guide(String name, Sample sample) {

@@ -37,17 +37,12 @@ public final class ThroughputChart extends Chart {
         double most = 0;
         for (Outcome outcome : Outcome.values()) {
             int[] counts = counts(run, windows, outcome);
-            double highest = LongStream.range(0, counts.length)
-                    .mapToDouble(i -> rate(counts, windows, (int) i))
-                    .max()
-                    .orElse(0);
+            List<Series.Vertex> steps = windows.steps(i -> rate(counts, windows, i));
+            double highest = steps.stream().mapToDouble(Series.Vertex::y).max().orElse(0);
             if (highest > 0) {
-                series.add(new Series.Line(
-                        TitleWords.outcome(outcome),
-                        role(outcome),
-                        true,
-                        outcome != Outcome.OK,
-                        windows.steps(i -> rate(counts, windows, i))));
+
+                series.add(Series.Line.steps(TitleWords.outcome(outcome), role(outcome), steps)
+                        .dashedIf(outcome != Outcome.OK));
             }
             most = Math.max(most, highest);
         }

@@ -159,7 +159,7 @@ public final class VisibilityComparison extends Comparison {
             }
         }
         boolean dashed = !curve.stale() || Role.repeats(curve.number());
-        return new Series.Line(key, curve.role(), false, dashed, vertices);
+        return Series.Line.straight(key, curve.role(), vertices).dashedIf(dashed);
     }
 
     /** The subtitle has what all curves share of N, R, W and the network. */
