@@ -80,9 +80,10 @@ final class Failures implements IParameterExceptionHandler, IExecutionExceptionH
     /** The scenario that a word in place of a command names, possibly misspelt; null for none. */
     private static @Nullable String scenario(String word) {
         boolean file = word.equals("-") || word.endsWith(".yaml") || word.endsWith(".yml");
-        return file || new File(word).isFile()
-                ? word
-                : word.length() > 5 ? Nearest.of(word, new Library().names()) : null;
+        if (file || new File(word).isFile()) {
+            return word;
+        }
+        return word.length() > 5 ? Nearest.of(word, new Library().names()) : null;
     }
 
     @Override

@@ -55,15 +55,15 @@ public final class Timing {
     /**
      * The number of events per second of processor time.
      *
-     * @param some executes some events and returns their number
+     * @param batch executes some events and returns their number
      * @param leastNanos the least time to measure
      */
-    public static double perSecond(LongSupplier some, long leastNanos) {
+    public static double perSecond(LongSupplier batch, long leastNanos) {
         Stopwatch stopwatch = new Stopwatch();
         long events = 0;
         long nanos;
         do {
-            events += some.getAsLong();
+            events += batch.getAsLong();
             nanos = stopwatch.nanos();
         } while (nanos < leastNanos);
         return events * NANOS / nanos;

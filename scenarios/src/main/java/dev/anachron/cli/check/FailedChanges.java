@@ -48,7 +48,7 @@ final class FailedChanges {
                 .toList();
     }
 
-    /** One failed addition that is just what the sum has beyond the others, or else all of them if they are that together. */
+    /** The failed additions that explain a counter's surplus: a single one that equals it, or else all if they add up to it. */
     private static List<Operation> ofCounter(Operation answer, List<Operation> additions) {
         long least = 0;
         long most = 0;

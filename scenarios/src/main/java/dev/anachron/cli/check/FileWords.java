@@ -59,7 +59,7 @@ record FileWords(ObjectType type, boolean columns) implements OperationWords {
                 : term + failure(operation, " (refused)");
     }
 
-    /** Empty for an operation that took effect. */
+    /** The words after an operation that failed or was refused; empty for one that took effect. */
     private static String failure(Operation operation, String refused) {
         if (!operation.ok()) {
             return " (" + operation.outcome().text() + ")";

@@ -3,6 +3,7 @@ package dev.anachron.cli.run;
 import dev.anachron.cli.option.ScenarioArguments;
 import dev.anachron.library.UnknownScenarioException;
 import dev.anachron.load.InvalidScenarioException;
+import dev.anachron.program.process.DaemonThreads;
 import dev.anachron.result.Rendering;
 import dev.anachron.result.WarmUp;
 
@@ -21,8 +22,7 @@ final class PagePreparation {
     }
 
     void start(Rendering rendering) {
-        Thread thread = new Thread(() -> prepare(rendering), "anachron-page");
-        thread.setDaemon(true);
+        Thread thread = new DaemonThreads("anachron-page").newThread(() -> prepare(rendering));
         // The command does the same work again if it needs it, and reports a failure then.
         thread.setUncaughtExceptionHandler((failed, e) -> request.complete(Optional.empty()));
         thread.start();

@@ -33,11 +33,7 @@ final class HuntProgress implements Hunt.Watcher, AutoCloseable {
     private int findings;
     private boolean searches = true;
 
-    /**
-     * Prepares the output.
-     *
-     * @param folder the result; after an interruption, the scenarios are beside it
-     */
+    /** @param folder the result; after an interruption, the scenarios are beside it */
     HuntProgress(Terminal terminal, Hunt.Budget budget, Path folder) {
         this.terminal = terminal;
         this.budget = budget;

@@ -23,11 +23,7 @@ final class ShrinkProgress implements Shrink.Watcher, AutoCloseable {
     private final ShutdownHook keeper;
     private volatile Supplier<String> smallest = () -> "";
 
-    /**
-     * Prepares the output.
-     *
-     * @param file the file for the smallest scenario so far, after an interruption
-     */
+    /** @param file the file for the smallest scenario so far, after an interruption */
     ShrinkProgress(Terminal terminal, int budget, Path file) {
         this.terminal = terminal;
         this.budget = budget;

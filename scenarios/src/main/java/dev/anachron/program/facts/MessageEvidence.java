@@ -15,7 +15,7 @@ import java.util.Map;
  */
 public final class MessageEvidence {
     private final Map<NodeId, Map<NodeId, Long>> clocks = new HashMap<>();
-    /** For a candidacy or an entry, the step that began it. */
+    /** For each candidacy or entry, the step that began it. */
     private final Map<Object, Step> origins = new HashMap<>();
     /** For a candidacy or an entry, the first step of each node that voted for it or stored it. */
     private final Map<Object, Map<NodeId, Step>> supporters = new HashMap<>();

@@ -14,10 +14,11 @@ public final class WireValues {
     private WireValues() {}
 
     public static JsonValue json(Value value) {
-        return value instanceof Value.Int number
-                ? JsonValue.of(number.number())
-                : JsonValue.of(
-                        value instanceof Value.Text text ? text.content() : StoredText.of(value));
+        return switch (value) {
+            case Value.Int number -> JsonValue.of(number.number());
+            case Value.Text text -> JsonValue.of(text.content());
+            default -> JsonValue.of(StoredText.of(value));
+        };
     }
 
     /** Equal JSON values give equal values, however they are written. */
@@ -61,7 +62,7 @@ public final class WireValues {
                         + shown(String.valueOf(answer.raw(field))) + "; expected " + expected);
     }
 
-    /** The first characters. Those that a terminal would obey are replaced. */
+    /** The beginning of a line for a message. Control characters, which a terminal would obey, are replaced. */
     public static String shown(String line) {
         String begin = line.length() > SHOWN ? line.substring(0, SHOWN) + "…" : line;
         return begin.replaceAll("\\p{Cntrl}", "\ufffd");

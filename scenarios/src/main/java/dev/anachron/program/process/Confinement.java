@@ -42,7 +42,7 @@ public final class Confinement implements Launcher {
     /** The place of the code in bubblewrap, so that its messages are the same each time. */
     private static final String CODE = "/submission";
 
-    /** Far above the numbers of accounts. Each submission of a class has its own Java, and so its own user. */
+    /** The user of confined processes, far above the numbers of accounts. Each submission of a class has its own Java, and so its own user. */
     private static final int USER = 0x7000_0000 + (int) ProcessHandle.current().pid();
 
     /** Bubblewrap ends with the thread that started it, so that thread must last. */
@@ -84,7 +84,7 @@ public final class Confinement implements Launcher {
         return confinement;
     }
 
-    /** Where only permissions can hide a folder, this creates a missing one closed. */
+    /** Creates a missing folder that only its owner can enter, if only permissions can hide folders on this machine. */
     public static void createHidden(Path folder) throws IOException {
         if (!Files.exists(folder) && !hasBubblewrap() && succeeds(asOtherUser(), "true")) {
             Files.setAttribute(Files.createDirectories(folder), "unix:mode", 0700);
@@ -114,15 +114,14 @@ public final class Confinement implements Launcher {
         return failure(words, last).isEmpty();
     }
 
-    /** Why this way cannot start a program, if it cannot. */
+    /** Why this command fails; empty if it succeeds. */
     private static Optional<String> failure(List<String> words, String last) {
         try {
             Process trial = new ProcessBuilder(
                             Stream.concat(words.stream(), Stream.of(last)).toList())
                     .redirectErrorStream(true)
                     .start();
-            String printed =
-                    new String(trial.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            String printed = output(trial);
             return trial.onExit().join().exitValue() == 0
                     ? Optional.empty()
                     : Optional.of(printed.strip().replaceAll("\\R", " "));
@@ -131,20 +130,19 @@ public final class Confinement implements Launcher {
         }
     }
 
-    /** Compares the numbers of folders, since bubblewrap may have empty ones of the same names. */
+    private static String output(Process process) throws IOException {
+        return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    }
+
+    /** Checks that programs can enter their own folder and none of these. It compares the numbers of folders, since bubblewrap may have empty ones of the same names. */
     private void probe(List<Path> folders) throws IOException {
         List<String> find = new ArrayList<>(List.of("find", nodes.toString()));
         for (Path folder : folders) {
             find.add(folder.toRealPath().toString());
         }
         Collections.addAll(find, "-maxdepth 0 -executable -printf %D:%i\\n".split(" "));
-        List<String> entered = new String(
-                        start(new ProcessBuilder(find).redirectErrorStream(true), Map.of())
-                                .getInputStream()
-                                .readAllBytes(),
-                        StandardCharsets.UTF_8)
-                .lines()
-                .toList();
+        Process search = start(new ProcessBuilder(find).redirectErrorStream(true), Map.of());
+        List<String> entered = output(search).lines().toList();
         if (!entered.contains(number(nodes))) {
             throw new IOException("confined programs cannot use " + home.getParent()
                     + "; name another folder with ANACHRON_JAVA_OPTS=-Djava.io.tmpdir=DIR");
@@ -286,7 +284,7 @@ public final class Confinement implements Launcher {
                 folder.toString());
     }
 
-    /** Without a namespace, processes can outlive their node. */
+    /** Ends the processes and deletes their files. Without a namespace, processes can outlive their node. */
     private void end() {
         if (!inBubblewrap) {
             ProcessHandle.allProcesses()

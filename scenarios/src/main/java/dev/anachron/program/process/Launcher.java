@@ -6,7 +6,7 @@ import java.util.Map;
 
 /** Starts the processes of a program, and decides which files they reach. */
 public interface Launcher {
-    /** Gives them the user's rights and environment. */
+    /** Gives the processes the user's rights and environment. */
     Launcher PLAIN = new Launcher() {};
 
     default boolean confines() {

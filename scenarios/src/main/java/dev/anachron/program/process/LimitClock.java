@@ -23,7 +23,7 @@ public final class LimitClock {
 
     private LimitClock() {}
 
-    /** The time since its first use. It moves twice a second, so it suits only limits of whole seconds. */
+    /** The time since the clock's first use. It moves twice a second, so it suits only limits of whole seconds. */
     public static long nanos() {
         return nanos;
     }

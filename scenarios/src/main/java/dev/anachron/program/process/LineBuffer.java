@@ -60,8 +60,8 @@ final class LineBuffer {
         if (text.indexOf('\r') >= 0) {
             return text.lines().toList();
         }
-        List<String> lines =
-                new ArrayList<>(); // a stream costs more than the few lines of a message
+        // A stream costs more than the few lines of a message.
+        List<String> lines = new ArrayList<>();
         for (int begin = 0; begin < text.length(); ) {
             int lineBreak = text.indexOf('\n', begin);
             lines.add(text.substring(begin, lineBreak));

@@ -21,7 +21,7 @@ final class Mailbox {
     /** After this long, a look at the threads costs little compared with the wait. */
     private static final long EXPECTED_NANOS = 2_000_000;
 
-    /** The value at {@link #IN_USE} from a forked node, for whose report it waits less long. */
+    /** The value at {@link #IN_USE} from a forked node, for whose report the wait is shorter. */
     private static final long SOMETIMES = 2;
 
     private static final long HOPED_NANOS = 300_000;

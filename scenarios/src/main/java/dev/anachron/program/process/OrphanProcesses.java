@@ -14,7 +14,7 @@ import java.util.concurrent.locks.LockSupport;
  * known by a variable of their environment, which each process hands on.
  */
 public final class OrphanProcesses {
-    /** The variable. */
+    /** The environment variable whose value names the node of a process. */
     public static final String MARK = "ANACHRON_NODE";
 
     private static final int TRIES = 100;
@@ -23,10 +23,10 @@ public final class OrphanProcesses {
     private OrphanProcesses() {}
 
     /**
-     * Ends all with this value. They may be starting others meanwhile.
+     * Ends all processes whose {@link #MARK} has this value. They may be starting others meanwhile.
      *
      * @param program the number of the process that left them, which is smaller than theirs
-     * @param livedNanos for how long it has run
+     * @param livedNanos for how long that process has run
      */
     public static void end(String value, long program, long livedNanos) {
         // Numbers start again at their end, but do not come round within a second.
@@ -46,7 +46,7 @@ public final class OrphanProcesses {
         }
     }
 
-    /** Ends those that it finds; false if there were none for certain. */
+    /** Ends the marked processes that it finds; false if there were none for certain. */
     private static boolean mayHaveMore(String mark, long program, long first) {
         boolean more = false;
         try (DirectoryStream<Path> all = Files.newDirectoryStream(Path.of("/proc"), "[0-9]*")) {

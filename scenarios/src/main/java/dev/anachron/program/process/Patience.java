@@ -22,17 +22,17 @@ public final class Patience {
         return left;
     }
 
-    /** Whether it has run out for something that began at this time of the {@link LimitClock}. */
+    /** Whether the time has run out for something that began at this time of the {@link LimitClock}. */
     boolean isOverSince(long sinceNanos) {
         return LimitClock.nanos() - sinceNanos > left.toNanos();
     }
 
-    /** Whether it has run out for the start of a program. */
+    /** Whether the time has run out for the start of a program. */
     boolean isOverForStartSince(long sinceNanos) {
         return LimitClock.nanos() - sinceNanos > left.toNanos() * STARTS_SLOWER;
     }
 
-    /** Notes a hang, and says it. */
+    /** Shortens the time after a hang, and returns the words that report the hang. */
     String exhausted() {
         String said = "hangs: it still works after " + left.toSeconds() + " s of real time";
         left = Collections.min(List.of(left, AFTER_A_HANG));

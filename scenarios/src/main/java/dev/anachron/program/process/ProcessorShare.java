@@ -30,19 +30,19 @@ final class ProcessorShare {
         long ranNanos = 0;
         long waitedNanos = 0;
         for (Path thread : threads) {
-            Times times = read(thread);
+            Times times = timesOf(thread);
             Times earlier = before.getOrDefault(thread, Times.NONE);
             now.put(thread, times);
             ranNanos += Math.max(0, times.ranNanos() - earlier.ranNanos());
             waitedNanos += Math.max(0, times.waitedNanos() - earlier.waitedNanos());
         }
         before = now;
-        // Beyond the capacity they wait for each other, which must not prolong a hang.
+        // Beyond the capacity, threads wait for each other, which must not prolong a hang.
         long wantedNanos = Math.min(capacityNanos, ranNanos + waitedNanos);
         return ranNanos >= wantedNanos ? 1 : Math.max(LEAST, (double) ranNanos / wantedNanos);
     }
 
-    private static Times read(Path thread) {
+    private static Times timesOf(Path thread) {
         try {
             String[] fields = Files.readString(thread.resolve("schedstat")).split(" ", -1);
             return fields.length < 3

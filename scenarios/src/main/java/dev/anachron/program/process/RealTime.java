@@ -12,7 +12,7 @@ public final class RealTime {
 
     private long offsetNanos;
 
-    /** From this moment of the run on. */
+    /** Ties the run to real time from this moment on. */
     public RealTime(long nowNanos) {
         this.offsetNanos = System.nanoTime() - nowNanos;
     }

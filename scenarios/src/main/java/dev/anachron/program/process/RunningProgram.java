@@ -33,7 +33,7 @@ public final class RunningProgram implements Guest {
     /** On a busy machine, a flood may reach the time limit before the limit of its output. */
     private static final int SLOW_FLOOD_BYTES = 1 << 20;
 
-    /** In a whole run, since the file is kept until its end. */
+    /** The limit of standard error in a whole run, since its file is kept until the run ends. */
     private static final long ERRORS_AT_MOST = 1L << 30;
 
     private static final long PAUSE_NANOS = 50_000;
@@ -82,7 +82,7 @@ public final class RunningProgram implements Guest {
         this.input = process.getOutputStream();
         this.output = process.getInputStream();
         this.threads = Threads.canBeSeen() ? new Threads(process.pid()) : null;
-        this.watch = WATCH.scheduleWithFixedDelay(this::letGoOfDeaf, 1, 1, TimeUnit.SECONDS);
+        this.watch = WATCH.scheduleWithFixedDelay(this::killIfDeaf, 1, 1, TimeUnit.SECONDS);
     }
 
     @Override
@@ -115,7 +115,7 @@ public final class RunningProgram implements Guest {
             mailbox.sent(bytes.length);
         }
         try {
-            tellsSince = LimitClock.nanos() | 1; // 0 means that it does not
+            tellsSince = LimitClock.nanos() | 1; // 0 means that nothing is being written
             input.write(bytes);
             input.flush();
             tellsSince = 0;
@@ -171,7 +171,7 @@ public final class RunningProgram implements Guest {
         }
     }
 
-    /** Waits for the first line after its start, which takes longer; false if the program first waits for virtual time. */
+    /** Waits for the first line after the program's start, which takes longer; false if the program first waits for virtual time. */
     private boolean speaks() {
         long begunNanos = LimitClock.nanos();
         long silentSince = begunNanos;
@@ -180,7 +180,7 @@ public final class RunningProgram implements Guest {
         long lookedAt = since;
         boolean asleep = false;
         while (true) {
-            // In this order, since it may write just before it ends or waits.
+            // In this order, since the program may write just before it ends or waits.
             long now = System.nanoTime();
             if (now - lookedAt > START_LOOK_NANOS) { // a look at processes that start is slow
                 lookedAt = now;
@@ -248,7 +248,7 @@ public final class RunningProgram implements Guest {
         return threads != null && !(mailbox != null && mailbox.isIdle()) && threads.keepTime();
     }
 
-    /** Reads what it has written, and returns the number of bytes. */
+    /** Reads what the program has written, and returns the number of bytes. */
     private int readMore() {
         try {
             int available = output.available();
@@ -298,7 +298,7 @@ public final class RunningProgram implements Guest {
     }
 
     /** Ends a program that leaves its input unread, since telling it more would wait without end. */
-    private void letGoOfDeaf() {
+    private void killIfDeaf() {
         long since = tellsSince;
         if (since != 0 && patience.isOverSince(since)) {
             deaf = true;
@@ -342,7 +342,7 @@ public final class RunningProgram implements Guest {
         }
     }
 
-    /** Whether it writes or ends within a second without any input, so that it has timers. */
+    /** Whether the program writes or ends within a second without any input, which shows that it has timers. */
     public boolean actsByItself() {
         try {
             return process.waitFor(1, TimeUnit.SECONDS) || readMore() > 0;

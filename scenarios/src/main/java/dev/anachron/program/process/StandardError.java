@@ -38,7 +38,7 @@ final class StandardError implements AutoCloseable {
         }
     }
 
-    /** The complete lines since the last call. Of a flood, only the last ones. */
+    /** The complete lines since the last call. If the program floods, only the last lines are returned. */
     List<String> newLines() {
         readFile();
         if (mailbox != null) {
@@ -84,13 +84,10 @@ final class StandardError implements AutoCloseable {
         List<String> lines = text.substring(Math.max(0, text.length() - LAST_CHARACTERS))
                 .lines()
                 .toList();
-        return lines.isEmpty()
+        List<String> shown = lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size());
+        return shown.isEmpty()
                 ? ""
-                : "; its standard error ended with\n  "
-                        + String.join(
-                                "\n  ",
-                                lines.subList(
-                                        Math.max(0, lines.size() - LAST_LINES), lines.size()));
+                : "; its standard error ended with\n  " + String.join("\n  ", shown);
     }
 
     @Override

@@ -120,7 +120,7 @@ public final class SteppedProcess {
         }
     }
 
-    /** Whether it can be another node now; its log is forgotten. */
+    /** Whether the process can be another node now. If so, its log is forgotten. */
     public boolean reset() {
         if (!reusable || busy || errors.fileBytes() > OUTPUT_AT_MOST) {
             return false;

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 public final class TemporaryFolders {
     private TemporaryFolders() {}
 
-    /** A new one that is deleted when Java ends. */
+    /** A new folder that is deleted when Java ends. */
     public static Path untilExit(String name) throws IOException {
         Path folder = Files.createTempDirectory(name);
         ShutdownHook.add(() -> delete(folder));

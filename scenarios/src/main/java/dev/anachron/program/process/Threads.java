@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Threads implements AutoCloseable {
     private static final Path PROC = Path.of("/proc");
-    private static final int STATE = 0;
 
     /**
      * The last field of this file is the number of the process or thread that was started last on this machine.
@@ -86,7 +85,7 @@ public final class Threads implements AutoCloseable {
         }
     }
 
-    /** The program may need this core. */
+    /** Yields the processor, since the program may need this core. */
     @SuppressWarnings("ThreadPriorityCheck") // only speed depends on it
     static void letProgramRun() {
         Thread.yield();
@@ -195,7 +194,7 @@ public final class Threads implements AutoCloseable {
                 }
             }
             if (all.isEmpty() || !lastStarted().equals(lastStarted)) {
-                return false; // it has ended, or a process was started
+                return false; // the program has ended, or a process was started
             }
             lastKnown = lastStarted;
             return true;
@@ -216,17 +215,17 @@ public final class Threads implements AutoCloseable {
      * for long on a busy machine. Only its system call tells it from one that sleeps.
      */
     private boolean isAsleep(Watched thread) throws IOException {
-        String state = stat(thread)[STATE];
+        String state = state(thread);
         return state.equals("S")
                 ? thread.call == null || !read(thread.call).startsWith("running")
                 : state.equals("Z")
                         && !thread.isOf(program); // its parent has not asked for its end
     }
 
-    /** The fields of {@code stat} from the state on. The name before it may contain spaces. */
-    private String[] stat(Watched thread) throws IOException {
+    /** The state in {@code stat}, such as S for sleeping. The name before it may contain spaces. */
+    private String state(Watched thread) throws IOException {
         String line = read(thread.stat);
-        return line.substring(line.lastIndexOf(')') + 2).split(" ", 2);
+        return line.substring(line.lastIndexOf(')') + 2).split(" ", 2)[0];
     }
 
     private String read(FileChannel file) throws IOException {
@@ -268,9 +267,7 @@ public final class Threads implements AutoCloseable {
     }
 
     private void forget() {
-        for (Watched thread : all) {
-            thread.close();
-        }
+        all.forEach(Watched::close);
         all.clear();
     }
 }

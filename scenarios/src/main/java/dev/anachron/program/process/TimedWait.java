@@ -10,7 +10,7 @@ final class TimedWait {
     private TimedWait() {}
 
     /**
-     * Whether this is such a wait.
+     * Whether a thread is in a wait that ends by itself.
      *
      * @param description the number of the system call, followed by its arguments
      */
@@ -25,10 +25,10 @@ final class TimedWait {
             case "7" -> !ARM && isMillis(words[3]); // poll
             case "232", "281" -> !ARM && isMillis(words[4]); // epoll_wait, epoll_pwait
             case "22" -> ARM && isMillis(words[4]);
-            case "271" -> !ARM && isThere(words[3]); // ppoll
-            case "73" -> ARM && isThere(words[3]);
-            case "23", "270" -> !ARM && isThere(words[5]); // select, pselect6
-            case "72" -> ARM && isThere(words[5]);
+            case "271" -> !ARM && isNotNull(words[3]); // ppoll
+            case "73" -> ARM && isNotNull(words[3]);
+            case "23", "270" -> !ARM && isNotNull(words[5]); // select, pselect6
+            case "72" -> ARM && isNotNull(words[5]);
             case "202" -> !ARM && isTimedFutex(words);
             case "98" -> ARM && isTimedFutex(words);
             default -> false;
@@ -38,7 +38,7 @@ final class TimedWait {
     /** Whether a futex call has a time limit. Only for a wait is this the fourth argument. */
     private static boolean isTimedFutex(String[] words) {
         long operation = Long.decode(words[2]) & 0x7f;
-        return (operation == 0 || operation == 9) && isThere(words[4]);
+        return (operation == 0 || operation == 9) && isNotNull(words[4]);
     }
 
     private static boolean isMillis(String argument) {
@@ -46,7 +46,7 @@ final class TimedWait {
         return (int) millis > 0;
     }
 
-    private static boolean isThere(String argument) {
+    private static boolean isNotNull(String argument) {
         return !argument.equals("0x0");
     }
 }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * there, and the pipe that wakes the thread.
  */
 public final class VirtualClock {
-    /** What to do where it is not to be had. */
+    /** The advice for a machine that cannot give a program virtual time. */
     public static final String REMEDY =
             "let the program work in steps, as the Raft lab's starters do (see 'Programs as nodes' in the manual), or use Linux with cc, as in WSL or a container";
 
@@ -54,7 +54,7 @@ public final class VirtualClock {
         this.mailbox = new Mailbox(page.slice(MAILBOX, Mailbox.SIZE));
     }
 
-    /** The program can write to the folder, so no link is followed. */
+    /** Opens a file to read and write. The program can write to the folder, so no link is followed. */
     private static FileChannel open(Path file, StandardOpenOption creation) throws IOException {
         return FileChannel.open(
                 file,
@@ -177,7 +177,7 @@ public final class VirtualClock {
         }
     }
 
-    /** The loader complains about a folder that is mounted noexec, and about another C library than glibc. */
+    /** Whether a program can load the library. The loader complains about a folder that is mounted noexec, and about another C library than glibc. */
     private static boolean loads(Path library) throws IOException {
         ProcessBuilder trial = new ProcessBuilder("/bin/sh", "-c", ":").redirectErrorStream(true);
         preload(trial.environment(), library);

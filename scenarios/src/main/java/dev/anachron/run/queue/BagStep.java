@@ -18,7 +18,7 @@ import java.util.Map;
  * What an operation does to a bag.
  *
  * @param item {@link Value#NIL} if the operation names no item
- * @param called the moment of its call, by {@link ProgramOrder}
+ * @param called the moment of the operation's call, by {@link ProgramOrder}
  * @param answered the moment of its answer; {@link SimTime#NEVER} for an unknown outcome
  * @param after the numbers of the operations that its client's order puts right before it
  */

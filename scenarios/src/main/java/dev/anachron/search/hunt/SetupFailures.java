@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** What a set-up does to its protocol: the kinds of failures, the lying nodes and the slowest messages. */
+/** Finds the failures to which a set-up exposes its protocol: their kinds, the lying nodes and the slowest messages. */
 final class SetupFailures {
     private static final int SAMPLES = 200;
 

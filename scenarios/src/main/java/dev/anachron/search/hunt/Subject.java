@@ -75,7 +75,7 @@ final class Subject {
 
     private static final int QUIET_TIMEOUTS = 30;
 
-    /** The scenario's own end, whose wait and time for the reads stay; null if it has no final reads. */
+    /** The set-up as written, if it ends with final reads; otherwise null. Experiments keep its wait and its time for the reads. */
     private final @Nullable Setup withFinalReads;
 
     final Scope scope;

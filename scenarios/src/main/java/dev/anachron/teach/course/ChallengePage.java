@@ -14,6 +14,7 @@ import dev.anachron.load.course.StartingPoint;
 import dev.anachron.load.course.Syllabus;
 import dev.anachron.teach.takeover.AttackSearch;
 import dev.anachron.teach.takeover.ChallengeJudge;
+import dev.anachron.teach.takeover.ChallengeJudge.Result;
 import dev.anachron.teach.takeover.Counterattack;
 import dev.anachron.teach.takeover.TakenOver;
 
@@ -40,14 +41,10 @@ public record ChallengePage(
             Source source = sources.get(challenge.scenario());
             if (source != null) {
                 int nth = counts.merge(challenge.scenario(), 1, Integer::sum);
-                String start = TakenOver.of(
-                                StartingPoint.forActions(source, Overrides.NONE), challenge.start())
-                        .yaml();
-                pages.add(new ChallengePage(
-                        challenge,
-                        "break-" + challenge.scenario() + (nth == 1 ? "" : "-" + nth),
-                        start,
-                        List.of()));
+                String written = StartingPoint.forActions(source, Overrides.NONE);
+                String start = TakenOver.of(written, challenge.start()).yaml();
+                String name = "break-" + challenge.scenario() + (nth == 1 ? "" : "-" + nth);
+                pages.add(new ChallengePage(challenge, name, start, List.of()));
             }
         }
         return pages;
@@ -75,7 +72,7 @@ public record ChallengePage(
     /** Tells the author if only beaten choices withstand the solution, which the page then refuses. */
     public Optional<String> refusal() throws InvalidScenarioException {
         if (challenge.solution().isEmpty()
-                || !List.of(ChallengeJudge.Result.UNAVOIDABLE, ChallengeJudge.Result.UNTESTABLE)
+                || !List.of(Result.UNAVOIDABLE, Result.UNTESTABLE)
                         .contains(attack(challenge.solution()))) {
             return Optional.empty();
         }
@@ -92,13 +89,16 @@ public record ChallengePage(
                         "script.+={ at: 0s, client: " + client.settings().id() + ", read: x }")
                 .toList();
         try {
-            List<String> remaining = ScenarioLoader.load(
-                            source, new Overrides(reads, null, List.of()))
-                    .notices();
+            Overrides reading = new Overrides(reads, null, List.of());
+            List<String> remaining = ScenarioLoader.load(source, reading).notices();
             return loaded.notices().stream().filter(remaining::contains).toList();
         } catch (InvalidScenarioException e) {
             return loaded.notices(); // these clients cannot read
         }
+    }
+
+    private Source source() {
+        return new Source(name + ".yaml", start);
     }
 
     public String file() {
@@ -106,7 +106,7 @@ public record ChallengePage(
     }
 
     public Site.Part part(String version) throws InvalidScenarioException {
-        JsonObject told = new JsonObject()
+        JsonObject json = new JsonObject()
                 .put("name", name)
                 .put("title", challenge.title())
                 .put("task", challenge.task())
@@ -114,16 +114,12 @@ public record ChallengePage(
                 .put("fromNanos", challenge.fromNanos())
                 .put("atMost", challenge.atMost())
                 .put("text", ChallengeReader.text(challenge));
-        challenge.actions().stream().map(ActionKind::word).forEach(told.putArray("kinds")::add);
-        challenge.words().forEach(told.putObject("words")::put);
+        challenge.actions().stream().map(ActionKind::word).forEach(json.putArray("kinds")::add);
+        challenge.words().forEach(json.putObject("words")::put);
         counterattacks.stream()
                 .map(Counterattack::json)
-                .forEach(told.putArray("counterattacks")::add);
-        return Courses.editor(
-                new Source(name + ".yaml", start),
-                version,
-                null,
-                request -> request.set("challenge", told));
+                .forEach(json.putArray("counterattacks")::add);
+        return Courses.editor(source(), version, null, request -> request.set("challenge", json));
     }
 
     /** Why the exercise does not work; empty if it does. */
@@ -131,33 +127,33 @@ public record ChallengePage(
         for (var setting : challenge.settings().entrySet()) {
             for (String value : setting.getValue()) {
                 ScenarioLoader.load(
-                        new Source(name + ".yaml", start),
+                        source(),
                         new Overrides(List.of(setting.getKey() + "=" + value), null, List.of()));
             }
         }
         String exercise = "the exercise '" + challenge.title() + "' ";
         if (challenge.fromNanos() >= TakenOver.of(start, List.of()).setup().durationNanos()) {
             return exercise + "begins after the end of its run";
-        } else if (attack(List.of()) != ChallengeJudge.Result.NOT_REACHED) {
+        } else if (attack(List.of()) != Result.NOT_REACHED) {
             return exercise + "reaches its goal without any action";
         }
-        return challenge.solution().isEmpty()
-                ? ""
-                : switch (attack(challenge.solution())) {
-                    case REACHED -> "";
-                    case NOT_ALLOWED ->
-                        exercise + "has a solution that 'actions' or 'at-most' does not allow";
-                    case UNAVOIDABLE ->
-                        exercise
-                                + "has no setting that withstands its solution and still serves clients";
-                    case UNTESTABLE ->
-                        exercise
-                                + "has a solution of which one action has no effect with the settings that withstand it";
-                    default -> exercise + "has a solution that does not reach the goal";
-                };
+        if (challenge.solution().isEmpty()) {
+            return "";
+        }
+        return switch (attack(challenge.solution())) {
+            case REACHED -> "";
+            case NOT_ALLOWED ->
+                exercise + "has a solution that 'actions' or 'at-most' does not allow";
+            case UNAVOIDABLE ->
+                exercise + "has no setting that withstands its solution and still serves clients";
+            case UNTESTABLE ->
+                exercise
+                        + "has a solution of which one action has no effect with the settings that withstand it";
+            default -> exercise + "has a solution that does not reach the goal";
+        };
     }
 
-    private ChallengeJudge.Result attack(List<String> actions) throws InvalidScenarioException {
+    private Result attack(List<String> actions) throws InvalidScenarioException {
         return new ChallengeJudge(challenge, start, actions, events -> {}).attack(SimTime.LAST);
     }
 }
