@@ -129,8 +129,8 @@ public final class Difference {
     }
 
     private static String name(@Nullable Tree item, String number) {
-        return item instanceof Mapping map && map.value("name") instanceof Scalar name
-                ? String.valueOf(name.text())
+        return item instanceof Mapping map && !map.text("name").isEmpty()
+                ? map.text("name")
                 : number;
     }
 

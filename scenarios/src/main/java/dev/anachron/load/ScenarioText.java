@@ -75,11 +75,9 @@ public final class ScenarioText {
             }
         }
         Source updated = new Source(source.name(), text);
-        Problems problems = new Problems();
-        TreeParser.parse(updated, problems);
         String whole = ResolvedYaml.write(after);
         // Sections may share a line, or have been removed.
-        return problems.isEmpty()
+        return isYaml(updated)
                         && ResolvedYaml.write(changed(updated, Overrides.NONE)).equals(whole)
                 ? text
                 : whole;
@@ -95,8 +93,10 @@ public final class ScenarioText {
     /** Appends a line to the text. If the result is not YAML, writes the tree instead, without comments. */
     private static String withLine(Source source, String line, Mapping tree) {
         String longer = source.text() + (source.text().endsWith("\n") ? "" : "\n") + line + "\n";
-        Problems problems = new Problems();
-        TreeParser.parse(new Source(source.name(), longer), problems);
-        return problems.isEmpty() ? longer : TreeWriter.write(tree);
+        return isYaml(new Source(source.name(), longer)) ? longer : TreeWriter.write(tree);
+    }
+
+    private static boolean isYaml(Source source) {
+        return TreeParser.parse(source, new Problems()) != null;
     }
 }

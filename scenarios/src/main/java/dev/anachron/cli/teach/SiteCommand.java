@@ -208,7 +208,7 @@ public final class SiteCommand extends Subcommand {
                 LessonScript script = LessonScript.read(steps);
                 script.notices().forEach(terminal()::remark);
                 scripts.put(lesson.scenario(), script);
-                for (LessonScript.Step step : script.steps()) {
+                for (LessonScript.LessonStep step : script.steps()) {
                     String name = step.experiment();
                     if (!name.isEmpty() && !hasExperiment(name)) {
                         experiments.put(name, Experiment.of(new Library().find(name)));

@@ -98,7 +98,7 @@ public final class TransactionFile {
                             + " --initial");
         }
         if (workload == Workload.BANK && initial != null) {
-            HistoryFile.numbers(as, initial);
+            HistoryFile.requireNumber(as, initial);
         }
         findings.throwIfAny();
         return new ReadTransactions(

@@ -23,7 +23,7 @@ import java.util.Map;
 
 /** A lesson that plays a small scenario step by step. */
 public record LessonScript(
-        String title, Scenario scenario, List<Step> steps, List<String> notices) {
+        String title, Scenario scenario, List<LessonStep> steps, List<String> notices) {
     private static final String WHAT = "a lesson's steps";
     private static final String SHIPPED = "/dev/anachron/run/course/lessons/";
     private static final List<String> STEP_KEYS = List.of(
@@ -57,7 +57,7 @@ public record LessonScript(
      * @param experiment the scenario whose curve does so; empty for none
      * @param curves the names in the legend to keep; empty for all
      */
-    public record Step(
+    public record LessonStep(
             int variant,
             long fromNanos,
             long toNanos,
@@ -79,7 +79,7 @@ public record LessonScript(
             int variant, long toNanos, Map<String, String> messages, List<String> draws) {
         static final Inherited AT_START = new Inherited(0, 0, Map.of(), List.of());
 
-        Inherited(Step step) {
+        Inherited(LessonStep step) {
             this(step.variant, step.toNanos, step.messages, step.draws);
         }
     }
@@ -102,7 +102,7 @@ public record LessonScript(
         fields.need("steps", "[{ to: 1s, say: The client writes. }]");
         InvalidScenarioException.throwIfAny(problems);
         Scenario scenario = scenario(source, fields);
-        List<Step> steps = new ArrayList<>();
+        List<LessonStep> steps = new ArrayList<>();
         fields.eachMap("steps", "a step", STEP_KEYS, step -> {
             Inherited before =
                     steps.isEmpty() ? Inherited.AT_START : new Inherited(steps.getLast());
@@ -143,7 +143,7 @@ public record LessonScript(
         }
     }
 
-    private static Step step(Fields fields, Inherited before, Scenario scenario) {
+    private static LessonStep step(Fields fields, Inherited before, Scenario scenario) {
         Problems problems = fields.problems();
         List<String> names =
                 scenario.variants().stream().map(Scenario.Variant::name).toList();
@@ -167,7 +167,7 @@ public record LessonScript(
         List<String> choices = fields.has("choices")
                 ? fields.list("choices", String::strip)
                 : List.of("Yes", "No");
-        return new Step(
+        return new LessonStep(
                 variant,
                 from,
                 to,

@@ -77,7 +77,6 @@ public record Syllabus(
      * @param data for example likes
      * @param need what an old value, or no answer, would do
      * @param level the name of the level
-     *
      */
     public record Choice(String data, String need, String level) {}
 

@@ -110,8 +110,8 @@ public final class SyllabusReader {
 
     private Lesson lesson(Fields fields, Source source, List<String> scenarios) {
         String scenario = fields.require("scenario", "monotonic-reads", text -> text, "");
-        if (!scenario.isEmpty() && !scenarios.contains(scenario)) {
-            problems.unknown(fields.placeOf("scenario"), "scenario", scenario, scenarios);
+        if (!scenario.isEmpty()) {
+            problems.checkName(fields.placeOf("scenario"), "scenario", scenario, scenarios);
         }
         List<Exercise> exercises = new ArrayList<>();
         fields.eachMap(

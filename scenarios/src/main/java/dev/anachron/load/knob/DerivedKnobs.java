@@ -71,7 +71,7 @@ public final class DerivedKnobs {
                 long rest = at == null || duration == null ? 0 : duration - at;
                 offer(
                         "faults." + (i + 1) + ".for",
-                        "Length of the " + kind((Mapping) faults.get(i)),
+                        "Length of the " + noun(FaultsReader.kindOf(faults.get(i))),
                         round(length / 16),
                         Math.max(length, Math.min(2 * length, rest)));
                 return;
@@ -79,14 +79,13 @@ public final class DerivedKnobs {
         }
     }
 
-    private static String kind(Mapping fault) {
-        return Tree.keysOf(fault).stream()
-                .filter(key -> !FaultsReader.TIMES.contains(key))
-                .findFirst()
-                .map(kind -> List.of("partition", "crash", "pause").contains(kind)
-                        ? kind
-                        : "fault (" + kind.replace('-', ' ') + ")")
-                .orElse("fault");
+    private static String noun(String kind) {
+        if (kind.isEmpty()) {
+            return "fault";
+        }
+        return List.of("partition", "crash", "pause").contains(kind)
+                ? kind
+                : "fault (" + kind.replace('-', ' ') + ")";
     }
 
     /** Adds the way of reading, unless the variants differ in it or no read uses it. */

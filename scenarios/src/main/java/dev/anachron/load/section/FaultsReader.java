@@ -159,6 +159,14 @@ public final class FaultsReader {
         return faults;
     }
 
+    /** The key that names the kind of a written fault; empty if it has none. */
+    public static String kindOf(Tree fault) {
+        return Tree.keysOf(fault).stream()
+                .filter(key -> !TIMES.contains(key))
+                .findFirst()
+                .orElse("");
+    }
+
     /** The form of a fault, for the schema. */
     public static Syntax syntax(List<FaultKind> kinds) {
         return Syntax.keys(

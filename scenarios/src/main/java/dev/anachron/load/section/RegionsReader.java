@@ -179,7 +179,7 @@ final class RegionsReader {
                 .filter(way -> measured.regions().containsAll(List.of(way.from(), way.to())))
                 .forEach(way -> ways.put(
                         way, Latency.constant(measured.oneWayNanos(way.from(), way.to()))));
-        return ways;
+        return Collections.unmodifiableMap(ways);
     }
 
     private SourcePosition placeOf(String region) {

@@ -79,10 +79,7 @@ public final class OmittedFaults {
         for (int i = 0; i < faults.items().size(); i++) {
             if (faults.items().get(i) instanceof Mapping fault) {
                 long atNanos = atNanos(fault);
-                String kind = Tree.keysOf(fault).stream()
-                        .filter(key -> !FaultsReader.TIMES.contains(key))
-                        .findFirst()
-                        .orElse("");
+                String kind = FaultsReader.kindOf(fault);
                 List<String> kinds = kindsAt.computeIfAbsent(atNanos, _ -> new ArrayList<>());
                 List<String> before = new ArrayList<>(kinds);
                 before.addAll(omitted(fault));

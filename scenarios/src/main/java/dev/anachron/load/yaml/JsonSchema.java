@@ -66,11 +66,9 @@ public final class JsonSchema {
 
     private static void single(JsonObject schema, Syntax.Single single) {
         JsonArray words = new JsonArray();
-        single.words()
-                .forEach(word -> words.add(
-                        NO_TEXT.matcher(word).matches()
-                                ? JsonValue.raw(word)
-                                : JsonValue.of(word)));
+        for (String word : single.words()) {
+            words.add(NO_TEXT.matcher(word).matches() ? JsonValue.raw(word) : JsonValue.of(word));
+        }
         if (single.only()) {
             words.add(JsonValue.NULL);
             schema.set("enum", words);
@@ -85,8 +83,7 @@ public final class JsonSchema {
     private static JsonObject keys(JsonObject schema, List<Key> keys) {
         JsonObject properties = typed(schema, "object").putObject("properties");
         for (Key key : keys) {
-            // Settings depend on another key of the same map, so their definition applies to the
-            // map.
+            // Settings depend on another key of the same map, so the map gets their definition.
             boolean settings = key.value().equals(Defined.SETTINGS);
             if (settings) {
                 schema.putArray("allOf").add(reference(Defined.SETTINGS));

@@ -28,7 +28,7 @@ final class LessonPage {
             LessonScript script, Report report, Map<String, Figure> curves, LessonLinks links) {
         JsonArray steps = new JsonArray();
         List<String> charts = new ArrayList<>();
-        for (LessonScript.Step step : script.steps()) {
+        for (LessonScript.LessonStep step : script.steps()) {
             JsonObject stepJson = steps.addObject()
                     .put("film", step.variant())
                     .put("from", step.fromNanos())

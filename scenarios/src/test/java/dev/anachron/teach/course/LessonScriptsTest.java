@@ -11,7 +11,7 @@ import dev.anachron.library.Library;
 import dev.anachron.load.InvalidScenarioException;
 import dev.anachron.load.Source;
 import dev.anachron.load.course.LessonScript;
-import dev.anachron.load.course.LessonScript.Step;
+import dev.anachron.load.course.LessonScript.LessonStep;
 import dev.anachron.report.Judged;
 import dev.anachron.run.Judgement;
 import dev.anachron.run.Progress;
@@ -74,7 +74,7 @@ class LessonScriptsTest {
         StringBuilder earlier = new StringBuilder();
         for (LessonScript lesson : LESSONS.values()) {
             lesson.steps().stream()
-                    .map(Step::term)
+                    .map(LessonStep::term)
                     .filter(term -> !term.isEmpty())
                     .map(term -> term.replaceAll("^The | consistency$", "")
                             .replace("bility", "b(le|ility)"))
@@ -89,13 +89,13 @@ class LessonScriptsTest {
 
     @Test
     void noConstantAnswerScoresSixtyPercent() {
-        List<Step> asked = LESSONS.values().stream()
+        List<LessonStep> asked = LESSONS.values().stream()
                 .flatMap(one -> one.steps().stream())
                 .filter(step -> !step.ask().isEmpty())
                 .toList();
-        List<Step> yesOrNo =
+        List<LessonStep> yesOrNo =
                 asked.stream().filter(step -> step.choices().contains("Yes")).toList();
-        for (List<Step> steps : List.of(asked, yesOrNo)) {
+        for (List<LessonStep> steps : List.of(asked, yesOrNo)) {
             for (int place : List.of(0, 1, 2)) {
                 assertThat(100
                                 * steps.stream()
