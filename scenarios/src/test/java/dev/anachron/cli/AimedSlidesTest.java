@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A teacher says with {@code slides:} what a picture shows. */
-@Tag("slow")
+@Tag("long")
 class AimedSlidesTest {
     private static final String SCENARIO = """
             duration: 3s

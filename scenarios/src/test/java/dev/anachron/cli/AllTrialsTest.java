@@ -32,7 +32,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A run with a probe reports on all its trials, although its duration has room only for a few fresh ones. */
-@Tag("slow")
+@Tag("long")
 class AllTrialsTest {
     @TempDir
     Path folder;

@@ -51,7 +51,7 @@ import org.junit.jupiter.api.TestInstance;
  * alone, so that a new sentence cannot hide a new result; {@code -Danachron.results=rewrite} writes them.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("slow")
+@Tag("long")
 class CatalogueResultsTest {
     /** Of a distribution, the median, the 99th percentile and the maximum are enough. */
     private static final Pattern FURTHER_STATISTIC =

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Only traces and exported histories name the connections of an open client. */
-@Tag("slow")
+@Tag("long")
 class ClientNamesTest {
     private static final Pattern CONNECTION = Pattern.compile("\\w~\\d");
     private static final Pattern PACKED = Pattern.compile("\\be[AFJN][A-Za-z0-9+/=]{200,}+");

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A command replaces only what Anachron wrote and nobody has changed. */
-@Tag("slow")
+@Tag("long")
 class UsersFilesStayTest {
     private static final String RUN = "run @miss.yaml --no-report --out @r";
     private static final String SWEEP = "sweep @miss.yaml --seeds 1..2 --out @s";

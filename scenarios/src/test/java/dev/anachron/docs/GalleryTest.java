@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each command of the gallery draws the picture above it. {@code -Danachron.golden=rewrite} replaces the pictures. */
-@Tag("slow")
+@Tag("long")
 public class GalleryTest {
     private static final Path DOCS = Path.of("../docs");
     private static final Path SYLLABUS =

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Injects faults whose effect is known, and compares. Every bound follows from the fault, and none from an earlier output. */
-@Tag("slow")
+@Tag("long")
 class CalibrationTest {
     private static final List<String> STORES = List.of(
             "protocol: raft, nodes: 3",

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** With dotted version vectors, a write replaces only versions that its client has read or written. */
-@Tag("slow")
+@Tag("long")
 class DottedVectorsTest {
     private static final List<String> NODES = List.of("n1", "n2", "n3", "n4", "n5");
     private static final List<String> KEYS = List.of("x", "y", "z");

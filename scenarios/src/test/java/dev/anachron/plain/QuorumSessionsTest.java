@@ -115,7 +115,7 @@ class QuorumSessionsTest {
     }
 
     /** The level {@code one} is the same read without the token. */
-    @Tag("slow")
+    @Tag("long")
     @Test
     void randomFaultsViolateBothPromisesOnlyWithoutTheToken() throws Exception {
         Map<String, Integer> withoutToken = new TreeMap<>();

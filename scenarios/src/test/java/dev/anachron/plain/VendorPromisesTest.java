@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Without faults, no profile violates what its vendor promises, however far away its clients are. */
-@Tag("slow")
+@Tag("long")
 class VendorPromisesTest {
     /**
      * The columns: system; settings; level of the clients; workloads; promises. A comment names the source of the rows below it;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A long run says how far it is. */
-@Tag("slow")
+@Tag("long")
 class ProgressTest {
     @Test
     void theTimeThatARunHasReachedIsTold() throws Exception {

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A slide names the quorums whose arrows it hides, the winner of an election, and the price of a cure. */
-@Tag("slow")
+@Tag("long")
 class DecidingFactsTest {
     /** n4 and n5 are the nearest to n1. */
     private static final String FIVE = """

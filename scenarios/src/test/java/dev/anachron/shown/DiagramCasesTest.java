@@ -35,7 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the space-time diagrams of some scenarios must say. */
-@Tag("slow")
+@Tag("long")
 class DiagramCasesTest {
     private static final String TWO_CURES = """
             variants:

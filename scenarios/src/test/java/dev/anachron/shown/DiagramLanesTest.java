@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the lanes and arrows of space-time diagrams say. */
-@Tag("slow")
+@Tag("long")
 class DiagramLanesTest {
     private static final String QUORUM = """
             duration: 1s

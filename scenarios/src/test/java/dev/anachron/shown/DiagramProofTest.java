@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which requests and arrows a diagram keeps. */
-@Tag("slow")
+@Tag("long")
 class DiagramProofTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** No command changes a file that it reads. */
-@Tag("slow")
+@Tag("long")
 class InputsStayTest {
     private static final String SCENARIO = """
         name: tiny-smallest

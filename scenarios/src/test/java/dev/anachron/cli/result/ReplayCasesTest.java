@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A replay shows its failure, and a scenario or history that may be misread says so. */
-@Tag("slow")
+@Tag("long")
 class ReplayCasesTest {
     private static final Path CASES = Path.of("src/test/resources/dev/anachron/replays");
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A stored result is rendered again without a run. */
-@Tag("slow")
+@Tag("long")
 class ReportTest {
     /** A result without pictures, run once. */
     @TempDir

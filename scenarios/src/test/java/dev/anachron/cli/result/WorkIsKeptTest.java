@@ -23,7 +23,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** No command loses another experiment's result, or its own work. */
-@Tag("slow")
+@Tag("long")
 class WorkIsKeptTest {
     private static final String SCENARIO = """
         question: %s

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A hunt takes any scenario, and each finding repeats from its text. {@code -Danachron.hunts=500} tries more of them. */
-@Tag("slow")
+@Tag("long")
 class GeneratedHuntsTest {
 
     static IntStream numbers() {
