@@ -51,11 +51,18 @@ public final class SweepFolder implements AutoCloseable {
     private static final String RUNNING = "running";
     private static final String CUT = "cut.jsonl";
 
+    /** A sweep with more runs reads them from its files again, so that its memory does not grow. */
+    private static final int KEPT_AT_MOST = 2_000;
+
     private final Path named;
     private final Path target;
     private final Design design;
     private final Map<Cell, Integer> indexes = new HashMap<>();
     private final Map<List<Object>, RunLine> early = new HashMap<>();
+
+    /** The runs of each cell, for the summary; empty as soon as some are only in the files. */
+    private final List<List<RunLine>> kept = new ArrayList<>();
+
     private long seeds;
     private boolean wasFinished;
     private @Nullable String discarded;
@@ -236,6 +243,9 @@ public final class SweepFolder implements AutoCloseable {
         seeds = wholeSeeds();
         for (int cell = 0; cell < design.cells().size(); cell++) {
             cut(cell);
+            if (seeds == 0) {
+                kept.add(new ArrayList<>());
+            }
         }
         readEarly();
     }
@@ -342,6 +352,11 @@ public final class SweepFolder implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+        if (!kept.isEmpty() && kept.get(cell).size() < KEPT_AT_MOST / kept.size()) {
+            kept.get(cell).add(run);
+        } else {
+            kept.clear();
+        }
     }
 
     /** Stores finished runs after the first gap, for a later resumption. */
@@ -356,8 +371,11 @@ public final class SweepFolder implements AutoCloseable {
     /** The finished runs of a cell, in the order of seeds. */
     @SuppressWarnings("StreamResourceLeak") // the caller closes the stream
     public Stream<RunLine> lines(Cell cell) {
+        int index = Objects.requireNonNull(indexes.get(cell));
         try {
-            return Files.lines(file(Objects.requireNonNull(indexes.get(cell)))).map(SweepJson::run);
+            return kept.isEmpty()
+                    ? Files.lines(file(index)).map(SweepJson::run)
+                    : kept.get(index).stream();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
