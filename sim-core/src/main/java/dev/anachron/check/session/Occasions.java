@@ -15,6 +15,11 @@ public final class Occasions {
     private static final List<String> OF_KNOWN_OBJECTS =
             List.of("sequential", "causal", "causal-convergence", "pram");
     private static final List<String> OF_CHANGES = List.of("monotonic-writes", "consistent-prefix");
+    private static final List<String> OF_READING_WRITERS =
+            List.of("read-your-writes", "writes-follow-reads");
+
+    private static final Dossier.Question<Boolean> HAS_READING_WRITER =
+            run -> run.byClient().values().stream().anyMatch(Occasions::readsAndWrites);
 
     /** Whether all operations are reads and writes that the store has ordered. */
     private static final Dossier.Question<Boolean> PLAIN = run -> Dependencies.isByStore(run)
@@ -28,13 +33,29 @@ public final class Occasions {
     public static boolean areKnown(String model) {
         return OF_KNOWN_OBJECTS.contains(model)
                 || OF_CHANGES.contains(model)
-                || List.of("read-your-writes", "monotonic-reads", "writes-follow-reads")
-                        .contains(model);
+                || OF_READING_WRITERS.contains(model)
+                || model.equals("monotonic-reads");
     }
 
-    /** Whether the model's own checker is certain to find an occasion, too. */
+    /** Whether the model's own checker is certain to agree with {@link #exist}, so that it need not run. */
     public static boolean areCertain(String model, Dossier run) {
-        return areKnown(model) && run.answer(PLAIN) && exist(model, run);
+        return areKnown(model)
+                && run.answer(PLAIN)
+                && (lacksReadingWriter(model, run) || exist(model, run));
+    }
+
+    /** Whether the model needs a client that both reads and writes, and the history has none. */
+    private static boolean lacksReadingWriter(String model, Dossier run) {
+        return OF_READING_WRITERS.contains(model) && !run.answer(HAS_READING_WRITER);
+    }
+
+    private static boolean readsAndWrites(List<Operation> ofClient) {
+        for (Operation operation : ofClient) {
+            if (operation.command().readsOnly() != ofClient.getFirst().command().readsOnly()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     public static boolean exist(String model, Dossier run) {
