@@ -117,11 +117,11 @@ class WorkloadsTest {
         Command look = workload.next(RandomStream.root(1));
         assertThat(look).isEqualTo(new Command.Read("x"));
         assertThat(workload.after(new Answer(look, Outcome.OK, Value.NIL, 0)))
-                .isEqualTo(new Step.Ask(new Command.Write("x", 102)));
+                .isEqualTo(new ClientStep.Ask(new Command.Write("x", 102)));
         assertThat(workload.after(new Answer(look, Outcome.OK, Value.of(7), 0)))
-                .isEqualTo(Step.REST);
+                .isEqualTo(ClientStep.REST);
         assertThat(workload.after(new Answer(look, Outcome.INFO, Value.NIL, 0)))
-                .isEqualTo(Step.REST);
+                .isEqualTo(ClientStep.REST);
         assertThat(workload.next(RandomStream.root(1))).isEqualTo(new Command.Read("y"));
         assertThat(username("put-if-absent").next(RandomStream.root(1)))
                 .isEqualTo(new Command.PutIfAbsent("x", 102));
