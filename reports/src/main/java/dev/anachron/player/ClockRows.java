@@ -10,21 +10,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToIntFunction;
 
-/** Records the errors of clocks. */
+/** Converts the changes of each node's clocks into the rows of a {@link Film}, so that the player can show how wrong a clock was. */
 final class ClockRows {
     private ClockRows() {}
 
-    static List<Clock> of(Clocks clocks, ToIntFunction<NodeId> place) {
+    static List<Clock> of(Clocks clocks, ToIntFunction<NodeId> partyNumber) {
         List<Clock> rows = new ArrayList<>();
-        clocks.changes().forEach((node, own) -> {
+        clocks.changes().forEach((node, nodeChanges) -> {
             if (!node.isConnection()) {
-                rows.add(clock(place.applyAsInt(node), own));
+                rows.add(clock(partyNumber.applyAsInt(node), nodeChanges));
             }
         });
         return rows;
     }
 
     private static Clock clock(int party, List<ClockChanged> changes) {
+        // The five columns are the values of each step below, in the order of Clock's components.
         Track track = new Track(
                 new RecordingWindows(List.of(RecordingWindows.ALWAYS)), new WordTable(), 5);
         changes.forEach(change -> track.step(

@@ -18,7 +18,7 @@ public record EntryLabel(Described content, String text) implements Described {
         this(content, CommandWords.of(content));
     }
 
-    /** Entries of a stored trace have only their descriptions, so nothing else may count. */
+    /** Compares only the texts, since the entries of a stored trace have nothing but their descriptions. */
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof EntryLabel label && text.equals(label.text);
@@ -37,20 +37,20 @@ public record EntryLabel(Described content, String text) implements Described {
     /** The protocol's own number for the entry, such as Zab's {@code 8:1}; empty for none. */
     public String id() {
         List<Described> parts = DescriptionParts.of(content);
-        return DescriptionParts.text(parts.subList(0, Math.max(0, request(parts))));
+        return DescriptionParts.text(parts.subList(0, Math.max(0, requestIndex(parts))));
     }
 
     /** The command without any numbers before it: {@code x=1} for a write, {@code x +1} for an addition. */
     public String brief() {
         List<Described> parts = DescriptionParts.of(content);
-        List<Described> command = parts.subList(request(parts) + 1, parts.size());
+        List<Described> command = parts.subList(requestIndex(parts) + 1, parts.size());
         String function = command.size() < 2 ? "" : command.getFirst().text();
         return DescriptionParts.text(
                 command.subList(function.equals(WRITE) ? 1 : 0, command.size()));
     }
 
-    /** The place of the request's number if the entry begins with it, or has it after its own; otherwise -1. */
-    private static int request(List<Described> parts) {
+    /** The index of the client's request number among the parts: 0, or 1 after the protocol's own number for the entry; -1 if it is at neither. */
+    private static int requestIndex(List<Described> parts) {
         return IntStream.range(0, Math.min(2, parts.size()))
                 .filter(place -> parts.get(place) instanceof Request)
                 .findFirst()

@@ -16,10 +16,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToIntFunction;
 
-/** Records the events within the windows. */
+/**
+ * Records the events of a trace as the columns of {@link Film.Events}, and their messages as those
+ * of {@link Film.Messages}. Only events within the film's windows get a row.
+ */
 final class EventRows {
     private final WordTable words;
-    private final ToIntFunction<NodeId> place;
+    private final ToIntFunction<NodeId> partyNumber;
     /** The numbers of the faults in the trace, in the order of their rows. */
     private final List<Integer> faults;
 
@@ -34,26 +37,26 @@ final class EventRows {
     private final Column link = new Column();
     private final Column stops = new Column();
 
-    EventRows(WordTable words, ToIntFunction<NodeId> place, List<Integer> faults) {
+    EventRows(WordTable words, ToIntFunction<NodeId> partyNumber, List<Integer> faults) {
         this.words = words;
-        this.place = place;
+        this.partyNumber = partyNumber;
         this.faults = faults;
-        this.messages = new MessageRows(words, place);
+        this.messages = new MessageRows(words, partyNumber);
     }
 
     void read(dev.anachron.trace.Events events, List<Window> windows) {
         long number = 0;
-        int next = 0;
+        int windowIndex = 0;
         for (TraceEvent event : events) {
-            while (next < windows.size() && number >= end(windows.get(next))) {
-                next++;
+            while (windowIndex < windows.size() && number >= end(windows.get(windowIndex))) {
+                windowIndex++;
             }
-            if (next == windows.size() && !messages.hasRowUnderWay()) {
+            if (windowIndex == windows.size() && !messages.hasRowUnderWay()) {
                 break;
             }
-            boolean kept = next < windows.size() && number >= windows.get(next).firstEvent();
-            int row = messages.row(event, kept);
-            if (kept) {
+            boolean inWindow = windowIndex < windows.size() && number >= windows.get(windowIndex).firstEvent();
+            int row = messages.row(event, inWindow);
+            if (inWindow) {
                 add(event, row);
             }
             number++;
@@ -87,9 +90,9 @@ final class EventRows {
             return WordTable.NONE;
         }
         if (event instanceof Dropped dropped) {
-            return place.applyAsInt(dropped.to());
+            return partyNumber.applyAsInt(dropped.to());
         }
-        return parties.computeIfAbsent(event.place(), name -> place.applyAsInt(new NodeId(name)));
+        return parties.computeIfAbsent(event.place(), name -> partyNumber.applyAsInt(new NodeId(name)));
     }
 
     private int link(TraceEvent event) {

@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * A variant's run in the form that the page's player needs. Times are nanoseconds of true time. In
  * a column of differences, each number after the first is the difference to the one before, which
- * compresses well. Texts are numbers of the table {@code words}; -1 means none.
+ * compresses well. A text in a column is an index into {@code words}; -1 means none.
  *
  * @param variant the name of the variant
  * @param anchor the anchor of its section of the page
@@ -50,7 +50,7 @@ public record Film(
         NodeStates interior,
         List<Brief> briefs) {
 
-    /** The text of a value, and what matters of it in the story; both are words. */
+    /** The full text of a value and its short form, both as indexes into {@code words}. */
     public record Brief(int text, int brief) {}
 
     /**
@@ -206,7 +206,7 @@ public record Film(
      * @param leader the name of the node that begins to lead; empty for the other kinds
      */
     public record Moment(long atNanos, String kind, String text, String leader) {
-        /** The kind of the moment at which a reader acts. A short film shows no other one. */
+        /** The kind of the moment at which a reader changes the run. If there is one, the film of a long run is cut around it alone. */
         public static final String PLAYHEAD = "playhead";
 
         /** A moment at which no node begins to lead. */

@@ -31,8 +31,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Makes the film of a run. The first pass over the events finds the moments to show, the second
- * records them.
+ * Makes the {@link Film} of a judged run for the page's player. The constructor chooses the
+ * windows, the stretches of the run to include; {@link #record()} then collects their events,
+ * operations and node states.
  */
 public final class FilmRecorder {
     static final List<String> KINDS = List.of(
@@ -50,7 +51,7 @@ public final class FilmRecorder {
             "fault-ended");
 
     private final Judged judged;
-    private final Highlights cues;
+    private final Highlights highlights;
     private final ClusterTimeline timeline;
     private final List<Moment> moments;
     private final List<Window> windows;
@@ -59,27 +60,27 @@ public final class FilmRecorder {
     private final Optional<StoryItem> item;
     private final WordTable words = new WordTable();
     private final List<Party> parties = new ArrayList<>();
-    private final Map<NodeId, Integer> places = new LinkedHashMap<>();
+    private final Map<NodeId, Integer> partyNumbers = new LinkedHashMap<>();
 
-    /** Takes all that it needs from the dossier, which only one thread may use. */
-    public FilmRecorder(Judged judged, Highlights cues) {
+    /** Reads the dossier here and not later, since only one thread may use a dossier. */
+    public FilmRecorder(Judged judged, Highlights highlights) {
         this.timeline = judged.dossier().timeline();
-        this.moments = moments(judged, cues.violations());
-        this.windows = windows(judged.run(), moments, cues.events());
-        this.requests = OperationRows.shown(judged.run().history(), windows, cues);
+        this.moments = moments(judged, highlights.violations());
+        this.windows = windows(judged.run(), moments, highlights.events());
+        this.requests = OperationRows.shown(judged.run().history(), windows, highlights);
         this.failures = Steps.failures(requests, judged.dossier());
-        this.item = StoryItem.of(judged, cues.story());
+        this.item = StoryItem.of(judged, highlights.story());
         this.judged = judged;
-        this.cues = cues;
+        this.highlights = highlights;
     }
 
     /** The film of a run. */
-    public static Recording record(Judged judged, Highlights cues) {
-        return new FilmRecorder(judged, cues).record();
+    public static Recording record(Judged judged, Highlights highlights) {
+        return new FilmRecorder(judged, highlights).record();
     }
 
     public Recording record() {
-        return new Recording(film(), judged.run().history(), words, cues, stops());
+        return new Recording(film(), judged.run().history(), words, highlights, stops());
     }
 
     private List<Recording.Stop> stops() {
@@ -88,7 +89,7 @@ public final class FilmRecorder {
         return timeline.stops().stream()
                 .filter(stop -> !stop.began().node().isConnection())
                 .map(stop -> new Recording.Stop(
-                        place(stop.began().node()),
+                        partyNumber(stop.began().node()),
                         stop.fromNanos(),
                         stop.toNanos(),
                         NodeStatus.of(stop),
@@ -107,22 +108,22 @@ public final class FilmRecorder {
 
     private Film film() {
         Run run = judged.run();
-        castParties();
+        addParties();
 
         EventRows events = new EventRows(
                 words,
-                this::place,
+                this::partyNumber,
                 judged.run().faults().stream().map(FaultReport::number).toList());
         events.read(run.trace().events(), windows);
-        OperationRows operations = new OperationRows(words, this::place, cues);
+        OperationRows operations = new OperationRows(words, this::partyNumber, highlights);
         requests.forEach(request -> operations.add(request, failures.get(request.id())));
-        NodeStates interior = new NodeStateRecorder(this::place).of(run, windows, words);
+        NodeStates interior = new NodeStateRecorder(this::partyNumber).of(run, windows, words);
         List<Film.Brief> briefs = item.map(
                         item -> item.briefs(interior.holdings(), requests, words))
                 .orElse(List.of());
         return new Film(
                 judged.variant().name(),
-                cues.anchor(),
+                highlights.anchor(),
                 run.simulatedNanos(),
                 windows,
                 List.copyOf(parties),
@@ -134,10 +135,10 @@ public final class FilmRecorder {
                 faults(),
                 reigns(),
                 tenures(),
-                cues.story(),
+                highlights.story(),
                 moments,
                 log(),
-                cues.again(),
+                highlights.again(),
                 interior,
                 briefs);
     }
@@ -147,29 +148,29 @@ public final class FilmRecorder {
         return judged.run().trace().log().stream()
                 .filter(line -> shown.contain(line.atNanos()))
                 .map(line -> new Film.Logged(
-                        line.atNanos(), place(line.node()), line.level(), line.text()))
+                        line.atNanos(), partyNumber(line.node()), line.level(), line.text()))
                 .toList();
     }
 
-    private void castParties() {
+    private void addParties() {
         Setup setup = judged.variant().setup();
         SortedSet<NodeId> clients = new TreeSet<>();
         setup.clients().forEach(client -> clients.add(client.settings().id()));
         clients.addAll(judged.run().history().byClient().keySet());
-        setup.cluster().nodes().forEach(node -> cast(node, false));
-        clients.forEach(client -> cast(client, true));
+        setup.cluster().nodes().forEach(node -> addParty(node, false));
+        clients.forEach(client -> addParty(client, true));
     }
 
     /**
-     * The number of a party, which its connections share. Parties that are neither nodes nor clients get theirs when they first
-     * appear.
+     * A party's index in the film's list; a connection has that of its owner. Parties that are
+     * neither nodes nor clients get theirs when they first appear.
      */
-    private int place(NodeId party) {
-        return cast(party.owner(), false);
+    private int partyNumber(NodeId party) {
+        return addParty(party.owner(), false);
     }
 
-    private int cast(NodeId party, boolean client) {
-        return places.computeIfAbsent(party, _ -> {
+    private int addParty(NodeId party, boolean client) {
+        return partyNumbers.computeIfAbsent(party, _ -> {
             Setup.Cluster cluster = judged.variant().setup().cluster();
             Shards.Shard shard = cluster.shards().home(party);
             String region = cluster.regions().of(party);
@@ -194,7 +195,7 @@ public final class FilmRecorder {
                         fault.label(),
                         fault.type(),
                         splits(fault),
-                        fault.parties().stream().map(this::place).distinct().toList(),
+                        fault.parties().stream().map(this::partyNumber).distinct().toList(),
                         fault.hadEffect(),
                         number(fault)))
                 .toList();
@@ -217,7 +218,7 @@ public final class FilmRecorder {
         String era = Roles.era(judged.run().trace());
         return LeaderSpan.of(timeline, judged.run().simulatedNanos()).stream()
                 .map(span -> new Reign(
-                        place(span.node()),
+                        partyNumber(span.node()),
                         span.span().fromNanos(),
                         span.span().toNanos(),
                         Math.min(span.outvotedNanos(), span.span().toNanos()),
@@ -229,7 +230,7 @@ public final class FilmRecorder {
         return HoldSpan.of(judged.run().trace(), judged.run().simulatedNanos()).stream()
                 .map(hold -> new Tenure(
                         hold.lock(),
-                        place(hold.client()),
+                        partyNumber(hold.client()),
                         hold.token(),
                         hold.span().fromNanos(),
                         hold.span().toNanos()))

@@ -12,7 +12,8 @@ import java.util.SortedSet;
  *
  * @param anchor the anchor of the run's section of the page
  * @param story the sentences that explain a violation
- * @param marks the mark of each emphasised operation, by its number: {@link Film.Operations#mark()}
+ * @param marks by operation id: {@link #OLD} for a wrong operation, {@link #MISSED} for the write
+ *     that it missed, {@link #PROOF} for another part of the proof
  * @param stale the numbers of the stale reads, whether they are marked or not
  * @param violations the moments at which promises broke
  * @param again how to repeat the run

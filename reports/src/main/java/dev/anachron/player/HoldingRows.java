@@ -33,12 +33,14 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records the versions of objects at nodes: in a store without a leader, the versions that nodes
- * say they keep; otherwise, the result of the log entries that they have applied.
+ * Records for a film which versions and values of each object each node held over time. In a store
+ * without a leader, these are the versions that the nodes note as stored; otherwise they follow
+ * from the log entries that a node has applied. Copies that a node keeps for another node (hints)
+ * are recorded separately.
  */
 final class HoldingRows {
     /** More objects would be too many for a reader. */
-    private static final int OBJECTS = 40;
+    private static final int MAX_OBJECTS = 40;
 
     private static final Value DELETED = Value.nothing("deleted");
 
@@ -47,15 +49,15 @@ final class HoldingRows {
     private static final int UNKNOWN = -1;
 
     private final Tracks tracks;
-    private final Set<String> reported;
+    private final Set<String> reportedKeys;
     private final SortedMap<String, SortedMap<NodeId, Held>> held = new TreeMap<>();
     private final SortedMap<String, SortedMap<NodeId, Held>> hinted = new TreeMap<>();
 
     /** @param values what nodes report themselves; it replaces the values that follow from their facts */
     HoldingRows(Tracks tracks, List<States.LocalValue> values) {
         this.tracks = tracks;
-        values.forEach(value -> at(held, value.key(), value.node()).reports.add(value));
-        reported = Set.copyOf(held.keySet());
+        values.forEach(value -> copyAt(held, value.key(), value.node()).reports.add(value));
+        reportedKeys = Set.copyOf(held.keySet());
     }
 
     /** Follows the timeline of a shard with this order of writes. */
@@ -75,9 +77,9 @@ final class HoldingRows {
         /** The node's count of removals when all versions were last compared with its own. */
         private int removals = UNKNOWN;
 
-        private List<Value> derived = List.of();
-        private @Nullable Value local;
-        private boolean up;
+        private List<Value> derivedValues = List.of();
+        private @Nullable Value reportedValue;
+        private boolean isUp;
 
         void only(long atNanos, Version version, Value value) {
             removals = UNKNOWN;
@@ -89,32 +91,32 @@ final class HoldingRows {
             hold(atNanos, filtered(versions, present));
         }
 
-        /** The other versions need no look unless the node has removed one since the last call. */
+        /** Adds a version. The other versions are checked only if the node has removed one since the last call. */
         void store(
                 long atNanos,
                 Version version,
                 Value value,
                 Predicate<Version> present,
                 int removalsNow) {
-            SortedMap<Version, Value> left =
+            SortedMap<Version, Value> remaining =
                     removalsNow == removals ? versions : filtered(versions, present);
             removals = removalsNow;
-            hold(atNanos, present.test(version) ? with(left, version, value) : left);
+            hold(atNanos, present.test(version) ? with(remaining, version, value) : remaining);
         }
 
         private void hold(long atNanos, SortedMap<Version, Value> now) {
             takeReports(atNanos);
             versions = now;
-            derived = new LazyList<>(now.values());
+            derivedValues = new LazyList<>(now.values());
             step(atNanos);
         }
 
-        /** A node that is down shows its last value while its disk has a version. */
+        /** Takes the values that the node reported up to a moment. A node that is down keeps showing its last value while its disk has a version. */
         void takeReports(long untilNanos) {
             while (!reports.isEmpty() && reports.getFirst().atNanos() <= untilNanos) {
                 States.LocalValue report = reports.removeFirst();
-                up = report.value() != null;
-                local = up ? report.value() : local;
+                isUp = report.value() != null;
+                reportedValue = isUp ? report.value() : reportedValue;
                 if (report.atNanos() < untilNanos) {
                     step(report.atNanos());
                 }
@@ -122,14 +124,14 @@ final class HoldingRows {
         }
 
         private void step(long atNanos) {
-            boolean none = Value.NIL.equals(local);
-            if (versions.isEmpty() && (!up || none)) {
+            boolean none = Value.NIL.equals(reportedValue);
+            if (versions.isEmpty() && (!isUp || none)) {
                 track.nothing(atNanos);
                 return;
             }
-            List<Value> shown = local == null || (none && derived.equals(List.of(DELETED)))
-                    ? derived
-                    : local instanceof Value.Siblings siblings ? siblings.values() : List.of(local);
+            List<Value> shown = reportedValue == null || (none && derivedValues.equals(List.of(DELETED)))
+                    ? derivedValues
+                    : reportedValue instanceof Value.Siblings siblings ? siblings.values() : List.of(reportedValue);
             track.step(
                     atNanos,
                     versions.isEmpty() ? null : HeldVersions.of(versions),
@@ -173,7 +175,7 @@ final class HoldingRows {
             }
         }
 
-        /** The result of a log is in memory only. */
+        /** A crash deletes the values that were computed from a log, since they are in memory only. */
         @Override
         public void crashed(ProcessChanged crash, ReplicaState state) {
             if (!state.lastEntry().equals(Version.NONE)) {
@@ -196,13 +198,14 @@ final class HoldingRows {
 
         private void stored(
                 long atNanos, ReplicaState state, Fact.Stored stored, Fact.Written what) {
-            // After a power cut a version may be used again, so what the node says comes first.
+            // After a power cut a version may be used again, so the content that the node notes
+            // takes precedence.
             Content written = new Content(what.command().key(), what.value());
             Content content = stored.content() == null ? written : stored.content();
             boolean deleted = what.command() instanceof Command.Delete && content.equals(written);
             boolean hint = stored.holding() == Fact.Stored.Holding.HINTED
                     || stored.holding() == Fact.Stored.Holding.DISCARDED;
-            Held copy = at(hint ? hinted : held, content.key(), state.node());
+            Held copy = copyAt(hint ? hinted : held, content.key(), state.node());
             copy.store(
                     atNanos,
                     stored.version(),
@@ -236,7 +239,7 @@ final class HoldingRows {
                 }
             }
             last.forEach((key, cell) ->
-                    at(held, key, next.node()).only(next.atNanos(), cell.version(), cell.value()));
+                    copyAt(held, key, next.node()).only(next.atNanos(), cell.version(), cell.value()));
         }
 
         private void applied(long atNanos, NodeId node, Version version, Command command) {
@@ -244,7 +247,7 @@ final class HoldingRows {
             Store.Cell cell = store.apply(command, version).cell();
             values.computeIfAbsent(command.key(), _ -> new TreeMap<>())
                     .putIfAbsent(version, cell.value());
-            at(held, command.key(), node).only(atNanos, cell.version(), cell.value());
+            copyAt(held, command.key(), node).only(atNanos, cell.version(), cell.value());
         }
 
         /** A node has restored its state from a snapshot up to this entry. */
@@ -254,9 +257,9 @@ final class HoldingRows {
                 Map.Entry<Version, Value> newest = history.headMap(last, true).lastEntry();
                 if (newest != null) {
                     fresh.apply(new Command.Write(key, newest.getValue()), newest.getKey());
-                    at(held, key, node).only(atNanos, newest.getKey(), newest.getValue());
+                    copyAt(held, key, node).only(atNanos, newest.getKey(), newest.getValue());
                 } else {
-                    at(held, key, node).keep(atNanos, version -> false);
+                    copyAt(held, key, node).keep(atNanos, version -> false);
                 }
             });
             stores.put(node, fresh);
@@ -270,26 +273,26 @@ final class HoldingRows {
 
     private static SortedMap<Version, Value> filtered(
             SortedMap<Version, Value> versions, Predicate<Version> present) {
-        SortedMap<Version, Value> left = versions;
+        SortedMap<Version, Value> remaining = versions;
         for (Version version : versions.keySet()) {
             if (!present.test(version)) {
-                left = Maps.without(left, version);
+                remaining = Maps.without(remaining, version);
             }
         }
-        return left;
+        return remaining;
     }
 
-    private Held at(SortedMap<String, SortedMap<NodeId, Held>> among, String key, NodeId node) {
-        return among.computeIfAbsent(key, _ -> new TreeMap<>())
+    private Held copyAt(SortedMap<String, SortedMap<NodeId, Held>> copies, String key, NodeId node) {
+        return copies.computeIfAbsent(key, _ -> new TreeMap<>())
                 .computeIfAbsent(node, _ -> new Held());
     }
 
     private static void keep(
-            SortedMap<String, SortedMap<NodeId, Held>> among,
+            SortedMap<String, SortedMap<NodeId, Held>> copies,
             long atNanos,
             NodeId node,
             Function<String, Predicate<Version>> present) {
-        among.forEach((key, byNode) -> {
+        copies.forEach((key, byNode) -> {
             Held copy = byNode.get(node);
             if (copy != null) {
                 copy.keep(atNanos, present.apply(key));
@@ -302,29 +305,29 @@ final class HoldingRows {
         hinted.keySet().retainAll(keys);
     }
 
-    List<Holding> rows(ToIntFunction<NodeId> place) {
+    List<Holding> rows(ToIntFunction<NodeId> partyNumber) {
         List<Holding> rows = new ArrayList<>();
-        if (!reported.isEmpty()) {
-            held.keySet().retainAll(reported);
+        if (!reportedKeys.isEmpty()) {
+            held.keySet().retainAll(reportedKeys);
         }
-        add(rows, held, false, place);
-        add(rows, hinted, true, place);
+        add(rows, held, false, partyNumber);
+        add(rows, hinted, true, partyNumber);
         return rows;
     }
 
     private static void add(
             List<Holding> rows,
-            SortedMap<String, SortedMap<NodeId, Held>> among,
+            SortedMap<String, SortedMap<NodeId, Held>> copies,
             boolean hint,
-            ToIntFunction<NodeId> place) {
-        among.entrySet().stream()
-                .limit(OBJECTS)
+            ToIntFunction<NodeId> partyNumber) {
+        copies.entrySet().stream()
+                .limit(MAX_OBJECTS)
                 .forEach(object -> object.getValue().forEach((node, copy) -> {
                     copy.takeReports(SimTime.NEVER);
                     copy.track.end();
                     if (!copy.track.isEmpty()) {
                         rows.add(new Holding(
-                                place.applyAsInt(node),
+                                partyNumber.applyAsInt(node),
                                 object.getKey(),
                                 hint,
                                 copy.track.differences(),

@@ -13,7 +13,8 @@ import java.util.Map;
 import java.util.function.ToIntFunction;
 
 /**
- * Records the leases and promises that nodes and clients have, until moments of their own clocks.
+ * Records for a film the leases of nodes and clients, and their promises to respect another's
+ * lease. Each end is kept both by the party's own clock and in true time.
  */
 final class LeaseRows {
     private final Tracks tracks;
@@ -33,9 +34,9 @@ final class LeaseRows {
             if (lease != null) {
                 Name name = new Name(
                         leased.node(), leased.name(), lease.byWallClock(), lease.backing());
-                long ends = clocks.whenShows(
+                long trueEndNanos = clocks.whenShows(
                         leased.node(), lease.byWallClock(), lease.untilNanos(), leased.atNanos());
-                track(name).step(leased.atNanos(), lease.untilNanos(), ClockRows.orNever(ends));
+                track(name).step(leased.atNanos(), lease.untilNanos(), ClockRows.orNever(trueEndNanos));
             } else {
                 leases.keySet().stream()
                         .filter(name -> name.party().equals(leased.node())
@@ -49,13 +50,13 @@ final class LeaseRows {
         return leases.computeIfAbsent(name, _ -> tracks.create(2));
     }
 
-    List<Lease> rows(ToIntFunction<NodeId> place) {
+    List<Lease> rows(ToIntFunction<NodeId> partyNumber) {
         List<Lease> rows = new ArrayList<>();
         leases.forEach((name, track) -> {
             track.end();
             if (!track.isEmpty()) {
                 rows.add(new Lease(
-                        place.applyAsInt(name.party()),
+                        partyNumber.applyAsInt(name.party()),
                         name.name(),
                         name.byWallClock(),
                         name.backing(),

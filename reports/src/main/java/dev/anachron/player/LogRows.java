@@ -24,7 +24,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.ToIntFunction;
 
-/** Records the logs of nodes, from the facts that they noted. */
+/**
+ * Records for a film how each node's log changed, and up to which positions it was committed,
+ * applied or replaced by a snapshot. It replays the facts that the nodes noted.
+ */
 final class LogRows implements ClusterTimeline.Observer {
     /** When a window begins, only this many of the last entries are shown. */
     private static final int TAIL = 400;
@@ -63,7 +66,7 @@ final class LogRows implements ClusterTimeline.Observer {
                     remove(atNanos, entries.tailMap(truncate.fromIndex()));
                 case Fact.Commit commits -> commit(atNanos, commits.index());
                 case Fact.Apply apply -> applied.step(atNanos, apply.entry().position());
-                case Fact.Snapshot taken -> take(atNanos, taken);
+                case Fact.Snapshot newSnapshot -> take(atNanos, newSnapshot);
                 default -> {}
             }
         }
@@ -88,7 +91,10 @@ final class LogRows implements ClusterTimeline.Observer {
             }
         }
 
-        /** The node has learned these decisions again in one instant, of which only the tail can be seen. */
+        /**
+         * Takes decisions that the node learned again in one instant. Only the last {@link #TAIL}
+         * can be shown, so earlier ones only advance the commit position.
+         */
         void chooseAgain(long atNanos, List<Fact> decisions) {
             int unseen = 0;
             if (decisions.size() > TAIL
@@ -121,9 +127,9 @@ final class LogRows implements ClusterTimeline.Observer {
             return slots.computeIfAbsent(position, _ -> tracks.create(2));
         }
 
-        private void remove(long atNanos, SortedMap<Long, Version> which) {
-            which.keySet().forEach(slot -> slot(slot).nothing(atNanos));
-            which.clear();
+        private void remove(long atNanos, SortedMap<Long, Version> removed) {
+            removed.keySet().forEach(slot -> slot(slot).nothing(atNanos));
+            removed.clear();
         }
 
         private void commit(long atNanos, long index) {
@@ -134,20 +140,20 @@ final class LogRows implements ClusterTimeline.Observer {
         /**
          * The node has a new snapshot: its own, or one that it received because it lacked entries.
          */
-        private void take(long atNanos, Fact.Snapshot taken) {
-            long position = taken.last().position();
-            boolean hadIt = taken.last().equals(entries.get(position));
-            if (!taken.installed() || !hadIt) {
+        private void take(long atNanos, Fact.Snapshot newSnapshot) {
+            long position = newSnapshot.last().position();
+            boolean hadIt = newSnapshot.last().equals(entries.get(position));
+            if (!newSnapshot.installed() || !hadIt) {
                 remove(atNanos, entries.headMap(position + 1));
                 snapshot.step(atNanos, position);
             }
-            if (taken.installed()) {
+            if (newSnapshot.installed()) {
                 commit(atNanos, position);
                 applied.step(atNanos, position);
             }
         }
 
-        /** A crash deletes what the node knew about others, but not its log. */
+        /** A crash deletes the node's commit and applied positions, but not its log. */
         void crash(long atNanos) {
             committed = 0;
             chosen.clear();
@@ -192,9 +198,9 @@ final class LogRows implements ClusterTimeline.Observer {
         logs.values().removeIf(log -> log.slots.isEmpty() && log.snapshot.isEmpty());
     }
 
-    List<Log> logs(ToIntFunction<NodeId> place) {
+    List<Log> logs(ToIntFunction<NodeId> partyNumber) {
         List<Log> rows = new ArrayList<>();
-        logs.forEach((node, log) -> rows.add(log(place.applyAsInt(node), log)));
+        logs.forEach((node, log) -> rows.add(log(partyNumber.applyAsInt(node), log)));
         return rows;
     }
 
@@ -220,10 +226,10 @@ final class LogRows implements ClusterTimeline.Observer {
                 Numbers.of(rows.stream().mapToLong(Row::entry).toArray()));
     }
 
-    List<Steps> marks(ToIntFunction<NodeId> place) {
+    List<Steps> marks(ToIntFunction<NodeId> partyNumber) {
         List<Steps> rows = new ArrayList<>();
         logs.forEach((node, log) -> {
-            int party = place.applyAsInt(node);
+            int party = partyNumber.applyAsInt(node);
             add(rows, party, COMMIT, log.commit);
             add(rows, party, APPLIED, log.applied);
             add(rows, party, SNAPSHOT, log.snapshot);

@@ -17,18 +17,22 @@ import java.util.Map;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Records the messages that were sent, handled or lost within the windows. */
+/**
+ * Records a row of {@link Film.Messages} for each message that was sent, handled or lost within the
+ * film's windows. Later events fill in the row's arrival and fate; a duplicate gets a row of its
+ * own.
+ */
 final class MessageRows {
     private static final int NONE = -1;
     private static final int DELIVERED = 0;
     private static final int LOST = 1;
     private static final int UNDER_WAY = 2;
-    private static final int ONCE_MORE = 3;
+    private static final int DUPLICATE = 3;
 
     private final WordTable words;
-    private final ToIntFunction<NodeId> place;
-    /** For each message under way, by its number: its row, or its sending time if it has none. */
-    private final Map<Long, Begun> begun = new LinkedHashMap<>();
+    private final ToIntFunction<NodeId> partyNumber;
+    /** The sending time and row of each message, by its id. The row is {@link #NONE} if the message has none yet. */
+    private final Map<Long, Begun> sendings = new LinkedHashMap<>();
 
     /** For each connection, the operation that it waits for. */
     private final Map<NodeId, Integer> awaited = new LinkedHashMap<>();
@@ -47,7 +51,7 @@ final class MessageRows {
     private final Column operation = new Column();
 
     /** The message that was read last. A broadcast sends the same one to every node. */
-    private @Nullable Message last;
+    private @Nullable Message lastMessage;
 
     private int lastType;
     private int lastText;
@@ -57,9 +61,9 @@ final class MessageRows {
 
     private record Envelope(long id, NodeId from, NodeId to, Message message) {}
 
-    MessageRows(WordTable words, ToIntFunction<NodeId> place) {
+    MessageRows(WordTable words, ToIntFunction<NodeId> partyNumber) {
         this.words = words;
-        this.place = place;
+        this.partyNumber = partyNumber;
     }
 
     boolean hasRowUnderWay() {
@@ -67,7 +71,7 @@ final class MessageRows {
     }
 
     /** The row of the message that an event is about; -1 for none. */
-    int row(TraceEvent event, boolean kept) {
+    int row(TraceEvent event, boolean inWindow) {
         return switch (event) {
             case Invoked invoked -> {
                 awaited.put(invoked.client(), invoked.operation());
@@ -80,22 +84,22 @@ final class MessageRows {
             case Sent sending -> {
                 Envelope envelope =
                         new Envelope(sending.id(), sending.from(), sending.to(), sending.message());
-                int row = kept ? begin(envelope, sending.atNanos()) : NONE;
-                begun.put(sending.id(), new Begun(sending.atNanos(), row));
+                int row = inWindow ? begin(envelope, sending.atNanos()) : NONE;
+                sendings.put(sending.id(), new Begun(sending.atNanos(), row));
                 yield row;
             }
-            case Delivered came -> {
-                Envelope envelope = new Envelope(came.id(), came.from(), came.to(), came.message());
-                int row = ending(envelope, kept, came.arrivedNanos());
+            case Delivered delivered -> {
+                Envelope envelope = new Envelope(delivered.id(), delivered.from(), delivered.to(), delivered.message());
+                int row = rowOfEnding(envelope, inWindow, delivered.arrivedNanos());
                 if (row >= 0) {
-                    end(row, came.atNanos(), fate.get(row) == ONCE_MORE ? ONCE_MORE : DELIVERED);
-                    arrived.set(row, came.arrivedNanos() - sent.get(row));
+                    end(row, delivered.atNanos(), fate.get(row) == DUPLICATE ? DUPLICATE : DELIVERED);
+                    arrived.set(row, delivered.arrivedNanos() - sent.get(row));
                 }
                 yield row;
             }
             case Dropped lost -> {
                 Envelope envelope = new Envelope(lost.id(), lost.from(), lost.to(), lost.message());
-                int row = ending(envelope, kept, lost.atNanos());
+                int row = rowOfEnding(envelope, inWindow, lost.atNanos());
                 if (row >= 0) {
                     end(row, lost.atNanos(), LOST);
                     why.set(row, words.number(lost.why()));
@@ -110,37 +114,37 @@ final class MessageRows {
      * The row of a message that ends. If it has already ended, this is a copy, which gets a row of
      * its own.
      */
-    private int ending(Envelope envelope, boolean kept, long arrivedNanos) {
-        Begun begin = begun.get(envelope.id);
+    private int rowOfEnding(Envelope envelope, boolean inWindow, long arrivedNanos) {
+        Begun begin = sendings.get(envelope.id);
         if (begin != null && begin.row >= 0) {
             boolean first = fate.get(begin.row) == UNDER_WAY;
-            return first || !kept ? (first ? begin.row : NONE) : copy(envelope, begin.sentNanos);
+            return first || !inWindow ? (first ? begin.row : NONE) : copy(envelope, begin.sentNanos);
         }
-        begun.remove(
+        sendings.remove(
                 envelope.id); // the message has no row, and only a copy would need the time again
-        if (!kept) {
+        if (!inWindow) {
             return NONE;
         }
         int row = begin(envelope, begin == null ? arrivedNanos : begin.sentNanos);
         if (begin != null) {
-            begun.put(envelope.id, new Begun(begin.sentNanos, row));
+            sendings.put(envelope.id, new Begun(begin.sentNanos, row));
         }
         return row;
     }
 
     private int copy(Envelope envelope, long sentNanos) {
         int row = begin(envelope, sentNanos);
-        fate.set(row, ONCE_MORE);
+        fate.set(row, DUPLICATE);
         return row;
     }
 
     private int begin(Envelope envelope, long sentNanos) {
-        read(envelope.message);
+        cacheTexts(envelope.message);
         number.add(envelope.id);
         type.add(lastType);
         text.add(lastText);
-        from.add(place.applyAsInt(envelope.from));
-        to.add(place.applyAsInt(envelope.to));
+        from.add(partyNumber.applyAsInt(envelope.from));
+        to.add(partyNumber.applyAsInt(envelope.to));
         sent.add(sentNanos);
         arrived.add(NONE);
         ended.add(NONE);
@@ -162,18 +166,18 @@ final class MessageRows {
     }
 
     @SuppressWarnings("ReferenceEquality") // comparing contents would take as long as reading them
-    private void read(Message message) {
-        if (message == last) {
+    private void cacheTexts(Message message) {
+        if (message == lastMessage) {
             return;
         }
         lastType = words.number(message.type());
         lastText = words.number(BriefText.shown(message));
-        last = message;
+        lastMessage = message;
     }
 
-    private void end(int row, long atNanos, int how) {
+    private void end(int row, long atNanos, int finalFate) {
         ended.set(row, atNanos - sent.get(row));
-        fate.set(row, how);
+        fate.set(row, finalFate);
         rowsUnderWay--;
     }
 

@@ -62,7 +62,7 @@ record NodeStateRecorder(ToIntFunction<NodeId> place) {
         Column text = new Column();
         Column id = new Column();
         Column brief = new Column();
-        for (long word : used(logs.stream().map(NodeStates.Log::entry).toList())) {
+        for (long word : distinctWords(logs.stream().map(NodeStates.Log::entry).toList())) {
             EntryLabel label = words.source(word, EntryLabel.class);
             String ownNumber = label.id();
             text.add(word);
@@ -79,7 +79,7 @@ record NodeStateRecorder(ToIntFunction<NodeId> place) {
         Column position = new Column();
         Column epoch = new Column();
         Column count = new Column();
-        for (long word : used(holdings.stream().map(NodeStates.Holding::version).toList())) {
+        for (long word : distinctWords(holdings.stream().map(NodeStates.Holding::version).toList())) {
             HeldVersions held = words.source(word, HeldVersions.class);
             text.add(word);
             times.add(
@@ -99,7 +99,7 @@ record NodeStateRecorder(ToIntFunction<NodeId> place) {
     }
 
     /** The different words in these columns. */
-    private static NavigableSet<Long> used(List<Numbers> columns) {
+    private static NavigableSet<Long> distinctWords(List<Numbers> columns) {
         NavigableSet<Long> used = new TreeSet<>();
         columns.forEach(column -> column.stream().forEach(used::add));
         used.remove((long) WordTable.NONE);

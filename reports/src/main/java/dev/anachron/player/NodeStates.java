@@ -6,8 +6,9 @@ import java.util.List;
 
 /**
  * The states of the nodes during the film's windows. All of it is stored in steps: a row is valid
- * from its time until the next row of the same list. What is valid when a window begins has a row
- * with its original, earlier time.
+ * from its time until the next row of the same list. A state that is valid when a window begins has
+ * a row with its original, earlier time. Texts are indexes into {@link Film#words()}, and times "as
+ * differences" are relative to the row before.
  *
  * @param states the roles and fields that nodes report; the values are words
  * @param logs the logs of nodes that have one
@@ -91,7 +92,7 @@ public record NodeStates(
      * A lease of a party, or a promise that it gave.
      *
      * @param byWallClock whether the party measures it by its wall clock, not the monotonic one
-     * @param backing whether the party binds itself so that another one can rely on its own lease
+     * @param backing whether this is a promise to respect the lease of another party
      * @param at the times at which it got a new end, as differences
      * @param until the end by that clock
      * @param ends the end in true time; -1 for never; not after {@code at} if it ended early

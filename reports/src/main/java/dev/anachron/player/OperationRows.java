@@ -14,11 +14,11 @@ import java.util.List;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Records the clients' operations within the windows. */
+/** Records the clients' operations as the columns of {@link Film.Operations}, which describes each column and its codes. */
 final class OperationRows {
     private final WordTable words;
-    private final ToIntFunction<NodeId> place;
-    private final Highlights cues;
+    private final ToIntFunction<NodeId> partyNumber;
+    private final Highlights highlights;
     private final Column id = new Column();
     private final Column client = new Column();
     private final Column invoked = new Column();
@@ -36,16 +36,16 @@ final class OperationRows {
     private final Column mark = new Column();
     private final Column stale = new Column();
 
-    OperationRows(WordTable words, ToIntFunction<NodeId> place, Highlights cues) {
+    OperationRows(WordTable words, ToIntFunction<NodeId> partyNumber, Highlights highlights) {
         this.words = words;
-        this.place = place;
-        this.cues = cues;
+        this.partyNumber = partyNumber;
+        this.highlights = highlights;
     }
 
     /** The operations that overlap a window or are marked. */
-    static List<Operation> shown(History history, List<Window> windows, Highlights cues) {
+    static List<Operation> shown(History history, List<Window> windows, Highlights highlights) {
         return history.operations().stream()
-                .filter(operation -> cues.marks().containsKey(operation.id())
+                .filter(operation -> highlights.marks().containsKey(operation.id())
                         || windows.stream()
                                 .anyMatch(window -> operation.invokedNanos() <= window.toNanos()
                                         && operation.returnedNanos() >= window.fromNanos()))
@@ -58,7 +58,7 @@ final class OperationRows {
         boolean never = returnedNanos == SimTime.NEVER;
         NodeId server = operation.servedBy();
         id.add(operation.id());
-        client.add(place.applyAsInt(operation.client()));
+        client.add(partyNumber.applyAsInt(operation.client()));
         invoked.add(operation.invokedNanos());
         returned.add(never ? -1 : returnedNanos - operation.invokedNanos());
         outcome.add(words.number(operation.outcome().text()));
@@ -71,10 +71,10 @@ final class OperationRows {
         boolean answered = operation.ok() && operation.command().answers();
         result.add(answered ? words.number(BriefText.shown(operation.value())) : WordTable.NONE);
         key.add(words.number(operation.command().key()));
-        servedBy.add(server == null ? WordTable.NONE : place.applyAsInt(server));
+        servedBy.add(server == null ? WordTable.NONE : partyNumber.applyAsInt(server));
         kind.add(operation.isRead() ? 0 : 1);
-        mark.add(cues.marks().getOrDefault(operation.id(), 0));
-        stale.add(cues.stale().contains(operation.id()) ? 1 : 0);
+        mark.add(highlights.marks().getOrDefault(operation.id(), 0));
+        stale.add(highlights.stale().contains(operation.id()) ? 1 : 0);
     }
 
     private static boolean hasItems(Operation operation) {

@@ -5,7 +5,7 @@ import dev.anachron.player.Film.Window;
 
 import java.util.List;
 
-/** The windows that a film shows. Every event is compared with them, for which streams are too slow. */
+/** The stretches of a run that a film shows. Every event is tested against them, so the methods use loops, which are faster than streams. */
 public record RecordingWindows(List<Window> windows) {
     static final Window ALWAYS = new Window(0, SimTime.NEVER, 0, 0);
 

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToIntFunction;
 
-/** Records the states that nodes report, and whether their processes run. */
+/** Records for a film how the fields that nodes report changed over time, and when their processes crashed, paused or started again. */
 final class StateRows {
     /** The field with the name of the last {@link ProcessChanged.Change}. */
     static final String PROCESS = "process";
@@ -50,14 +50,14 @@ final class StateRows {
     }
 
     /** The rows in the order in which their fields first appeared. */
-    List<Steps> rows(ToIntFunction<NodeId> place) {
+    List<Steps> rows(ToIntFunction<NodeId> partyNumber) {
         List<Steps> rows = new ArrayList<>();
         fields.forEach((field, row) -> {
             Track track = row.track();
             track.end();
             if (!track.isEmpty() && !field.node().isConnection()) {
                 rows.add(new Steps(
-                        place.applyAsInt(field.node()),
+                        partyNumber.applyAsInt(field.node()),
                         field.name(),
                         row.meaning(),
                         track.differences(),

@@ -19,7 +19,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The states of all nodes at one moment.
+ * The states of all nodes at one moment, for still pictures. {@link #of} records the run once and
+ * looks up each moment.
  *
  * @param atNanos the moment
  * @param fields the fields that each node reported, in the order of their first appearance

@@ -14,7 +14,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The item of a set, list or text that a story is about. A card has no room for all items, so it says whether this one is there. */
+/**
+ * The item of a set, list or text that a story is about. A node's card in the player has no room
+ * for all items, so this class words short forms that only say whether the item is present.
+ */
 public record StoryItem(String key, Value item) {
     /** A longer value does not fit on a card, even in small letters. */
     private static final int LONGEST_VALUE = 22;
@@ -34,10 +37,10 @@ public record StoryItem(String key, Value item) {
         Stream<Operation> ofError = Focus.of(judged).stream()
                 .flatMap(focus -> Stream.concat(
                         Stream.ofNullable(focus.wrong()), Stream.ofNullable(focus.missed())));
-        Stream<Operation> told = story.stream()
+        Stream<Operation> inStory = story.stream()
                 .filter(sentence -> sentence.operation() >= 0)
                 .map(sentence -> judged.run().history().operation(sentence.operation()));
-        return Stream.concat(ofError, told)
+        return Stream.concat(ofError, inStory)
                 .flatMap(operation -> of(operation.command()).stream())
                 .findFirst();
     }

@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToIntFunction;
 
-/** Records the running timeouts of nodes. */
+/** Records for a film each node's running timer: its name, when it was set, and for how long. */
 final class TimeoutRows {
     private static final long NANOS_PER_MICRO = 1_000;
 
     private TimeoutRows() {}
 
-    static List<NodeStates.Timeouts> of(States states, Tracks tracks, ToIntFunction<NodeId> place) {
+    static List<NodeStates.Timeouts> of(States states, Tracks tracks, ToIntFunction<NodeId> partyNumber) {
         Map<NodeId, Track> byNode = new LinkedHashMap<>();
         for (States.Timeout timeout : states.timeouts()) {
             step(byNode.computeIfAbsent(timeout.node(), _ -> tracks.create(4)), timeout);
@@ -26,7 +26,7 @@ final class TimeoutRows {
         byNode.forEach((node, track) -> {
             track.end();
             rows.add(new NodeStates.Timeouts(
-                    place.applyAsInt(node),
+                    partyNumber.applyAsInt(node),
                     track.differences(),
                     track.numbers(0),
                     track.numbers(1),
@@ -41,8 +41,8 @@ final class TimeoutRows {
             track.nothing(timeout.atNanos());
             return;
         }
-        // The last value is not written; it makes a step of a timer that is set again for the same
-        // length.
+        // The last value is not written to the film. It only forces a new step if a timer is set
+        // again for the same length.
         track.step(
                 timeout.atNanos(),
                 DescriptionParts.name(timer),

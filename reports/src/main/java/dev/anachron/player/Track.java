@@ -6,8 +6,10 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The steps of one value: those within the windows, and the last one before each window. A value is
- * a number, a text, a described object or nothing. Only texts of recorded steps get into the table of words.
+ * Records how one value, or a tuple of values, changes over time, as columns of numbers for a film.
+ * It keeps the changes (steps) within the film's windows, and the last one before each window. A
+ * value is a number, a text, a described object or null; texts are stored as indexes into the table
+ * of words.
  */
 final class Track {
     private final RecordingWindows windows;
@@ -15,28 +17,29 @@ final class Track {
     private final Column at = new Column();
     private final Column[] values;
     private long lastNanos;
-    private @Nullable Object[] last;
+    private @Nullable Object[] lastValues;
+    /** Whether the last step is not in the columns yet. It is added if a window begins before the next step. */
     private boolean pending;
 
     Track(RecordingWindows windows, WordTable words, int columns) {
         this.windows = windows;
         this.words = words;
         this.values = new Column[columns];
-        this.last = new Object[columns];
+        this.lastValues = new Object[columns];
         for (int i = 0; i < columns; i++) {
             values[i] = new Column();
         }
     }
 
     /** Sets the value from a moment on. If it is unchanged, there is no step. */
-    void step(long atNanos, @Nullable Object... now) {
-        if (!Arrays.equals(last, now)) {
-            settle(atNanos);
-            last = now;
+    void step(long atNanos, @Nullable Object... newValues) {
+        if (!Arrays.equals(lastValues, newValues)) {
+            addIfVisible(atNanos);
+            lastValues = newValues;
             lastNanos = atNanos;
             pending = true;
             if (windows.contain(atNanos)) {
-                add();
+                addLastStep();
             }
         }
     }
@@ -48,20 +51,20 @@ final class Track {
 
     /** Ends the track, since no step follows. */
     void end() {
-        settle(SimTime.NEVER);
+        addIfVisible(SimTime.NEVER);
     }
 
-    private void settle(long untilNanos) {
+    private void addIfVisible(long untilNanos) {
         if (pending && windows.beginBetween(lastNanos, untilNanos)) {
-            add();
+            addLastStep();
         }
     }
 
-    private void add() {
+    private void addLastStep() {
         pending = false;
         at.add(lastNanos);
-        for (int i = 0; i < last.length; i++) {
-            values[i].add(number(last[i]));
+        for (int i = 0; i < lastValues.length; i++) {
+            values[i].add(number(lastValues[i]));
         }
     }
 
@@ -76,7 +79,7 @@ final class Track {
 
     /** Whether any step is visible in a window that begins before this moment. */
     boolean isSeenUntil(long atNanos) {
-        settle(atNanos);
+        addIfVisible(atNanos);
         return !isEmpty();
     }
 

@@ -17,19 +17,19 @@ import java.util.List;
 final class Windows {
     private static final List<String> GRAVEST = List.of("violation", "fault", "leader", "heal");
     /** More windows would be too short to be understood. */
-    private static final int AT_MOST = 8;
+    private static final int MAX_WINDOWS = 8;
 
     private record Range(long from, long to) {}
 
     private Windows() {}
 
     /**
-     * The windows: a single one if the run has at most {@code most} events. The last event's window
+     * The windows: a single one if the run has at most {@code maxEvents} events. The last event's window
      * ends with the run.
      */
-    static List<Window> of(Events events, long endNanos, List<Moment> moments, long most) {
+    static List<Window> of(Events events, long endNanos, List<Moment> moments, long maxEvents) {
         long size = events.size();
-        if (size <= most) {
+        if (size <= maxEvents) {
             return List.of(new Window(0, endNanos, 0, size));
         }
         List<Moment> playhead = moments.stream()
@@ -40,46 +40,46 @@ final class Windows {
                         .sorted(Comparator.comparingInt(
                                         (Moment moment) -> GRAVEST.indexOf(moment.kind()))
                                 .thenComparingLong(Moment::atNanos))
-                        .limit(AT_MOST)
+                        .limit(MAX_WINDOWS)
                         .sorted(Comparator.comparingLong(Moment::atNanos))
                         .toList();
         List<Range> ranges = chosen.isEmpty()
-                ? List.of(new Range(0, most))
-                : widest(places(events, chosen), most, size);
-        return timed(events, endNanos, ranges);
+                ? List.of(new Range(0, maxEvents))
+                : widest(indexesOf(events, chosen), maxEvents, size);
+        return toWindows(events, endNanos, ranges);
     }
 
     /** For each moment, the number of events before it. */
-    private static List<Long> places(Events events, List<Moment> moments) {
-        List<Long> places = new ArrayList<>();
-        long place = 0;
+    private static List<Long> indexesOf(Events events, List<Moment> moments) {
+        List<Long> eventIndexes = new ArrayList<>();
+        long eventIndex = 0;
         for (TraceEvent event : events) {
-            while (places.size() < moments.size()
-                    && event.atNanos() > moments.get(places.size()).atNanos()) {
-                places.add(place);
+            while (eventIndexes.size() < moments.size()
+                    && event.atNanos() > moments.get(eventIndexes.size()).atNanos()) {
+                eventIndexes.add(eventIndex);
             }
-            if (places.size() == moments.size()) {
+            if (eventIndexes.size() == moments.size()) {
                 break;
             }
-            place++;
+            eventIndex++;
         }
-        while (places.size() < moments.size()) {
-            places.add(place);
+        while (eventIndexes.size() < moments.size()) {
+            eventIndexes.add(eventIndex);
         }
-        return places;
+        return eventIndexes;
     }
 
     /**
-     * The widest ranges around all places that together have at most {@code most} events.
-     * Overlapping ranges leave more events for the others.
+     * The widest ranges around all these events that together have at most {@code maxEvents}
+     * events. Overlapping ranges leave more events for the others.
      */
-    private static List<Range> widest(List<Long> places, long most, long size) {
-        int longest = (int) Math.min(most, Integer.MAX_VALUE - 1);
+    private static List<Range> widest(List<Long> eventIndexes, long maxEvents, long size) {
+        int longest = (int) Math.min(maxEvents, Integer.MAX_VALUE - 1);
         int tooLong = BinarySearch.first(
-                longest / places.size() + 1,
+                longest / eventIndexes.size() + 1,
                 longest + 1,
-                length -> events(around(places, length, size)) > most);
-        return around(places, tooLong - 1L, size);
+                length -> events(around(eventIndexes, length, size)) > maxEvents);
+        return around(eventIndexes, tooLong - 1L, size);
     }
 
     private static long events(List<Range> ranges) {
@@ -87,13 +87,13 @@ final class Windows {
     }
 
     /**
-     * Ranges with three quarters of their events before the place, since the causes of a moment
-     * matter more than its effects.
+     * Ranges with three quarters of their events before the given event, since the causes of a
+     * moment matter more than its effects.
      */
-    private static List<Range> around(List<Long> places, long length, long size) {
+    private static List<Range> around(List<Long> eventIndexes, long length, long size) {
         List<Range> ranges = new ArrayList<>();
-        for (long place : places) {
-            long from = Math.max(0, Math.min(place - length * 3 / 4, size - length));
+        for (long eventIndex : eventIndexes) {
+            long from = Math.max(0, Math.min(eventIndex - length * 3 / 4, size - length));
             Range last = ranges.isEmpty() ? null : ranges.getLast();
             if (last != null && from <= last.to) {
                 ranges.set(ranges.size() - 1, new Range(last.from, from + length));
@@ -104,23 +104,23 @@ final class Windows {
         return ranges;
     }
 
-    private static List<Window> timed(Events events, long endNanos, List<Range> ranges) {
+    private static List<Window> toWindows(Events events, long endNanos, List<Range> ranges) {
         List<Window> windows = new ArrayList<>();
-        long place = 0;
+        long eventIndex = 0;
         long fromNanos = 0;
         for (TraceEvent event : events) {
             if (windows.size() == ranges.size()) {
                 break;
             }
             Range range = ranges.get(windows.size());
-            if (place == range.from) {
+            if (eventIndex == range.from) {
                 fromNanos = event.atNanos();
             }
-            if (place == range.to - 1) {
+            if (eventIndex == range.to - 1) {
                 long toNanos = range.to == events.size() ? endNanos : event.atNanos();
                 windows.add(new Window(fromNanos, toNanos, range.from, range.to - range.from));
             }
-            place++;
+            eventIndex++;
         }
         return windows;
     }

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Describes the result of {@link Blame} in sentences. Each fault is a piece of its own, so that
- * pages can link it.
+ * Puts a {@link Blame} into sentences: which faults a violation needs, and which messages would
+ * have prevented it. Each fault and message is a piece of its own, so that pages can link it.
  */
 public final class BlameText {
     private static final int NAMED_AT_MOST = 4;
@@ -54,7 +54,7 @@ public final class BlameText {
             saySeveralWays();
         }
         if (!blame.needsNone()) {
-            innocent(blame.innocent());
+            sayNotNeeded(blame.innocent());
         }
         if (blame.otherwise()) {
             say(" Yet " + blame.promise() + " is then still violated, in another way.");
@@ -155,14 +155,14 @@ public final class BlameText {
         say(".");
     }
 
-    private void saySets(List<List<Integer>> sets, String between, String last) {
+    private void saySets(List<List<Integer>> sets, String between, String lastSeparator) {
         for (int i = 0; i < sets.size(); i++) {
-            say(i == 0 ? "" : i == sets.size() - 1 ? last : between);
+            say(i == 0 ? "" : i == sets.size() - 1 ? lastSeparator : between);
             sayFaults(sets.get(i), "and");
         }
     }
 
-    private void innocent(List<Integer> innocent) {
+    private void sayNotNeeded(List<Integer> innocent) {
         if (innocent.size() > NAMED_AT_MOST) {
             say(" The other " + innocent.size() + " faults are not needed for it.");
         } else if (!innocent.isEmpty()) {
@@ -172,16 +172,16 @@ public final class BlameText {
         }
     }
 
-    private void sayFaults(List<Integer> suspects, String last) {
-        sayFaults("the ", suspects, last);
+    private void sayFaults(List<Integer> suspects, String lastSeparator) {
+        sayFaults("the ", suspects, lastSeparator);
     }
 
-    private void sayFaults(String first, List<Integer> suspects, String last) {
+    private void sayFaults(String article, List<Integer> suspects, String lastSeparator) {
         for (int i = 0; i < suspects.size(); i++) {
-            say(i == 0 ? "" : i == suspects.size() - 1 ? " " + last + " " : ", ");
+            say(i == 0 ? "" : i == suspects.size() - 1 ? " " + lastSeparator + " " : ", ");
             Suspect suspect = blame.suspects().get(suspects.get(i));
             pieces.add(new Piece(
-                    (i == 0 ? first : "the ") + name(suspect),
+                    (i == 0 ? article : "the ") + name(suspect),
                     suspect.report(),
                     -1,
                     suspect.fault().atNanos()));

@@ -18,11 +18,15 @@ public final class BrokenPromises {
             List.of(Known.LINEARIZABLE, Known.SERIALIZABLE, Known.CLOCK_CONDITION);
 
     /** These promises forbid the stale reads of a register, for which a table names linearizability. */
-    private static final List<String> OF_REGISTERS = List.of("regular", "safe");
+    private static final List<String> REGISTER_PROMISES = List.of("regular", "safe");
 
     private BrokenPromises() {}
 
-    /** The broken promises of sessions. A value that no order of the changes explains breaks them, too, but is another error. */
+    /**
+     * The broken session guarantees, such as read-your-writes. Each counts only if the variant has
+     * an expectation about it or an old answer broke it; a value that no order of the changes
+     * explains is another kind of error.
+     */
     public static Stream<Subject> ofSessions(Judged judged) {
         return Harm.OF_SESSIONS.stream()
                 .filter(promise -> Findings.named(judged, promise)
@@ -44,10 +48,13 @@ public final class BrokenPromises {
                         .anyMatch(read -> read.equals(focus.wrong()));
     }
 
-    /** Leaves out each violated promise that a named one explains, since the named promise is part of it. The gravest comes first. */
+    /**
+     * The violated promises worth naming, the gravest first. A promise is left out if a weaker one
+     * that it implies is violated too, unless readers always ask about it.
+     */
     public static List<String> named(Collection<String> violated) {
         List<String> all = violated.stream()
-                .filter(name -> !OF_REGISTERS.contains(name)
+                .filter(name -> !REGISTER_PROMISES.contains(name)
                         || !violated.contains(Known.LINEARIZABLE.key()))
                 .toList();
         return all.stream()

@@ -8,7 +8,7 @@ import java.util.function.Function;
 public final class Derived {
     private final Map<Function<Report, ?>, Object> results = new HashMap<>();
 
-    /** @param function a constant */
+    /** The function's result for the report. Pass a constant, since the function is the key of the cache. */
     @SuppressWarnings("unchecked") // a function is mapped to its result
     public synchronized <T> T get(Function<Report, T> function, Report report) {
         return (T) results.computeIfAbsent(function, _ -> function.apply(report));

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a committed transaction read and wrote, and whether it stopped at a condition. */
+/** Finds out whether a committed transaction stopped at a condition, and puts its reads and writes into words for the steps of a script. */
 public final class Effects {
     private Effects() {}
 
@@ -18,15 +18,12 @@ public final class Effects {
     public static boolean areWhole(Operation operation) {
         Value value = operation.value();
         boolean stopped = operation.command() instanceof Command.Transaction transaction
-                && value instanceof Value.Actions did
-                && stoppedAt(transaction.statements(), did.actions()) != null;
+                && value instanceof Value.Actions performed
+                && stoppedAt(transaction.statements(), performed.actions()) != null;
         return operation.ok() && !stopped && !(value instanceof Value.Flag flag && !flag.truth());
     }
 
-    /**
-     * The effects as the end of a sentence about the transaction. What a transaction that only writes was asked to do is
-     * known already.
-     */
+    /** The end of a sentence about the transaction, such as {@code : it read x=1.} Only a full stop if it just wrote as asked. */
     static String of(List<Statement> asked, List<Action> done) {
         List<String> parts = new ArrayList<>();
         String verb = "";
@@ -59,14 +56,14 @@ public final class Effects {
                 if (next == done.size()) {
                     return condition;
                 }
-                next = after(statement, done, next);
+                next = nextActionIndex(statement, done, next);
             }
         }
         return null;
     }
 
     /** The number of the first action that belongs to the next statement. */
-    private static int after(Statement statement, List<Action> done, int first) {
+    private static int nextActionIndex(Statement statement, List<Action> done, int first) {
         int next = first + 1;
         if (statement instanceof Statement.ReadAll) {
             while (next < done.size() && done.get(next).kind() == Action.Kind.FOUND) {

@@ -10,7 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Who won each term of a variant with forced elections. The last attempt does not show the winner, since it usually loses a race. */
+/** Says in words who won each term, for a variant with forced elections. It looks at all attempts, since the last one usually loses a race. */
 public final class ElectionWinners {
     private static final int CLAUSES_AT_MOST = 6;
 
@@ -26,7 +26,7 @@ public final class ElectionWinners {
                         .add(attempt));
     }
 
-    /** {@code nobody won terms 2 to 3, and P3 won term 4}. */
+    /** {@code withoutWinner won terms 2 to 3, and P3 won term 4}. */
     public String text() {
         if (attempts.isEmpty()) {
             return "no server stood for election"
@@ -83,32 +83,32 @@ public final class ElectionWinners {
     /** {@code c and P3 (in ‘early’) won, and nobody won in ‘f’}; empty if none of the variants forces an election. */
     public static String ofEach(List<Judged> variants) {
         List<String> winners = new ArrayList<>();
-        List<String> nobody = new ArrayList<>();
-        List<String> longer = new ArrayList<>();
+        List<String> withoutWinner = new ArrayList<>();
+        List<String> longerClauses = new ArrayList<>();
         for (Judged forced :
                 variants.stream().filter(ElectionAttempt::areForced).toList()) {
             String variant = forced.name();
             String quoted = "‘" + variant + "’";
-            ElectionWinners own = new ElectionWinners(forced);
-            List<NodeId> won = winners(own.attempts);
-            if (own.byTerm.size() == 1 && won.size() == 1) {
+            ElectionWinners ofVariant = new ElectionWinners(forced);
+            List<NodeId> won = winners(ofVariant.attempts);
+            if (ofVariant.byTerm.size() == 1 && won.size() == 1) {
                 String name = won.getFirst().name();
                 winners.add(name.equals(variant) ? name : name + " (in " + quoted + ")");
-            } else if (own.byTerm.keySet().stream().allMatch(own::isLost)) {
-                nobody.add(quoted);
+            } else if (ofVariant.byTerm.keySet().stream().allMatch(ofVariant::isLost)) {
+                withoutWinner.add(quoted);
             } else {
-                longer.add(own.text() + " (in " + quoted + ")");
+                longerClauses.add(ofVariant.text() + " (in " + quoted + ")");
             }
         }
         List<String> clauses = new ArrayList<>();
         if (!winners.isEmpty()) {
             clauses.add(Enumerations.all(winners) + " won");
         }
-        if (!nobody.isEmpty()) {
-            clauses.add("nobody won in " + Enumerations.all(nobody));
+        if (!withoutWinner.isEmpty()) {
+            clauses.add("nobody won in " + Enumerations.all(withoutWinner));
         }
-        clauses.addAll(longer);
-        return String.join(longer.isEmpty() ? ", and " : "; ", clauses);
+        clauses.addAll(longerClauses);
+        return String.join(longerClauses.isEmpty() ? ", and " : "; ", clauses);
     }
 
     private String termClause(long term) {

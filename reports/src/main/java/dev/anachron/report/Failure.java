@@ -12,7 +12,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The variant with which slides, cards and answers compare a cure.
+ * A variant with a violation. Slides, cards and answers ask it whether another variant is a cure,
+ * that is, really avoids the violation.
  *
  * @param broken the measure or promise that a cure must put right
  */
@@ -28,15 +29,15 @@ public record Failure(Judged judged, Subject broken, RunSummary summary) {
     }
 
     private static Optional<Failure> of(Judged judged, RunSummary summary) {
-        VariantSummary shown = summary.variant(judged);
-        if (!shown.violated()) {
+        VariantSummary ofVariant = summary.variant(judged);
+        if (!ofVariant.violated()) {
             return Optional.empty();
         }
         return summary.focus(judged)
                 .filter(focus -> !onlyKeptSiblings(focus))
                 .map(focus -> new Failure(
                         judged,
-                        shown.wrong() ? shown.subject() : focus.finding().subject(),
+                        ofVariant.wrong() ? ofVariant.subject() : focus.finding().subject(),
                         summary));
     }
 
@@ -63,17 +64,17 @@ public record Failure(Judged judged, Subject broken, RunSummary summary) {
     }
 
     private boolean onlyAddsFaults(Variant other) {
-        Variant own = judged.variant();
-        List<PlannedFault> more = other.setup().faults();
-        return more.size() > own.setup().faults().size()
-                && own.setup().faults().stream()
-                        .allMatch(fault -> more.stream()
+        Variant failing = judged.variant();
+        List<PlannedFault> otherFaults = other.setup().faults();
+        return otherFaults.size() > failing.setup().faults().size()
+                && failing.setup().faults().stream()
+                        .allMatch(fault -> otherFaults.stream()
                                 .anyMatch(planned -> planned.atNanos() == fault.atNanos()
                                         && planned.fault().equals(fault.fault())))
-                && own.setup().script().equals(other.setup().script())
+                && failing.setup().script().equals(other.setup().script())
                 && other.values().stream()
                         .filter(otherValue -> otherValue.rank() != SetupValue.Rank.FAULT)
-                        .allMatch(otherValue -> own.values().stream()
+                        .allMatch(otherValue -> failing.values().stream()
                                 .anyMatch(value -> SetUpLine.isSame(value, otherValue)));
     }
 

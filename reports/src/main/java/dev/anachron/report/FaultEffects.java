@@ -13,10 +13,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The effects of each fault, with two numbers that only the whole run shows: {@code elections}, the
- * epochs whose leaders were elected while the fault lasted, and {@code operationsOverlapping}, the
- * operations that were under way at some time of the fault. Neither of them proves that the fault
- * mattered; its own counts do.
+ * Counts the effects of each fault for reports. To the fault's own counts it adds two numbers that
+ * only the whole run shows: {@code elections}, the epochs whose leaders were elected while the
+ * fault lasted, and {@code operationsOverlapping}, the operations that were under way at some time
+ * of the fault. Neither of them proves that the fault mattered; only the fault's own counts do.
  */
 public final class FaultEffects {
     private FaultEffects() {}

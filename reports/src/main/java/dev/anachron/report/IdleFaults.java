@@ -15,9 +15,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The faults that had no effect in a run. */
+/** Finds the faults that had no effect in a run or whose triggers never came, and lists them in words for warnings. */
 public final class IdleFaults {
-    private static final int AT_MOST = 5;
+    private static final int MAX_LISTED = 5;
 
     private final Run run;
     private final List<PlannedFault> planned;
@@ -66,8 +66,8 @@ public final class IdleFaults {
                 run.faults().stream().filter(fault -> !fault.hadEffect() && wanted.test(fault));
         List<String> idle = Stream.concat(struck.map(FaultReport::strike), untriggered().stream())
                 .toList();
-        String some = idle.stream().limit(AT_MOST).collect(Collectors.joining("; "));
-        int more = idle.size() - AT_MOST;
+        String some = idle.stream().limit(MAX_LISTED).collect(Collectors.joining("; "));
+        int more = idle.size() - MAX_LISTED;
         return more > 0 ? some + "; and " + more + " more" : some;
     }
 

@@ -26,7 +26,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds one variant with its run and the verdicts.
+ * One variant with its run, verdicts, measures and checked expectations: the input of every report.
+ * It is immutable; the {@code with} methods add what later runs showed.
  *
  * @param variant the variant
  * @param run the variant's run

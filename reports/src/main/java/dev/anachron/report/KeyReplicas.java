@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Tells which nodes keep a key, since a reader would assume that all do, or the first ones. */
+/** Finds the nodes that keep a key, and names them in sentences, since a reader would assume that all nodes do. */
 public final class KeyReplicas {
     private static final int KEYS_AT_MOST = 3;
 
@@ -25,9 +25,9 @@ public final class KeyReplicas {
     }
 
     /** A sentence for the key of the story, and for each key of a script, unless every node is a replica. */
-    static Stream<String> sentences(Judged judged, @Nullable Finding told) {
+    static Stream<String> sentences(Judged judged, @Nullable Finding shownFinding) {
         Optional<Operation> wrong =
-                told == null ? Optional.empty() : judged.proof(told).wrong();
+                shownFinding == null ? Optional.empty() : judged.proof(shownFinding).wrong();
         int nodes = judged.setup().cluster().nodes().size();
         return Stream.concat(wrong.stream(), Steps.operations(judged).stream())
                 .map(operation -> operation.command().key())

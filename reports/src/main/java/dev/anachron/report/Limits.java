@@ -12,7 +12,10 @@ import dev.anachron.scenario.Expectation.Relation;
 import java.util.List;
 import java.util.Optional;
 
-/** Converts an expectation about a number into a promise. */
+/**
+ * Converts an expectation about a number, such as {@code elections: "< 5"}, into a promise (a
+ * limit), so that an exceeded limit is reported like any other violation.
+ */
 public final class Limits {
     private Limits() {}
 

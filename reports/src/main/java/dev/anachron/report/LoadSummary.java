@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The account of a run's requests and its load, in words. */
+/** Words the summary lines on a run's load: how many requests were offered and answered, the throughput, and the busiest processor and disk. */
 public final class LoadSummary {
     /** More clients, groups and regions than this are not listed one by one. */
     private static final int NAMES_AT_MOST = 30;
@@ -25,7 +25,7 @@ public final class LoadSummary {
                 + LoadNotices.window(judged).map(time -> ", " + time).orElse("");
     }
 
-    /** There is no summary for a run without a workload, nor for the first trials of a probe. */
+    /** Throughput and utilisation in one line; empty for a run without a workload, and for the first trials of a probe. */
     public static Optional<String> load(Judged judged) {
         Dossier run = judged.dossier();
         if (run.isExcerpt()

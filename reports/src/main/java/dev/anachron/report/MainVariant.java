@@ -11,7 +11,11 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Chooses the variant that story, answer and first picture are about. */
+/**
+ * Chooses the main variant of a report, which story, answer and first picture are about. Usually it
+ * is the first variant that has the error asked about, or else one that does clearly worse than the
+ * scenario as written.
+ */
 record MainVariant(List<TopicTable> variants, List<Optional<TopicTable.Row>> rows, Told told) {
 
     /** The index of the main variant. A variant that refutes an expectation comes first, if it has a story to tell. */
@@ -33,7 +37,10 @@ record MainVariant(List<TopicTable> variants, List<Optional<TopicTable.Row>> row
         return variants.get(index).status() == Status.INVALID;
     }
 
-    /** Chooses the scenario as written, unless only others go wrong or do clearly worse. An author's answer says which others count most. */
+    /**
+     * Chooses the scenario as written (index 0), unless only other variants go wrong or do clearly
+     * worse. Variants that the author's answer names come first.
+     */
     private int usualIndex() {
         // A reader who changes a setting asks about the variants that the change reaches.
         List<Integer> all = IntStream.range(0, variants.size())

@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The promise that every run makes, whether or not its scenario names it. */
+/**
+ * Checks that a run did not end in a storm, in which nodes keep themselves busy with messages or
+ * timers. Every run makes this promise, even if its scenario does not name it.
+ */
 public final class NoStorms extends AbstractChecker {
     public static final Checker CHECKER = new NoStorms();
 
@@ -33,19 +36,19 @@ public final class NoStorms extends AbstractChecker {
         return Stream.concat(Checkers.all().stream(), Stream.of(CHECKER)).toList();
     }
 
-    /** The verdicts, of which none holds if a storm stopped the run, since the rest of it might have broken them. */
+    /** The verdicts, with each "holds" changed to "undecided" if a storm stopped the run, since the rest of the run might have broken the promise. */
     public static Map<String, Verdict> qualified(Map<String, Verdict> verdicts, Dossier run) {
         Storm storm = run.trace().aftermath().storm();
         if (storm == null || !storm.stoppedRun()) {
             return verdicts;
         }
-        Map<String, Verdict> open = new LinkedHashMap<>();
-        verdicts.forEach((name, verdict) -> open.put(
+        Map<String, Verdict> qualifiedVerdicts = new LinkedHashMap<>();
+        verdicts.forEach((name, verdict) -> qualifiedVerdicts.put(
                 name,
                 verdict.status() == Verdict.Status.VALID
                         ? Verdict.unknown("A storm stopped the run before its end.")
                         : verdict));
-        return open;
+        return qualifiedVerdicts;
     }
 
     @Override

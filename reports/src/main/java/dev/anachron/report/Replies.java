@@ -24,17 +24,17 @@ public enum Replies {
     }
 
     static Replies to(Operation request, StepMessages messages) {
-        Map<List<Object>, Long> open = new LinkedHashMap<>();
+        Map<List<Object>, Long> unansweredAttempts = new LinkedHashMap<>();
         long slowestNanos = -1;
         for (TraceEvent event : messages.attemptsAndRefusals(request)) {
             if (event instanceof Sent sent
                     && sent.message() instanceof Request asked
                     && asked.command().equals(request.command())) {
-                open.put(List.of(sent.to(), asked.serial(), asked.attempt()), sent.atNanos());
+                unansweredAttempts.put(List.of(sent.to(), asked.serial(), asked.attempt()), sent.atNanos());
             } else if (event instanceof Delivered got) {
                 Long sentNanos = Refusals.of(got.message())
                         .map(no ->
-                                open.remove(List.<Object>of(got.from(), no.serial(), no.attempt())))
+                                unansweredAttempts.remove(List.<Object>of(got.from(), no.serial(), no.attempt())))
                         .orElse(null);
                 if (sentNanos != null) {
                     slowestNanos = Math.max(slowestNanos, got.atNanos() - sentNanos);
@@ -46,7 +46,7 @@ public enum Replies {
         }
         // The refusal of the last attempt may have been on its way when the client gave up.
         long dueNanos = messages.endNanos(request) - slowestNanos;
-        return open.values().stream().allMatch(nanos -> nanos >= dueNanos)
+        return unansweredAttempts.values().stream().allMatch(nanos -> nanos >= dueNanos)
                 ? ONLY_REFUSALS
                 : SOME_REFUSALS;
     }

@@ -18,7 +18,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The line under a question that says what was set up: "Quorum · 5 nodes · N=3, R=2, W=2 · sloppy".
+ * Builds the line under a question that says what was set up, and shortens it to fit. A line can
+ * have a variant's values, those that all variants share, or only the differences: "Quorum · 5
+ * nodes · N=3, R=2, W=2 · sloppy".
  *
  * @param variant the name with which the line begins; often empty
  * @param differing the values in which another variant differs
@@ -27,7 +29,7 @@ public record SetUpLine(String variant, List<SetupValue> values, List<SetupValue
     /** A recorded history has no set-up. */
     public static final SetUpLine NONE = new SetUpLine("", List.of(), List.of());
 
-    /** So many letters fit into a bold line above half a slide. */
+    /** This many letters fit into a bold line above half a slide. */
     private static final int PLAIN_LETTERS = 40;
 
     /** The lines of a page, in the order of its variants. */
@@ -114,7 +116,7 @@ public record SetUpLine(String variant, List<SetupValue> values, List<SetupValue
         return changed.values.isEmpty() && spared ? saying("no faults") : changed;
     }
 
-    /** The reader's change as it reaches a variant; empty if it outdates no text of the author there. */
+    /** The reader's change of settings in words; empty if it makes none of the author's texts about this variant out of date. */
     public static String change(Report report, Judged judged) {
         return ReadersChange.text(report.scenario().told(), judged.variant(), report.sets());
     }
@@ -131,7 +133,7 @@ public record SetUpLine(String variant, List<SetupValue> values, List<SetupValue
                 && text().length() <= PLAIN_LETTERS;
     }
 
-    /** In a legend, the first variant has all that the heading lacks. The others have what they change in that. */
+    /** A variant's line in a legend. The first variant lists the values that not all variants share; the others list how they differ from the first. */
     public static SetUpLine inLegend(Variant variant, List<Variant> all) {
         Variant first = all.getFirst();
         return variant.name().equals(first.name())
@@ -170,11 +172,11 @@ public record SetUpLine(String variant, List<SetupValue> values, List<SetupValue
 
     /** This line after the name of its variant, unless the line has that word itself. */
     public SetUpLine named(String name) {
-        boolean said = values.stream()
+        boolean namedAlready = values.stream()
                 .anyMatch(value -> value.key().equals(name)
                         || (" " + value.value().replace(',', ' ') + " ")
                                 .contains(" " + name + " "));
-        return values.isEmpty() || said ? this : new SetUpLine(name, values, differing);
+        return values.isEmpty() || namedAlready ? this : new SetUpLine(name, values, differing);
     }
 
     /** The whole line. */
@@ -188,7 +190,7 @@ public record SetUpLine(String variant, List<SetupValue> values, List<SetupValue
      * variants differ stay even if the line is then too long.
      */
     public String text(Predicate<String> fits) {
-        List<SetupValue> left = new ArrayList<>(values);
+        List<SetupValue> remaining = new ArrayList<>(values);
         Predicate<SetupValue> shared =
                 value -> value.rank().compareTo(Rank.MAIN) > 0 && !differing.contains(value);
         List<Predicate<SetupValue>> dispensable = List.of(
@@ -196,20 +198,20 @@ public record SetUpLine(String variant, List<SetupValue> values, List<SetupValue
                 shared,
                 value -> value.rank() == Rank.BACKGROUND,
                 value -> value.rank() == Rank.DEFAULT);
-        for (Predicate<SetupValue> mayGo : dispensable) {
-            for (int i = left.size() - 1; i >= 0 && !fits.test(joined(left)); i--) {
-                if (mayGo.test(left.get(i)) && left.get(i).topic() != Topic.READS) {
-                    left.remove(i);
+        for (Predicate<SetupValue> isDispensable : dispensable) {
+            for (int i = remaining.size() - 1; i >= 0 && !fits.test(joined(remaining)); i--) {
+                if (isDispensable.test(remaining.get(i)) && remaining.get(i).topic() != Topic.READS) {
+                    remaining.remove(i);
                 }
             }
         }
-        return joined(left);
+        return joined(remaining);
     }
 
-    private String joined(List<SetupValue> left) {
-        int cut = values.size() - left.size();
+    private String joined(List<SetupValue> remaining) {
+        int cut = values.size() - remaining.size();
         return (variant.isEmpty() ? "" : "‘" + variant + "’: ")
-                + String.join(" · ", pieces(left))
+                + String.join(" · ", pieces(remaining))
                 + (cut == 0 ? "" : " · and " + cut + " more");
     }
 

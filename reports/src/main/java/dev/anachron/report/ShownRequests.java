@@ -21,12 +21,16 @@ import java.util.Set;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the requests that show how a variant worked when nothing went wrong. */
+/**
+ * Chooses the requests that pictures show if there is no violation to show: a typical request, the
+ * one that waited longest, or the counterpart of a request that went wrong in another variant.
+ */
 public final class ShownRequests {
-    private static final int FEW = 2;
-    private static final int TENTH = 10;
+    private static final int READS_AT_MOST = 2;
+    /** A typical request's latency is within a tenth of the wanted latency. */
+    private static final int TOLERANCE_DIVISOR = 10;
 
-    /** The questions about the end of a run, which its last read answers. */
+    /** The subjects that concern the final state of a run, and so are shown by its last read. */
     static final List<Subject> OF_END = List.of(
             Known.NOTHING_LOST,
             Known.CONVERGENCE,
@@ -53,7 +57,7 @@ public final class ShownRequests {
                 : resembling(wrong, judged.dossier()).stream()
                         .sorted(Comparator.comparing(
                                 operation -> workload && looksAlike(operation, wrong)))
-                        .limit(wrong.isRead() ? FEW : 1)
+                        .limit(wrong.isRead() ? READS_AT_MOST : 1)
                         .toList();
         if (found.size() > 1 && found.stream().noneMatch(Operation::ok)) {
             // One unanswered read is enough, and the last one met the fault from its start.
@@ -75,7 +79,7 @@ public final class ShownRequests {
      * from then on, one at a time and without a backlog.
      */
     private static List<Operation> resembling(Operation wrong, Dossier run) {
-        List<Operation> own =
+        List<Operation> ofClient =
                 run.byClient().getOrDefault(wrong.client().owner(), List.of()).stream()
                         .filter(run::counts)
                         .filter(operation -> wrong.isRead()
@@ -83,11 +87,11 @@ public final class ShownRequests {
                                         && operation.returnedNanos() >= wrong.invokedNanos()
                                 : operation.command().equals(wrong.command()))
                         .toList();
-        Operation latest = own.stream()
+        Operation latest = ofClient.stream()
                 .filter(operation -> operation.invokedNanos() <= wrong.invokedNanos())
                 .reduce((earlier, later) -> later)
                 .orElse(null);
-        return Overlaps.apart(own.stream()
+        return Overlaps.apart(ofClient.stream()
                 .filter(operation -> latest == null
                         || operation.id() >= latest.id()
                         || !Overlaps.between(operation, latest))
@@ -145,7 +149,7 @@ public final class ShownRequests {
         ToLongFunction<Operation> faultsAround = faultsThroughout(sorted, faults);
         Set<Integer> overlapping = Overlaps.among(run.history().operations());
         return sorted.stream()
-                .filter(operation -> Math.abs(operation.latencyNanos() - nanos) <= nanos / TENTH)
+                .filter(operation -> Math.abs(operation.latencyNanos() - nanos) <= nanos / TOLERANCE_DIVISOR)
                 .min(Comparator.comparing(
                                 (Operation operation) -> stopsAround.applyAsLong(operation) == 0)
                         .thenComparing(operation -> faultsAround.applyAsLong(operation) == 0)
@@ -211,13 +215,13 @@ public final class ShownRequests {
 
     /** The requests of the client with the longest outage. The strip shows the answers of one client, which must not hide the outage that the text names. */
     private static List<Operation> ofClientWithOutage(List<Operation> answered, Dossier run) {
-        List<Operation> own = Outages.longest(run)
+        List<Operation> ofClient = Outages.longest(run)
                 .map(Outage::client)
                 .map(client -> answered.stream()
                         .filter(operation -> operation.client().owner().equals(client.owner()))
                         .toList())
                 .orElse(List.of());
-        return own.isEmpty() ? answered : own;
+        return ofClient.isEmpty() ? answered : ofClient;
     }
 
     /** For each of the requests, how many faults lasted all through it. */

@@ -21,7 +21,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The messages of some steps' clients, for which the trace is read once and not for each step. */
+/**
+ * Finds the messages that a client sent and received during an operation (a step of a script), to
+ * tell how it ended. One instance serves many steps, so that the trace is not read for each.
+ */
 final class StepMessages {
     private final Trace trace;
     private final Set<NodeId> clients;
@@ -42,7 +45,7 @@ final class StepMessages {
         this.untilNanos = steps.stream().mapToLong(this::endNanos).max().orElse(0);
     }
 
-    /** The requests of the clients during a step, and the replies that a node is behind. */
+    /** The requests of the clients during a step, and the replies in which a node says that it lags behind. */
     List<Sent> attemptsDuring(Operation step) {
         if (attempts == null) {
             attempts = trace.of(Sent.class)
@@ -70,13 +73,13 @@ final class StepMessages {
             trace.events().stream()
                     .takeWhile(event -> event.atNanos() <= untilNanos)
                     .forEach(event ->
-                            client(event).map(byClient::get).ifPresent(own -> own.add(event)));
+                            client(event).map(byClient::get).ifPresent(ofClient -> ofClient.add(event)));
             exchanged = byClient;
         }
-        List<TraceEvent> own = exchanged.getOrDefault(step.client(), List.of());
-        return own.subList(
-                BinarySearch.firstIndex(own, event -> event.atNanos() >= step.invokedNanos()),
-                BinarySearch.firstIndex(own, event -> event.atNanos() > endNanos(step)));
+        List<TraceEvent> ofClient = exchanged.getOrDefault(step.client(), List.of());
+        return ofClient.subList(
+                BinarySearch.firstIndex(ofClient, event -> event.atNanos() >= step.invokedNanos()),
+                BinarySearch.firstIndex(ofClient, event -> event.atNanos() > endNanos(step)));
     }
 
     /** Who sent this request or got this refusal; empty for other events. */

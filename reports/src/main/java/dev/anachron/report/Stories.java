@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** Chooses the findings of a variant that are told, and finds their stories. */
+/** Chooses which findings of a variant get a story, the step-by-step explanation of how they came about, and provides each story as claims and as sentences. */
 public record Stories(Judged judged) {
     /** The promises whose violations clients can see. These always have a story. */
     private static final List<Subject> EXPLAINED = List.of(
@@ -140,8 +140,8 @@ public record Stories(Judged judged) {
     }
 
     /**
-     * What happened to the clients of a coordination service, or to the letters of logical clocks; empty for others, and
-     * if this is already the story of a finding.
+     * What happened to the clients of a coordination service, or to the messages of a run with
+     * logical clocks; empty for others, and if this is already the story of a finding.
      */
     public List<Verdict.Evidence> chronicle() {
         if (explained().stream()
@@ -149,10 +149,10 @@ public record Stories(Judged judged) {
                         judged.proof(finding).violation(), judged.dossier()))) {
             return List.of();
         }
-        List<Verdict.Evidence> letters = ClockSteps.of(judged.dossier());
-        return letters.isEmpty()
+        List<Verdict.Evidence> clockSteps = ClockSteps.of(judged.dossier());
+        return clockSteps.isEmpty()
                 ? new Narrator(judged.dossier()).sentences(Explanation.ofSessions(judged.dossier()))
-                : letters;
+                : clockSteps;
     }
 
     /** The story as data. */
@@ -169,7 +169,8 @@ public record Stories(Judged judged) {
         List<Claim> kept = new ArrayList<>(all);
         for (int i = all.size() - 1; i >= 0; i--) {
             if (all.get(i) instanceof EventClaim.Fault fault && reruns.isHarmless(fault.event())) {
-                // Who led is told only for the fault that follows.
+                // A claim about the leader only introduces the fault after it, so it is removed
+                // too.
                 kept.subList(i > 0 && all.get(i - 1) instanceof EventClaim.Led ? i - 1 : i, i + 1)
                         .clear();
             }

@@ -13,7 +13,7 @@ import dev.anachron.trace.TraceEvent.Delivered;
 import java.util.List;
 import java.util.Optional;
 
-/** An acknowledged write that is not lost, although only nodes that stay down have it. */
+/** Words a note on an acknowledged write that only nodes which stay down have. Such a write does not count as lost, which may surprise a reader. */
 final class StrandedWrite {
     private StrandedWrite() {}
 

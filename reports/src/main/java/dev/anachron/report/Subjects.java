@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Chooses the measure or promise that a scenario's question is about. */
+/**
+ * Chooses the measure or promise (the subject) that a scenario's question is about, resolves what
+ * it means in one run, and tells whether the run has that error.
+ */
 public final class Subjects {
     private Subjects() {}
 
@@ -23,7 +26,7 @@ public final class Subjects {
     public static Subject of(Scenario scenario) {
         String about = scenario.told().about();
         return about.isEmpty()
-                ? derived(
+                ? fromExpectations(
                         scenario.variants().stream().map(Variant::expectations).toList())
                 : Subject.named(about);
     }
@@ -75,10 +78,10 @@ public final class Subjects {
 
     /** A variant with the subject by which it is compared with the others. */
     public static VariantSummary shown(Report report, Judged judged) {
-        VariantSummary own = report.summary().variant(judged);
+        VariantSummary variantSummary = report.summary().variant(judged);
         return report.summary().subject().is(Known.OUTCOME)
-                ? own.about(compared(report), judged)
-                : own;
+                ? variantSummary.about(compared(report), judged)
+                : variantSummary;
     }
 
     /** Whether the run has the error that the subject names; unknown for a cost, such as a latency. */
@@ -119,7 +122,7 @@ public final class Subjects {
                 .findFirst();
     }
 
-    private static Subject derived(List<List<Expectation>> variants) {
+    private static Subject fromExpectations(List<List<Expectation>> variants) {
         Optional<Subject> first = variants.stream()
                 .limit(1)
                 .flatMap(List::stream)

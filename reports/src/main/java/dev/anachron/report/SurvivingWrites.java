@@ -16,7 +16,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Explains why a crash lost no write, although a reader may have expected it to. */
+/**
+ * Makes warnings that explain why a crash lost no write, although a reader may have expected a
+ * loss: a node that stayed down still has it, the page cache survived, or messages outlived their
+ * sender.
+ */
 record SurvivingWrites(Judged judged) {
 
     /** Some message is under way at almost every crash; only a slow one suggests that a loss was meant. */
@@ -32,7 +36,7 @@ record SurvivingWrites(Judged judged) {
         if (runs.stream().anyMatch(run -> !Losses.writes(run.dossier()).isEmpty())) {
             return Stream.empty();
         }
-        boolean open = runs.stream().allMatch(run -> run.expectations().isEmpty());
+        boolean withoutExpectations = runs.stream().allMatch(run -> run.expectations().isEmpty());
         // The author of a power cut in any variant knows that fault already.
         boolean cutsPower = runs.stream()
                 .flatMap(run -> run.faults().stream())
@@ -40,7 +44,7 @@ record SurvivingWrites(Judged judged) {
         return runs.stream()
                 .filter(run ->
                         !run.dossier().clientsOnly() && run.variant().drawn().isNothing())
-                .filter(run -> open ? mayAskForLosses(run) : missesLosses(run))
+                .filter(run -> withoutExpectations ? mayAskForLosses(run) : missesLosses(run))
                 .flatMap(run -> new SurvivingWrites(run)
                         .clues(cutsPower)
                         .map(text -> Warning.besideAnswer(text).in(run)));
@@ -111,10 +115,10 @@ record SurvivingWrites(Judged judged) {
     private boolean keptUnsyncedWrites(Crash crash) {
         Setup.Work work = judged.setup().cluster().work();
         long everyNanos = work.flushEveryNanos();
-        long backNanos = restartAfter(crash);
+        long restartNanos = restartAfter(crash);
         if (everyNanos == 0
                 || !work.buffer().equals(Buffer.PAGE_CACHE)
-                || backNanos == SimTime.NEVER) {
+                || restartNanos == SimTime.NEVER) {
             return false;
         }
         long flushNanos = (crash.atNanos - 1) / everyNanos * everyNanos;
@@ -134,7 +138,7 @@ record SurvivingWrites(Judged judged) {
         // after the crash.
         List<NodeId> holders = judged.trace()
                 .of(TraceEvent.Saved.class)
-                .filter(saved -> saved.atNanos() >= writtenNanos && saved.atNanos() < backNanos)
+                .filter(saved -> saved.atNanos() >= writtenNanos && saved.atNanos() < restartNanos)
                 .map(TraceEvent.Saved::node)
                 .distinct()
                 .toList();
@@ -171,13 +175,13 @@ record SurvivingWrites(Judged judged) {
                     && sent.atNanos() <= crash.atNanos) {
                 sentNanos.put(sent.id(), sent.atNanos());
             } else if (event instanceof TraceEvent.Delivered delivered) {
-                Long leftNanos = sentNanos.get(delivered.id());
-                if (leftNanos != null) {
+                Long departureNanos = sentNanos.get(delivered.id());
+                if (departureNanos != null) {
                     if (delivered.arrivedNanos() <= crash.atNanos) {
                         return false;
                     }
                     slow |= delivered.disturbance() != null
-                            || delivered.arrivedNanos() - leftNanos >= SLOW_NANOS;
+                            || delivered.arrivedNanos() - departureNanos >= SLOW_NANOS;
                 }
             }
         }

@@ -26,7 +26,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Finds the places where a scenario did something else than its text suggests. */
+/**
+ * Warns where a run did something else than its scenario suggests: a restart struck a running node,
+ * a change of members failed, another node answered a scripted read, or the cluster has no replica.
+ */
 final class UnintendedEffects {
     private UnintendedEffects() {}
 
@@ -36,8 +39,8 @@ final class UnintendedEffects {
                 : Stream.of(
                                 restartOfRunningNode(judged).map(Warning::besideAnswer),
                                 failedChanges(judged).map(Warning::besideAnswer),
-                                // Beside a variant whose replica answers, passing the read on is
-                                // the remedy.
+                                // This matters only if all variants pass reads on; otherwise
+                                // passing on is the intended fix.
                                 passedOnRead(judged).map(text -> new Warning(text, true)),
                                 noReplica(judged.setup()).map(Warning::besideAnswer))
                         .flatMap(Optional::stream);
@@ -110,19 +113,19 @@ final class UnintendedEffects {
                     && read.ok()
                     && read.servedBy() != null
                     && !asked.equals(read.servedBy())) {
-                boolean strong = !service.readsAnywhere(level(step, setup))
+                boolean needsLeader = !service.readsAnywhere(level(step, setup))
                         && service.reads().stream().anyMatch(service::readsAnywhere);
                 return Optional.of(step.client().owner() + " asked " + asked + " at "
                         + SimTime.moment(read.invokedNanos()) + ", but " + read.servedBy()
                         + " answered that read."
-                        + explanation(read, asked, strong, judged.dossier().part(read)));
+                        + explanation(read, asked, needsLeader, judged.dossier().part(read)));
             }
         }
         return Optional.empty();
     }
 
     /** A sentence after a space on what the asked node did with the read; empty if that explains nothing. */
-    private static String explanation(Operation read, NodeId asked, boolean strong, Dossier run) {
+    private static String explanation(Operation read, NodeId asked, boolean needsLeader, Dossier run) {
         Set<Integer> requests = new TreeSet<>();
         List<Sent> reactions = new ArrayList<>();
         boolean askedAgain = false;
@@ -159,7 +162,7 @@ final class UnintendedEffects {
         boolean byLeader = run.timeline().leaderships().stream()
                 .anyMatch(led -> led.node().equals(read.servedBy())
                         && led.overlapNanos(read.invokedNanos(), read.returnedNanos()) > 0);
-        return strong && byLeader && (forwarded || redirected)
+        return needsLeader && byLeader && (forwarded || redirected)
                 ? (forwarded
                                 ? " A strong read is passed on to the leader"
                                 : " Only the leader answers a strong read")

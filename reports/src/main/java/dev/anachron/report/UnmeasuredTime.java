@@ -12,7 +12,10 @@ import dev.anachron.trace.TraceEvent.FaultChanged;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Points out faults and outages that the measuring window leaves out. */
+/**
+ * Warns of faults and outages that lie outside the measuring window, since they make availability
+ * and leader changes look too good. A strike is the time in which one fault was active.
+ */
 public final class UnmeasuredTime {
     private static final String CAME_EARLY =
             " came before measuring began with the first leader. To count that time, set 'measure: { from: 0s }'.";
@@ -28,7 +31,7 @@ public final class UnmeasuredTime {
         return LoadNotices.window(judged)
                 .filter(_ -> ofLeaders || measure.whole().isOfAvailability())
                 .filter(_ -> cutsOutage(judged)
-                        || faults(judged)
+                        || unmeasuredStrikes(judged)
                                 .anyMatch(strike ->
                                         hasEarlyFault(judged) || !isMeasured(strike, judged))
                         || (ofLeaders
@@ -65,7 +68,7 @@ public final class UnmeasuredTime {
     private static Optional<Span<FaultChanged>> earlyFault(Judged judged) {
         long fromNanos = window(judged).fromNanos();
         long endNanos = judged.dossier().endNanos();
-        return faults(judged)
+        return unmeasuredStrikes(judged)
                 .filter(strike -> judged.dossier().load().omitsElection()
                         && strike.overlapNanos(0, fromNanos) >= Outages.NOTABLE_NANOS
                         && strike.overlapNanos(0, fromNanos)
@@ -85,7 +88,7 @@ public final class UnmeasuredTime {
 
     /** A short wait for the first leader is no harm of a fault: every run has it. */
     private static boolean hidesOutage(Span<FaultChanged> strike, Judged judged) {
-        long ledNanos = judged.dossier().parts().stream()
+        long firstLeaderNanos = judged.dossier().parts().stream()
                 .flatMap(part -> part.timeline().leaderships().stream().limit(1))
                 .mapToLong(RoleSpan::fromNanos)
                 .max()
@@ -94,9 +97,9 @@ public final class UnmeasuredTime {
                 .map(Outage::time)
                 .filter(outage -> outage.within(window(judged)).nanos() < outage.nanos())
                 .anyMatch(outage -> {
-                    boolean ofStart = Math.max(strike.fromNanos(), outage.fromNanos()) < ledNanos;
+                    boolean beforeFirstLeader = Math.max(strike.fromNanos(), outage.fromNanos()) < firstLeaderNanos;
                     long nanos = strike.overlapNanos(outage.fromNanos(), outage.toNanos());
-                    return ofStart ? nanos >= Outages.NOTABLE_NANOS : nanos > 0;
+                    return beforeFirstLeader ? nanos >= Outages.NOTABLE_NANOS : nanos > 0;
                 });
     }
 
@@ -109,7 +112,7 @@ public final class UnmeasuredTime {
     }
 
     /** The strikes outside the window that had an effect. A timeout only chooses the leader, and a hindered election is measured. */
-    private static Stream<Span<FaultChanged>> faults(Judged judged) {
+    private static Stream<Span<FaultChanged>> unmeasuredStrikes(Judged judged) {
         return judged.timeline().faults().stream()
                 .filter(strike -> !(judged.dossier().load().warmUp().hindered()
                         && strike.fromNanos() < window(judged).fromNanos()))

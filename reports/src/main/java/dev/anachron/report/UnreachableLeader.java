@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds a client whose requests failed because it may not ask the leader of their time. */
+/** Warns of a client whose requests failed because its settings ({@code sees} or {@code routing}) did not let it ask the node that led at that time. */
 record UnreachableLeader(Judged judged, Service service) {
     Optional<Warning> caveat() {
         Setup setup = judged.setup();

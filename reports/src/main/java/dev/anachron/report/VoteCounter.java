@@ -21,22 +21,26 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Follows the requests of each candidate through the trace, to the votes and refusals that they caused. */
+/**
+ * Reconstructs the {@link ElectionAttempt}s of a Raft run. It follows each candidate's requests
+ * through the trace, to the votes and refusals that they caused. An input is the number of the
+ * message or timer that a node was handling.
+ */
 final class VoteCounter {
     private final Dossier run;
     private final List<Tally> tallies = new ArrayList<>();
 
     /** The attempts, by the input in which their server stood for election. */
-    private final Map<Integer, Tally> standing = new HashMap<>();
+    private final Map<Integer, Tally> byCandidacyInput = new HashMap<>();
 
-    private final Map<Long, Tally> requests = new HashMap<>();
-    private final Map<Long, Tally> replies = new HashMap<>();
+    private final Map<Long, Tally> byRequestId = new HashMap<>();
+    private final Map<Long, Tally> byReplyId = new HashMap<>();
 
     /** The attempts, by the input in which another server handled their request. */
-    private final Map<Integer, Tally> asked = new HashMap<>();
+    private final Map<Integer, Tally> byRequestInput = new HashMap<>();
 
     /** The attempt of each server that is a candidate now. */
-    private final Map<NodeId, Tally> open = new HashMap<>();
+    private final Map<NodeId, Tally> currentAttempts = new HashMap<>();
 
     private static final class Tally {
         private final Noted began;
@@ -67,7 +71,7 @@ final class VoteCounter {
         this.run = run;
         run.trace().events().forEach(this::follow);
         for (Reason reason : run.trace().reasons()) {
-            Tally tally = asked.get(reason.cause());
+            Tally tally = byRequestInput.get(reason.cause());
             if (tally != null && reason.kind() == Reason.Kind.REFUSES) {
                 tally.refused.putIfAbsent(reason.node(), reason.why());
             }
@@ -79,17 +83,17 @@ final class VoteCounter {
             case Noted noted when noted.fact() instanceof Fact.Role role -> follow(noted, role);
             case Noted noted
             when noted.fact() instanceof Fact.Voted ->
-                find(asked, noted.cause()).ifPresent(tally -> tally.voted.add(noted.node()));
+                find(byRequestInput, noted.cause()).ifPresent(tally -> tally.voted.add(noted.node()));
             case Sent sent -> {
-                find(standing, sent.cause())
+                find(byCandidacyInput, sent.cause())
                         .filter(tally -> tally.began.node().equals(sent.from()))
                         .ifPresent(tally -> {
-                            requests.put(sent.id(), tally);
+                            byRequestId.put(sent.id(), tally);
                             tally.addressed.add(sent.to());
                             tally.underWay.add(sent.id());
                         });
-                find(asked, sent.cause()).ifPresent(tally -> {
-                    replies.put(sent.id(), tally);
+                find(byRequestInput, sent.cause()).ifPresent(tally -> {
+                    byReplyId.put(sent.id(), tally);
                     tally.underWay.add(sent.id());
                     tally.answered.add(sent.from());
                 });
@@ -97,12 +101,12 @@ final class VoteCounter {
             case Dropped lost -> arrived(lost.id());
             case Delivered got -> {
                 arrived(got.id());
-                find(requests, got.id()).ifPresent(tally -> {
-                    asked.put(got.number(), tally);
+                find(byRequestId, got.id()).ifPresent(tally -> {
+                    byRequestInput.put(got.number(), tally);
                     tally.reached.add(got.to());
                 });
-                find(replies, got.id())
-                        .filter(tally -> tally.equals(open.get(got.to())))
+                find(byReplyId, got.id())
+                        .filter(tally -> tally.equals(currentAttempts.get(got.to())))
                         .ifPresent(tally -> tally.heard.add(got.from()));
             }
             default -> {}
@@ -110,23 +114,23 @@ final class VoteCounter {
     }
 
     private void follow(Noted noted, Fact.Role role) {
-        Tally before = open.remove(noted.node());
+        Tally before = currentAttempts.remove(noted.node());
         if (before != null) {
             before.won = role.leads() || (before.isPreVote() && role.kind() == RoleKind.CANDIDATE);
         }
         if (role.kind() == RoleKind.CANDIDATE || role.kind() == RoleKind.PRE_CANDIDATE) {
             Tally tally = new Tally(noted, role);
             tallies.add(tally);
-            open.put(noted.node(), tally);
-            standing.put(noted.cause(), tally);
+            currentAttempts.put(noted.node(), tally);
+            byCandidacyInput.put(noted.cause(), tally);
         } else {
-            standing.remove(noted.cause());
+            byCandidacyInput.remove(noted.cause());
         }
     }
 
     private void arrived(long message) {
-        find(requests, message)
-                .or(() -> find(replies, message))
+        find(byRequestId, message)
+                .or(() -> find(byReplyId, message))
                 .ifPresent(tally -> tally.underWay.remove(message));
     }
 
@@ -150,7 +154,7 @@ final class VoteCounter {
         List<NodeId> refusing =
                 nodes(node -> tally.refused.containsKey(node) && !voters.contains(node));
         var refusals = Grouping.by(refusing.stream(), node -> tally.refused.getOrDefault(node, ""));
-        boolean undecided = tally.equals(open.get(tally.began.node()))
+        boolean undecided = tally.equals(currentAttempts.get(tally.began.node()))
                 && run.timeline().stop(tally.began.node(), run.trace().events().endNanos()) == null
                 && (!tally.underWay.isEmpty()
                         || !tally.answered.containsAll(voters)

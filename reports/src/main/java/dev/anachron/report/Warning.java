@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a reader must know before believing a result. {@link RunSummary} holds all of a report.
+ * A warning that a reader needs before believing a result. {@link RunSummary} holds all warnings of
+ * a report.
  *
  * @param variant the name of the variant that has the warning; empty for the whole report
  * @param text a clause if its kind has a label, and otherwise whole sentences
@@ -82,9 +83,9 @@ public record Warning(Kind kind, String variant, String text, String ofAnySeed, 
     /** Lists each warning once, after the names of the variants or settings that have it, unless all do. */
     public static List<String> sentences(Map<String, List<Warning>> byName) {
         boolean all =
-                byName.values().stream().allMatch(own -> own.stream().anyMatch(Warning::onlyIfAll));
+                byName.values().stream().allMatch(warnings -> warnings.stream().anyMatch(Warning::onlyIfAll));
         Map<String, List<String>> byText = new LinkedHashMap<>();
-        byName.forEach((name, own) -> own.stream()
+        byName.forEach((name, warnings) -> warnings.stream()
                 .filter(warning -> all || !warning.onlyIfAll)
                 .forEach(warning -> byText.computeIfAbsent(warning.text, _ -> new ArrayList<>())
                         .add("‘" + name + "’")));

@@ -4,7 +4,10 @@ import dev.anachron.scenario.Setup;
 
 import java.util.List;
 
-/** Finds the variants in which faults had no effect because of the design: the same faults harmed another variant. */
+/**
+ * Tells a design that withstood its faults from a run that tested nothing. If faults had no effect
+ * in one variant but the same faults harmed another, the first variant withstood them.
+ */
 public final class WithstoodFaults {
     /** What a sweep keeps of a run whose result is {@link Result#OPEN}. */
     public static final Warning WARNING = Warning.besideAnswer(

@@ -11,7 +11,10 @@ import dev.anachron.spi.Response;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Words for the versions and contexts that a diagram's requests carry, if these decide the result. Each text is empty or continues an arrow's label. */
+/**
+ * Words the additions to a request's arrow labels in a space-time diagram: the version that a read
+ * demanded, or what a writer had read before. Each text is empty unless that decided the result.
+ */
 public record Carried(MessageDiagram diagram) {
     /** {@code , at least v4} or {@code , had read "D2"}. */
     public String by(Operation request) {
@@ -20,7 +23,7 @@ public record Carried(MessageDiagram diagram) {
                 : text(", at least v", demandedVersion(request));
     }
 
-    /** {@code , v4} after an answer that meets a demand or gives rise to one, since a value is no version. */
+    /** {@code , v4} for the label of an answer, if the request demanded a version or a read of the same client demands this one. */
     public String back(Operation request) {
         Version got = request.isRead() ? request.position() : request.version();
         boolean passedOn = diagram.requests().stream()

@@ -8,7 +8,7 @@ import dev.anachron.trace.RoleSpan;
 import java.util.List;
 import java.util.Optional;
 
-/** What a diagram follows through the trace. */
+/** The thing whose messages a space-time diagram shows: a request, an election, or just a moment or the first messages of a run. */
 public sealed interface Cause {
     long fromNanos();
 

@@ -16,15 +16,15 @@ public final class CauseNames {
     /** The request or election that a name means. Of several requests under way, the latest counts, so that each can be named by its start. */
     public static Optional<Cause> find(Judged judged, Name name) {
         long at = name.atNanos();
-        List<Operation> own = requests(judged, name.who());
-        if (own.isEmpty() && name.who().equals(Name.ELECTION)) {
+        List<Operation> ofClient = requests(judged, name.who());
+        if (ofClient.isEmpty() && name.who().equals(Name.ELECTION)) {
             return Cause.election(judged, at).map(Cause.class::cast);
         }
-        return own.stream()
+        return ofClient.stream()
                 .filter(operation -> operation.invokedNanos() == at
                         || (operation.invokedNanos() < at && at < operation.returnedNanos()))
                 .reduce((earlier, later) -> later)
-                .or(() -> own.stream()
+                .or(() -> ofClient.stream()
                         .filter(operation -> operation.invokedNanos() > at)
                         .findFirst())
                 .map(Cause.OfRequest::new);

@@ -27,25 +27,30 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Finds the messages that belong to a cause, by the causes in the trace and by the requests that messages name. Messages that the author asks for ({@code wanted}) count even if a timer sent them. */
+/**
+ * Finds the messages that belong to a request or an election (a {@link Cause}), for a space-time
+ * diagram. It starts from seeds, such as the client's own messages and the chain of messages that
+ * led to the answer, and adds all that these caused. Messages that the author asks for ({@code
+ * wanted}) count even if a timer sent them.
+ */
 record Exchanges(
         MessageLog log,
         List<NodeId> nodes,
         List<RoleSpan> roles,
         Predicate<Arrow> wanted,
         MessageLabels labels) {
-    private static final int FIRST = 16;
+    private static final int FIRST_MESSAGES = 16;
 
     /** The exchange of each cause. A message that belongs to several causes goes to the first. */
     List<Exchange> of(List<Cause> causes) {
         Set<Arrow> taken = new LinkedHashSet<>();
-        List<Exchange> own = new ArrayList<>();
+        List<Exchange> exchanges = new ArrayList<>();
         for (Cause cause : causes) {
             Exchange all = of(cause);
-            own.add(all.with(all.arrows().stream().filter(taken::add)));
+            exchanges.add(all.with(all.arrows().stream().filter(taken::add)));
         }
         long lastNanos = causes.stream().mapToLong(Cause::toNanos).max().orElse(0);
-        return own.stream()
+        return exchanges.stream()
                 .map(exchange -> exchange.with(Stream.concat(
                         exchange.arrows().stream(),
                         lateCopies(exchange, lastNanos).filter(taken::add))))
@@ -56,7 +61,7 @@ record Exchanges(
         return switch (cause) {
             case Cause.OfRequest request -> ofRequest(request);
             case Cause.OfElection election -> ofElection(election);
-            case Cause.FirstMessages _ -> ofFirstMessages(cause, FIRST);
+            case Cause.FirstMessages _ -> ofFirstMessages(cause, FIRST_MESSAGES);
             case Cause.Moment _ -> ofFirstMessages(cause, 0);
         };
     }
@@ -94,21 +99,21 @@ record Exchanges(
         seeds.addAll(laterRounds(seeds, chain, meanwhile.stream().filter(belongs)));
         long decidedNanos = chain.isEmpty() ? cause.toNanos() : chain.getFirst().sentNanos();
         // After the answer, a further message of the same type on a link serves later requests.
-        Set<List<Object>> used = new LinkedHashSet<>();
+        Set<List<Object>> seenKinds = new LinkedHashSet<>();
         return followed(
                 cause,
                 seeds,
                 chain,
                 decidedNanos,
                 belongs,
-                arrow -> used.add(List.of(arrow.link(), arrow.message().type()))
+                arrow -> seenKinds.add(List.of(arrow.link(), arrow.message().type()))
                         || arrow.sentNanos() < decidedNanos
                         || !isBetweenNodes(arrow));
     }
 
     /** What the asked nodes sent by a timer: the round that decided, and the wanted messages that say something new. */
     private List<Arrow> laterRounds(List<Arrow> seeds, List<Arrow> chain, Stream<Arrow> meanwhile) {
-        Set<List<Object>> said = new LinkedHashSet<>();
+        Set<List<Object>> seenLabels = new LinkedHashSet<>();
         return meanwhile
                 .filter(arrow -> isBetweenNodes(arrow) && log.handledAs(arrow.cause()) == null)
                 .filter(arrow -> seeds.stream()
@@ -117,7 +122,7 @@ record Exchanges(
                                 && asked.to().equals(arrow.from())
                                 && asked.endNanos() <= arrow.sentNanos()))
                 .filter(arrow -> (wanted.test(arrow)
-                                && said.add(List.of(
+                                && seenLabels.add(List.of(
                                         arrow.link(), labels.label(arrow.message(), false))))
                         || chain.stream().anyMatch(link -> link.cause() == arrow.cause()))
                 .toList();
@@ -147,14 +152,14 @@ record Exchanges(
             }
         }
         seeds.addAll(chain);
-        Set<List<Object>> used = new LinkedHashSet<>();
+        Set<List<Object>> seenKinds = new LinkedHashSet<>();
         return followed(
                 cause,
                 seeds,
                 chain,
                 decidedNanos,
                 this::isBetweenNodes,
-                arrow -> used.add(List.of(arrow.link(), arrow.message().text())));
+                arrow -> seenKinds.add(List.of(arrow.link(), arrow.message().text())));
     }
 
     /** The seeds and all that they caused, in the order of sending. */
@@ -165,16 +170,16 @@ record Exchanges(
             long decidedNanos,
             Predicate<Arrow> belongs,
             Predicate<Arrow> isNew) {
-        PriorityQueue<Arrow> open = new PriorityQueue<>(
+        PriorityQueue<Arrow> toVisit = new PriorityQueue<>(
                 Comparator.comparingLong(Arrow::id).thenComparingLong(Arrow::endNanos));
-        open.addAll(seeds);
+        toVisit.addAll(seeds);
         Set<Arrow> seen = new LinkedHashSet<>();
         List<Arrow> found = new ArrayList<>();
-        while (!open.isEmpty()) {
-            Arrow next = open.remove();
+        while (!toVisit.isEmpty()) {
+            Arrow next = toVisit.remove();
             if (seen.add(next) && (isNew.test(next) || chain.contains(next))) {
                 found.add(next);
-                log.causedBy(next.input()).stream().filter(belongs).forEach(open::add);
+                log.causedBy(next.input()).stream().filter(belongs).forEach(toVisit::add);
             }
         }
         return new Exchange(

@@ -16,7 +16,10 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Names the quorums behind a diagram's answers and new leaders, unless their arrows are drawn. */
+/**
+ * Words the note beside an answer or a deciding vote in a space-time diagram that names the quorum
+ * behind it, such as "confirmed by n2 and n4". There is no note if the quorum's arrows are drawn.
+ */
 record HiddenQuorums(MessageDiagram diagram, MessageLog log) {
     private static final int NAMED_AT_MOST = 4;
 
@@ -47,26 +50,26 @@ record HiddenQuorums(MessageDiagram diagram, MessageLog log) {
     /** The messages that the sender of an answer had got for the request. Each names the request, repeats the deciding message, or confirms a copy. */
     private List<Arrow> replies(Arrow answer, Operation request, Exchange exchange) {
         DescriptionParts.Request name = Exchanges.name(request, exchange.arrows());
-        Predicate<Arrow> names = arrow -> Exchanges.names(arrow).contains(name);
+        Predicate<Arrow> namesRequest = arrow -> Exchanges.names(arrow).contains(name);
         Cards learners = new Cards(
                 diagram.judged().run().states(),
                 answer.sentNanos(),
                 change -> change.meaning().kind() == Kind.NO_VOTE);
-        List<Arrow> got = received(answer.from(), request.invokedNanos(), answer.cause())
+        List<Arrow> incoming = received(answer.from(), request.invokedNanos(), answer.cause())
                 .filter(arrow -> causes(arrow).noneMatch(Arrow::isRequest))
                 .filter(arrow -> learners.find(Kind.NO_VOTE, arrow.from(), arrow.sentNanos())
                         .isEmpty())
                 .toList();
-        String deciding = got.reversed().stream()
+        String deciding = incoming.reversed().stream()
                 .filter(exchange::isDecisive)
                 .findFirst()
-                .filter(names.or(arrow -> Exchanges.names(arrow).isEmpty()))
+                .filter(namesRequest.or(arrow -> Exchanges.names(arrow).isEmpty()))
                 .map(arrow -> arrow.message().text())
                 .orElse("");
-        return got.stream()
-                .filter(names.or(arrow -> arrow.message().text().equals(deciding))
+        return incoming.stream()
+                .filter(namesRequest.or(arrow -> arrow.message().text().equals(deciding))
                         .or(arrow -> causes(arrow)
-                                .filter(names.and(log::changes))
+                                .filter(namesRequest.and(log::changes))
                                 .anyMatch(copy -> copy.from().equals(answer.from()))))
                 .toList();
     }
@@ -93,7 +96,7 @@ record HiddenQuorums(MessageDiagram diagram, MessageLog log) {
 
     /** If a vote made a leader, the earlier votes for that leader. They have the same answer and the same first field, which is the epoch. */
     private List<Arrow> otherVotes(Arrow vote) {
-        Function<Arrow, List<?>> said = arrow -> List.of(
+        Function<Arrow, List<?>> voteContent = arrow -> List.of(
                 arrow.message().gist(),
                 DescriptionParts.of(arrow.message()).stream().limit(2).toList());
         return diagram.judged().timeline().leaderships().stream()
@@ -101,7 +104,7 @@ record HiddenQuorums(MessageDiagram diagram, MessageLog log) {
                 ? List.of()
                 : received(vote.to(), 0, vote.input())
                         .filter(arrow -> !arrow.from().equals(vote.from())
-                                && said.apply(arrow).equals(said.apply(vote)))
+                                && voteContent.apply(arrow).equals(voteContent.apply(vote)))
                         .toList();
     }
 
@@ -116,8 +119,8 @@ record HiddenQuorums(MessageDiagram diagram, MessageLog log) {
     /** The senders of the messages that have the type of {@code like}; none if the diagram draws such a message of each sender. */
     private List<NodeId> undrawnSenders(List<Arrow> among, Arrow like) {
         List<NodeId> senders =
-                round(among, like).map(Arrow::from).distinct().sorted().toList();
-        Stream<Arrow> drawn = round(among, like)
+                ofSameType(among, like).map(Arrow::from).distinct().sorted().toList();
+        Stream<Arrow> drawn = ofSameType(among, like)
                 .filter(arrow ->
                         diagram.arrows().stream().anyMatch(same -> same.id() == arrow.id()));
         return drawn.map(Arrow::from).toList().containsAll(senders) ? List.of() : senders;
@@ -136,13 +139,13 @@ record HiddenQuorums(MessageDiagram diagram, MessageLog log) {
         for (Noted chosen : diagram.judged().trace().events().noted(Fact.Chosen.class)) {
             if (chosen.cause() == last.input()) {
                 return causes(last).noneMatch(log::changes)
-                        && round(replies, last).allMatch(arrow -> arrow.from().equals(last.from()));
+                        && ofSameType(replies, last).allMatch(arrow -> arrow.from().equals(last.from()));
             }
         }
         return false;
     }
 
-    private static Stream<Arrow> round(List<Arrow> among, Arrow like) {
+    private static Stream<Arrow> ofSameType(List<Arrow> among, Arrow like) {
         return among.stream()
                 .filter(arrow -> arrow.message().type().equals(like.message().type()));
     }

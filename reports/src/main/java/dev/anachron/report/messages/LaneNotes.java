@@ -18,11 +18,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What the nodes of a diagram did between its arrows: they refused or waited for a reason, flushed a disk, or counted an event. */
+/** Finds the notes for the lanes of a space-time diagram: why a node refused or waited, its long disk flushes, and the times of its logical clock. */
 public final class LaneNotes {
     private static final int REASONS_AT_MOST = 3;
 
-    /** A wait for the disk is shown from this part of its request's latency on. */
+    /** A wait for the disk is shown if it took at least a fifth of its request's latency. */
     private static final int FIFTH = 5;
 
     private final MessageDiagram diagram;

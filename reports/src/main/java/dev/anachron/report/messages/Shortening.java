@@ -26,31 +26,31 @@ public final class Shortening {
         if (text.length() <= letters) {
             return text;
         }
-        int head = (letters - 1) / 2;
-        int tail = letters - 1 - head;
-        int differs = others.stream()
+        int headLength = (letters - 1) / 2;
+        int tailLength = letters - 1 - headLength;
+        int differenceAt = others.stream()
                 .filter(other -> !other.equals(text))
-                .mapToInt(other -> common(text, other))
+                .mapToInt(other -> commonPrefix(text, other))
                 .reduce(0, Math::max);
-        int last = text.length() - tail;
-        int from = differs < head ? last : Math.max(head, Math.min(last, differs - tail / 2));
-        int to = last - from < 3 ? text.length() : from + tail;
+        int last = text.length() - tailLength;
+        int from = differenceAt < headLength ? last : Math.max(headLength, Math.min(last, differenceAt - tailLength / 2));
+        int to = last - from < 3 ? text.length() : from + tailLength;
         int space = text.indexOf(' ', from - 1);
-        if (space >= 0 && space < (differs < head ? to - tail / 2 : differs)) {
+        if (space >= 0 && space < (differenceAt < headLength ? to - tailLength / 2 : differenceAt)) {
             from = space + 1;
         }
-        int begins = boundary(text, head);
-        int resumes = Math.max(begins, boundary(text, from));
-        int ends = Math.max(resumes, boundary(text, to));
-        // Directly before a number, the sign would seem to stand for its first digits.
-        String gap = resumes < ends && Character.isDigit(text.charAt(resumes)) ? "… " : "…";
-        return text.substring(0, begins)
-                + (resumes > begins ? gap : "")
-                + text.substring(resumes, ends)
-                + (ends < text.length() ? "…" : "");
+        int headEnd = boundary(text, headLength);
+        int tailStart = Math.max(headEnd, boundary(text, from));
+        int tailEnd = Math.max(tailStart, boundary(text, to));
+        // A space keeps the ellipsis from seeming to replace the first digits of a number.
+        String gap = tailStart < tailEnd && Character.isDigit(text.charAt(tailStart)) ? "… " : "…";
+        return text.substring(0, headEnd)
+                + (tailStart > headEnd ? gap : "")
+                + text.substring(tailStart, tailEnd)
+                + (tailEnd < text.length() ? "…" : "");
     }
 
-    /** No cut follows a digit, where a number would seem to go on, or splits a character of two code units. */
+    /** Moves a cut to the left until it neither follows a digit, where a number would seem to go on, nor splits a surrogate pair. */
     private static int boundary(String text, int at) {
         boolean inside = at > 0
                 && at < text.length()
@@ -59,7 +59,7 @@ public final class Shortening {
         return inside ? boundary(text, at - 1) : at;
     }
 
-    private static int common(String text, String other) {
+    private static int commonPrefix(String text, String other) {
         int most = Math.min(text.length(), other.length());
         return IntStream.range(0, most)
                 .filter(i -> text.charAt(i) != other.charAt(i))

@@ -15,7 +15,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * A scenario on real servers and in the simulation.
+ * The results of a scenario on real servers and in the simulation (the two sides), with the rules
+ * for when their verdicts, numbers and transactions disagree.
  *
  * @param version Anachron's version
  */

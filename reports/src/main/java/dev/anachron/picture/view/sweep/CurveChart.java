@@ -33,7 +33,11 @@ import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
-/** A quantity against a setting or another quantity, with a band for the interval of a mean; or else a row for each cell. */
+/**
+ * Builds one figure from the estimates of a sweep, in one of three forms: a quantity against the
+ * varied setting, one quantity against another, or a row per cell (a combination of settings) if no
+ * number was varied.
+ */
 final class CurveChart {
     /** With more points, only the last one of each line names its setting. */
     private static final int NOTES_AT_MOST = 8;
@@ -50,7 +54,7 @@ final class CurveChart {
         this.lines = lines;
     }
 
-    /** @param compared the estimates of all charts that share the scale */
+    /** Lines of a quantity against a setting, with bands for confidence intervals. {@code compared} has the estimates of all charts with this scale. */
     Figure against(Factor factor, Quantity quantity, List<Estimate> compared) {
         Axis.Numbers y = SweepAxes.against(factor, quantity, compared);
         addLines(y, estimate -> factor.number(estimate.cell()), _ -> "");
@@ -62,15 +66,15 @@ final class CurveChart {
     }
 
     /** One curve against another. Lines join the values of the setting, and notes name them. */
-    Figure tradeOff(Curve up, Curve across) {
-        Axis.Numbers x = SweepAxes.of(across.quantity(), across.estimates(), across.estimates());
-        Axis.Numbers y = SweepAxes.of(up.quantity(), up.estimates(), up.estimates());
-        Map<Tally, Estimate> others = across.estimates().stream()
+    Figure tradeOff(Curve vertical, Curve horizontal) {
+        Axis.Numbers x = SweepAxes.of(horizontal.quantity(), horizontal.estimates(), horizontal.estimates());
+        Axis.Numbers y = SweepAxes.of(vertical.quantity(), vertical.estimates(), vertical.estimates());
+        Map<Tally, Estimate> horizontalByTally = horizontal.estimates().stream()
                 .collect(Collectors.toMap(Estimate::tally, other -> other));
         Function<Estimate, Estimate> other =
-                estimate -> Objects.requireNonNull(others.get(estimate.tally()));
+                estimate -> Objects.requireNonNull(horizontalByTally.get(estimate.tally()));
         Map<Estimate, String> notes = new HashMap<>();
-        Set<String> named = new HashSet<>();
+        Set<String> notedPositions = new HashSet<>();
         lines.forEach((name, line) -> line.forEach(estimate -> {
             double height = SweepAxes.place(estimate, y);
             marks.interval(
@@ -78,9 +82,9 @@ final class CurveChart {
                     Role.PLAIN,
                     Pen.THIN,
                     end -> new Vertex(SweepAxes.place(end, x), height));
-            if ((up.estimates().size() <= NOTES_AT_MOST || estimate.equals(line.getLast()))
+            if ((vertical.estimates().size() <= NOTES_AT_MOST || estimate.equals(line.getLast()))
                     && (setting.isEmpty()
-                            || named.add(other.apply(estimate).text() + estimate.text()))) {
+                            || notedPositions.add(other.apply(estimate).text() + estimate.text()))) {
                 notes.put(
                         estimate,
                         setting.map(factor -> factor.value(estimate.cell())).orElse(name));
@@ -131,13 +135,14 @@ final class CurveChart {
         boolean single = curves.size() == 1;
         for (int number = 0; number < curves.size(); number++) {
             Role role = Role.numbered(number);
-            Map<String, List<Estimate>> own = curves.get(number).lines();
+            Map<String, List<Estimate>> linesOfCurve = curves.get(number).lines();
             String clients = curves.get(number).quantity().clients();
             String name = single ? "" : clients.isEmpty() ? "all" : clients;
             marks.add(new Series.Points(name, role, Shape.CIRCLE, List.of()));
             for (int lane = 0; lane < rows.size(); lane++) {
                 Estimate estimate =
-                        Objects.requireNonNull(own.get(rows.get(lane))).getFirst();
+                        Objects.requireNonNull(linesOfCurve.get(rows.get(lane))).getFirst();
+                // The curves' marks are spread evenly over the middle 60 % of the row.
                 double y = lane + 0.6 * ((number + 0.5) / curves.size() - 0.5);
                 Vertex at = new Vertex(SweepAxes.place(estimate, x), y);
                 String words = SweepMarks.words(estimate, single, true);
@@ -157,7 +162,7 @@ final class CurveChart {
         return new Figure(heading, x, new Axis.Lanes("", rows), marks.all());
     }
 
-    /** The price of a fast answer; empty if there is none. */
+    /** The share of stale reads, to be shown beside a latency; empty if no read was stale. */
     private static String stale(Estimate estimate) {
         return estimate.tally()
                 .total(Subject.named(TableNumbers.selected(

@@ -15,13 +15,17 @@ import java.util.function.Function;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
-/** Axes that fit their numbers, and are logarithmic if those need it. */
+/**
+ * Makes the axes of a sweep's charts, for a varied setting (a factor) or for results, and places
+ * values on them. It chooses range, label, and linear or logarithmic scale.
+ */
 final class SweepAxes {
     private static final double MARGIN = 0.06;
     private static final int TICKS_AT_MOST = 12;
     /** From this ratio on, the smaller results would lie flat on a linear axis. */
     private static final double WIDE_RATIO = 75;
 
+    /** A factor needs at least this ratio of its greatest to its least value for a logarithmic axis. */
     private static final double LOG_RATIO = 8;
 
     /** Steps count as equal within this ratio, since the values of a range are rounded. */
@@ -55,10 +59,10 @@ final class SweepAxes {
         return steps.getMax() < EVEN_RATIO * steps.getMin();
     }
 
-    /** The values have ticks of their own, if there is room for these. */
+    /** The axis of a factor, with a tick at each of its values if there is room. */
     static Axis of(Factor factor, Scale scale) {
         double[] values = sorted(factor);
-        Axis.Numbers axis = around(
+        Axis.Numbers axis = axisAround(
                 factor.words(),
                 factor.unit(),
                 scale == Scale.LOG,
@@ -90,7 +94,10 @@ final class SweepAxes {
         return of(quantity, drawn, compared, WIDE_RATIO);
     }
 
-    /** A proportional result is a straight line only if both axes are logarithmic, or neither. So the setting's axis takes this scale. */
+    /**
+     * The axis of results that are drawn against a factor. It may be logarithmic only if the factor
+     * suits that too, so that proportional results form a straight line.
+     */
     static Axis.Numbers against(Factor factor, Quantity quantity, List<Estimate> estimates) {
         double logRatio = growsByRatio(factor) ? LOG_RATIO / 2 : WIDE_RATIO;
         return of(
@@ -103,13 +110,13 @@ final class SweepAxes {
     /** @param logRatio the ratio of the greatest and the least value from which the axis is logarithmic */
     private static Axis.Numbers of(
             Quantity quantity, List<Estimate> drawn, List<Estimate> all, double logRatio) {
-        String label = quantity.label() + basis(quantity, drawn);
+        String label = quantity.label() + basisSuffix(quantity, drawn);
         boolean share = quantity.unit().equals("%");
-        DoubleSummaryStatistics values = finite(all, amount -> DoubleStream.of(amount.value()));
+        DoubleSummaryStatistics values = finiteStats(all, amount -> DoubleStream.of(amount.value()));
         DoubleSummaryStatistics range =
-                finite(all, amount -> DoubleStream.of(amount.low(), amount.value(), amount.high()));
+                finiteStats(all, amount -> DoubleStream.of(amount.low(), amount.value(), amount.high()));
         if (share && quantity.moreIsBetter() && values.getCount() > 0 && values.getMin() > 80) {
-            return around(label, "%", false, Math.min(99.9, range.getMin()), 100);
+            return axisAround(label, "%", false, Math.min(99.9, range.getMin()), 100);
         }
         // Results without a number are marked at the upper edge.
         double top = Math.min(
@@ -120,16 +127,16 @@ final class SweepAxes {
                 || bottom < 0
                 || values.getMin() <= 0
                 || values.getMax() < logRatio * values.getMin()) {
-            return around(label, quantity.unit(), false, bottom, top > 0 ? top : 1);
+            return axisAround(label, quantity.unit(), false, bottom, top > 0 ? top : 1);
         }
-        Axis.Numbers axis = around(label, quantity.unit(), true, values.getMin(), top);
+        Axis.Numbers axis = axisAround(label, quantity.unit(), true, values.getMin(), top);
         // Nobody can read a value above the last tick of a logarithmic axis.
         return new Axis.Numbers(
                 label, axis.unit(), Scale.LOG, axis.from(), Durations.tickAbove(top));
     }
 
     /** Names a mean or a sum of runs. One chart may have both the pooled requests of some clients and the means of others. */
-    private static String basis(Quantity quantity, List<Estimate> all) {
+    private static String basisSuffix(Quantity quantity, List<Estimate> all) {
         List<Estimate> known = all.stream()
                 .filter(estimate ->
                         estimate.amount().exists() && estimate.tally().ended() > 1)
@@ -141,7 +148,7 @@ final class SweepAxes {
         return quantity.subject().countsErrors() && !known.isEmpty() ? ", sum" + runs : "";
     }
 
-    private static DoubleSummaryStatistics finite(
+    private static DoubleSummaryStatistics finiteStats(
             List<Estimate> all, Function<Amount, DoubleStream> numbers) {
         return all.stream()
                 .map(Estimate::amount)
@@ -150,20 +157,20 @@ final class SweepAxes {
                 .summaryStatistics();
     }
 
-    private static Axis.Numbers around(
+    private static Axis.Numbers axisAround(
             String label, String unit, boolean logarithmic, double least, double most) {
-        String named = unit.equals("/s") ? "per second" : unit;
+        String shownUnit = unit.equals("/s") ? "per second" : unit;
         if (logarithmic) {
-            double room = StrictMath.pow(most / least, MARGIN);
+            double margin = StrictMath.pow(most / least, MARGIN);
             return new Axis.Numbers(
                     label,
-                    (named.isEmpty() ? "" : named + ", ") + "log scale",
+                    (shownUnit.isEmpty() ? "" : shownUnit + ", ") + "log scale",
                     Scale.LOG,
-                    least / room,
-                    most * room);
+                    least / margin,
+                    most * margin);
         }
-        double room = MARGIN * (most - least);
-        return new Axis.Numbers(label, named, Scale.LINEAR, least - room / 2, most + room);
+        double margin = MARGIN * (most - least);
+        return new Axis.Numbers(label, shownUnit, Scale.LINEAR, least - margin / 2, most + margin);
     }
 
     /** The place of an amount. One without a number is at the worse edge, so that it cannot look good. */

@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Chooses the charts of a sweep. */
+/** Chooses the charts of a sweep and gives each its file name and heading: curves of the measures that were asked for, and a dot plot as an overview. */
 public final class SweepCharts {
     public static final String OVERVIEW = "overview";
     public static final String CURVE = "curve";
@@ -70,7 +70,7 @@ public final class SweepCharts {
         return parts;
     }
 
-    /** A curve needs a setting or a number, unless there are no requests to compare. */
+    /** Whether the answer gets a curve: a setting was varied, the question names a measure that is not a probability, or the table has no rows. */
     private boolean hasCurve() {
         Quantity answer = summary.curves().answer().quantity();
         return !summary.variables().factors().isEmpty()
@@ -93,7 +93,7 @@ public final class SweepCharts {
                 .forEach((measure, ofClients) -> draw("curve-" + measure, "", ofClients));
     }
 
-    /** The name of the chart that a reader should see first. Without a varied number, the dot plot has the answer beside its price. */
+    /** The name of the chart that a reader should see first. Without a varied number, the dot plot comes first if it shows the subject. */
     public static String first(Summary summary) {
         boolean plotted = summary.variables().axis().isEmpty()
                 && summary.tables().columns(true).stream()
@@ -112,7 +112,7 @@ public final class SweepCharts {
                 + (summary.seeds() == 1 ? "one seed" : Counts.grouped(summary.seeds(), "seed"));
     }
 
-    /** A sweep with changes tries a cure, so it says if that worked. Violations have their marks. */
+    /** The note that no promise broke, for a sweep that tries a fix by changed settings; otherwise empty, since violations are marked in the chart. */
     private String verdict() {
         boolean cured = !summary.design().legend().sets().isEmpty()
                 && summary.tallies().stream()
@@ -121,7 +121,7 @@ public final class SweepCharts {
         return cured ? "No violation was seen" : "";
     }
 
-    /** Names the settings whose numbers flatter by an early fault; mostly empty. */
+    /** Warns of the settings whose numbers look too good because a fault came before measuring began; mostly empty. */
     private static String warnings(Summary summary) {
         Map<String, List<Warning>> byName = new LinkedHashMap<>();
         List<Warning> early = List.of(new Warning(UnmeasuredTime.EARLY_FAULT, false));
@@ -166,8 +166,8 @@ public final class SweepCharts {
         Map<String, List<Estimate>> all = new LinkedHashMap<>();
         for (Curve curve : curves) {
             String clients = curve.quantity().clients();
-            String whose = curves.size() == 1 ? "" : clients.isEmpty() ? "all" : "@" + clients;
-            curve.lines().forEach((name, line) -> all.put(Texts.joined(" ", name, whose), line));
+            String clientsSuffix = curves.size() == 1 ? "" : clients.isEmpty() ? "all" : "@" + clients;
+            curve.lines().forEach((name, line) -> all.put(Texts.joined(" ", name, clientsSuffix), line));
         }
         return all;
     }
@@ -176,7 +176,7 @@ public final class SweepCharts {
         return curves.flatMap(curve -> curve.estimates().stream()).toList();
     }
 
-    /** The rows of one measure share a scale, and so do those of all latencies. */
+    /** The estimates that share a scale with a curve: those of the same measure, or of all latencies if the curve shows a latency. */
     private List<Estimate> compared(Curve drawn) {
         return estimates(summary.curves().asked().stream()
                 .filter(curve -> drawn.quantity().latency().isPresent()
@@ -201,16 +201,16 @@ public final class SweepCharts {
             List<Estimate> drawn,
             Map<String, List<Estimate>> lines,
             Function<CurveChart, Figure> draw) {
-        int most = summary.variables().axis().isPresent() ? LINES_PER_CHART : ROWS_PER_CHART;
-        int parts = Math.ceilDiv(lines.size(), most);
+        int linesPerChart = summary.variables().axis().isPresent() ? LINES_PER_CHART : ROWS_PER_CHART;
+        int parts = Math.ceilDiv(lines.size(), linesPerChart);
         int size = Math.ceilDiv(lines.size(), parts);
         for (int part = 0; part < Math.min(parts, PARTS_AT_MOST); part++) {
-            Map<String, List<Estimate>> some = new LinkedHashMap<>();
+            Map<String, List<Estimate>> linesOfPart = new LinkedHashMap<>();
             lines.entrySet().stream()
                     .skip((long) part * size)
                     .limit(size)
-                    .forEach(line -> some.put(line.getKey(), line.getValue()));
-            String below = Texts.joined(
+                    .forEach(line -> linesOfPart.put(line.getKey(), line.getValue()));
+            String subtitle = Texts.joined(
                     ". ",
                     parts == 1 ? "" : "Part " + (part + 1) + " of " + parts,
                     Texts.capital(summary.design().legend().changes()),
@@ -225,9 +225,9 @@ public final class SweepCharts {
                             ? "A p99 needs 100 requests; “max” marks the slowest request"
                             : "",
                     warnings(summary));
-            Figure.Heading heading = new Figure.Heading(title, below, title + " " + below, "");
+            Figure.Heading heading = new Figure.Heading(title, subtitle, title + " " + subtitle, "");
             Figure chart =
-                    draw.apply(new CurveChart(heading, summary.variables().axis(), some));
+                    draw.apply(new CurveChart(heading, summary.variables().axis(), linesOfPart));
             charts.put(part == 0 ? name : name + "-" + (part + 1), chart);
         }
     }

@@ -23,7 +23,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.DoubleFunction;
 
-/** Collects the marks of estimates. A mark's colour tells its line, and its shape what went wrong there. */
+/**
+ * Collects the points, lines, bands and legend entries of one sweep chart. A point's colour shows
+ * its line, and its shape shows what went wrong there, such as overload.
+ */
 final class SweepMarks {
     /** A chart has no room for more labels, and placing one takes a look at every mark. */
     private static final int LABELS_AT_MOST = 60;
@@ -33,24 +36,24 @@ final class SweepMarks {
 
     private static final long FEW_FAILED = -1;
 
-    private final List<Series> below = new ArrayList<>();
-    /** Lines with gaps come on top again, since a later full line would hide them. */
+    private final List<Series> background = new ArrayList<>();
+    /** Dashed lines are drawn again on top, since a later solid line would hide them. */
     private final List<Series> dashed = new ArrayList<>();
 
     private final List<Marked> points = new ArrayList<>();
     private final Map<Shape, String> legend = new EnumMap<>(Shape.class);
     private final List<Series.Point> unanswered = new ArrayList<>();
-    private final List<Series.Point> broken = new ArrayList<>();
-    /** The promises that broke at all of those points. */
-    private final Set<String> common = new TreeSet<>();
+    private final List<Series.Point> violationPoints = new ArrayList<>();
+    /** The promises that broke at every one of the {@code violationPoints}. */
+    private final Set<String> commonPromises = new TreeSet<>();
 
-    /** The step of failures at the latest point of the line that is being drawn. */
+    /** The share of failed requests at the latest point of the current line, in steps from 0 to {@link #SHARE_STEPS}. */
     private long latestStep = FEW_FAILED;
 
     private record Marked(Role role, Shape shape, Vertex at, String label) {}
 
     void add(Series series) {
-        below.add(series);
+        background.add(series);
     }
 
     /** An estimate without an amount gets no dot, which would pass for a value; only a cross if requests failed or piled up. */
@@ -60,7 +63,7 @@ final class SweepMarks {
                 || (!exists && estimate.tally().overloaded() > 0);
         if (exists) {
             points.add(new Marked(role, shape(estimate), at, label));
-            brokenPromises(estimate, at);
+            markViolations(estimate, at);
         } else if (failed) {
             points.add(new Marked(role, Shape.CROSS, at, label));
         }
@@ -69,17 +72,17 @@ final class SweepMarks {
         }
     }
 
-    /** A line names its share of answers only where that changes, since the labels would cover the chart. */
+    /** Adds a point of a line. Its label has the share of answered requests only if that has changed, since labels would cover the chart. */
     void pointOfLine(Estimate estimate, String line, Role role, Vertex at, String note) {
         FailureCount failures = estimate.unanswered();
         long step = failures.areMany() ? Math.round(SHARE_STEPS * failures.share()) : FEW_FAILED;
-        boolean news = step != latestStep;
+        boolean shareChanged = step != latestStep;
         latestStep = step;
-        String whose = Texts.joined(", ", news && failures.areMany() ? line : "", note);
-        point(estimate, role, at, Texts.joined(": ", whose, words(estimate, false, news)));
+        String prefix = Texts.joined(", ", shareChanged && failures.areMany() ? line : "", note);
+        point(estimate, role, at, Texts.joined(": ", prefix, words(estimate, false, shareChanged)));
     }
 
-    /** What a mark's place does not tell: {@code > 1 s, 63 % of reads answered}. */
+    /** The label of a point, with the facts that its position does not show: {@code > 1 s, 63 % of reads answered}. */
     static String words(Estimate estimate, boolean withValue, boolean withAnswers) {
         boolean plain =
                 estimate.amount().isExact() && Double.isFinite(estimate.amount().value());
@@ -112,41 +115,41 @@ final class SweepMarks {
         return shape;
     }
 
-    private void brokenPromises(Estimate estimate, Vertex at) {
+    private void markViolations(Estimate estimate, Vertex at) {
         Set<String> promises = estimate.tally().violated().keySet();
         if (!promises.isEmpty() && !estimate.quantity().isChance()) {
-            if (broken.isEmpty()) {
-                common.addAll(promises);
+            if (violationPoints.isEmpty()) {
+                commonPromises.addAll(promises);
             }
-            common.retainAll(promises);
-            broken.add(new Series.Point(at, true, ""));
+            commonPromises.retainAll(promises);
+            violationPoints.add(new Series.Point(at, true, ""));
         }
     }
 
     List<Series> all() {
-        List<Series> all = new ArrayList<>(below);
+        List<Series> all = new ArrayList<>(background);
         all.addAll(dashed);
         addPoints(all);
         legend.forEach(
                 (shape, name) -> all.add(new Series.Points(name, Role.PLAIN, shape, List.of())));
-        if (!broken.isEmpty()) {
+        if (!violationPoints.isEmpty()) {
             all.add(new Series.Points(
                     "violated "
-                            + common.stream()
+                            + commonPromises.stream()
                                     .min(BrokenPromises.gravestFirst())
                                     .map(PromiseNouns::of)
                                     .orElse("a promise")
                             + " (no mark: none seen)",
                     Role.VIOLATION,
                     Shape.HOLLOW_DIAMOND,
-                    broken));
+                    violationPoints));
         }
         all.addAll(Series.withMarks(new Series.Points(
                 "some requests got no result", Role.PLAIN, Shape.CROSS, unanswered)));
         return all;
     }
 
-    /** Of too many labels, an even selection stays. */
+    /** Adds the points. If there are too many labels, only an evenly spaced selection is kept. */
     private void addPoints(List<Series> all) {
         long labels = points.stream().filter(marked -> !marked.label.isEmpty()).count();
         long every = 1 + (labels - 1) / LABELS_AT_MOST;
@@ -159,7 +162,7 @@ final class SweepMarks {
         }
     }
 
-    /** Every other line has gaps, so that one below it shows. */
+    /** Adds a line with its confidence band. Every second line is dashed, so that a line below it stays visible. */
     void line(String name, int number, List<Vertex> vertices, Deque<Vertex> band) {
         Role role = Role.numbered(number);
         latestStep = FEW_FAILED;

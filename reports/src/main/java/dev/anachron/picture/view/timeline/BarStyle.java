@@ -5,12 +5,13 @@ import dev.anachron.history.Outcome;
 import dev.anachron.picture.model.Style;
 import dev.anachron.spi.Spelling;
 
-/** The style of a bar, in the order of drawing. The most important ones are on top. */
+/** The style of an operation's bar in a timeline. Bars are drawn in this order, so the most important ones are on top. */
 enum BarStyle {
     LOCK,
     READ,
     WRITE,
     FAILED,
+    /** The outcome is unknown. */
     OPEN,
     MISSED,
     /** Marked like a stale read without being one. */

@@ -23,17 +23,20 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The lanes of an enlarged part: each bar with its value and text, and the arrow of the proof. */
+/**
+ * Draws the clients' lanes in an enlarged part of the operation timeline: a bar per operation with
+ * its value, and an arrow from a missed operation to the one that missed it.
+ */
 record CloseLanes(Canvas canvas, TimeScale scale, Highlights highlights) {
     private static final double HEIGHT = 76;
 
-    private static final double BAR = 18;
+    private static final double BAR_HEIGHT = 18;
     private static final int LABEL_AT_MOST = 16;
 
     /** A client's overlapping operations are drawn below each other, in up to this many rows. */
-    private static final int ROWS = 3;
+    private static final int MAX_ROWS = 3;
 
-    private static final double ROW = 40;
+    private static final double ROW_HEIGHT = 40;
 
     /** The position of an operation's bar. */
     private record BarPosition(double from, double to, double y) {}
@@ -44,10 +47,10 @@ record CloseLanes(Canvas canvas, TimeScale scale, Highlights highlights) {
     }
 
     private static double height(Map<Integer, Integer> rows) {
-        return HEIGHT + ROW * rows.values().stream().reduce(0, Math::max);
+        return HEIGHT + ROW_HEIGHT * rows.values().stream().reduce(0, Math::max);
     }
 
-    /** Labelled operations get their rows first, then marked ones. */
+    /** The row of each operation within its lane, by the operation's id. Labelled operations get rows first, then marked ones; the rest may get none. */
     private Map<Integer, Integer> rows(List<Operation> lane) {
         return Overlaps.rows(
                 lane.stream()
@@ -55,7 +58,7 @@ record CloseLanes(Canvas canvas, TimeScale scale, Highlights highlights) {
                                 .thenComparing(
                                         operation -> !highlights.marked().contains(operation.id())))
                         .toList(),
-                ROWS);
+                MAX_ROWS);
     }
 
     private boolean isInProof(Operation operation) {
@@ -74,14 +77,14 @@ record CloseLanes(Canvas canvas, TimeScale scale, Highlights highlights) {
                     .filter(operation -> places.containsKey(operation.id()))
                     .toList();
             drawLane(drawn, places);
-            int more = lane.getValue().size() - drawn.size();
-            if (more > 0) {
+            int omitted = lane.getValue().size() - drawn.size();
+            if (omitted > 0) {
                 canvas.text(
                         Styles.TICK,
                         Anchor.END,
                         OperationTimeline.LEFT - 10,
-                        y + 45 + ROW,
-                        more + " more");
+                        y + 45 + ROW_HEIGHT,
+                        omitted + " more");
             }
             y += height(rows(lane.getValue()));
         }
@@ -97,7 +100,7 @@ record CloseLanes(Canvas canvas, TimeScale scale, Highlights highlights) {
                 if (row != null) {
                     double from = scale.x(operation.invokedNanos());
                     double to = Math.max(scale.x(operation.returnedNanos()), from + 2);
-                    places.put(operation.id(), new BarPosition(from, to, y + row * ROW));
+                    places.put(operation.id(), new BarPosition(from, to, y + row * ROW_HEIGHT));
                 }
             }
             y += height(rows);
@@ -112,8 +115,8 @@ record CloseLanes(Canvas canvas, TimeScale scale, Highlights highlights) {
             double middle = (place.from() + place.to()) / 2;
             drawBar(operation, place, colour);
             Pointer.draw(
-                    canvas, highlights, operation, new Position(middle, place.y() - BAR / 2 - 4));
-            double below = place.y() + BAR / 2 + 13;
+                    canvas, highlights, operation, new Position(middle, place.y() - BAR_HEIGHT / 2 - 4));
+            double below = place.y() + BAR_HEIGHT / 2 + 13;
             canvas.optionalText(
                     Styles.VALUE.and(colour), Anchor.MIDDLE, middle, below, value(operation));
         }
@@ -160,8 +163,8 @@ record CloseLanes(Canvas canvas, TimeScale scale, Highlights highlights) {
         }
         // The arrow connects the edges of the bars, so that the values stay legible.
         double down = later.y() > earlier.y() ? 1 : later.y() < earlier.y() ? -1 : 0;
-        double startY = earlier.y() + down * BAR / 2;
-        double endY = later.y() - down * BAR / 2;
+        double startY = earlier.y() + down * BAR_HEIGHT / 2;
+        double endY = later.y() - down * BAR_HEIGHT / 2;
         Segment line = new Segment(earlier.to(), startY, later.from(), endY);
         canvas.add(
                 new Mark.Lines(Styles.ORDER, List.of(line)),

@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The stretch and the operations that a timeline emphasises for a finding. */
+/** Chooses how an operation timeline shows a violation: the stretch of time to enlarge, and the operations to mark and label. */
 public final class CloseUp {
     /** The time shown before and after the proof. */
     private static final long MARGIN_NANOS = 300 * SimTime.MILLI;
@@ -31,9 +31,9 @@ public final class CloseUp {
         Operation wrong = focus.wrong();
         long atNanos = focus.atNanos();
         long to = wrong == null ? atNanos : Math.min(wrong.returnedNanos(), atNanos + MARGIN_NANOS);
-        Operation before = focus.missed();
-        boolean near = before != null && atNanos - before.invokedNanos() <= LONGEST_NANOS;
-        long from = near && before != null ? before.invokedNanos() : atNanos;
+        Operation missedEarlier = focus.missed();
+        boolean near = missedEarlier != null && atNanos - missedEarlier.invokedNanos() <= LONGEST_NANOS;
+        long from = near && missedEarlier != null ? missedEarlier.invokedNanos() : atNanos;
         return new TimeSpan(Math.min(from, to), to).widened(MARGIN_NANOS, runNanos);
     }
 

@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The operations that a timeline emphasises.
  *
- * @param marked the operations in the colour of errors, by number
- * @param stale the stale reads, by number; they need not be marked
- * @param labels the texts at single operations, by number
+ * @param marked the ids of the operations that are drawn in the colour of errors
+ * @param stale the ids of the stale reads; they need not be marked
+ * @param labels the texts at single operations, by their ids
  * @param missed the missed operation and the one that missed it, which an arrow connects; null for
  *     none
  * @param source the file of a recorded history; null for a simulated run

@@ -26,7 +26,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operation timeline: fault windows, leaders, and a lane for each client with a bar from
+ * Draws the operation timeline: fault windows, leaders, and a lane for each client with a bar from
  * invocation to return. There are two forms: the whole run, where all bars of one kind are one
  * path, and an enlarged part, where each bar has its text.
  */
@@ -48,23 +48,23 @@ public final class OperationTimeline {
     private final Canvas canvas = new Canvas();
     private final FaultRows faults;
     private final List<LeaderSpan> leaders;
-    private final String era;
-    private final List<NodeId> leading;
+    private final String epochWord;
+    private final List<NodeId> leaderNodes;
     private final List<HoldSpan> holds;
     private final List<String> locks;
     private final SortedMap<NodeId, List<Operation>> lanes;
-    private final int more;
+    private final int hiddenClients;
 
     private OperationTimeline(Judged judged, TimeSpan span, Highlights highlights) {
         Run run = judged.run();
         this.highlights = highlights;
         this.scale = new TimeScale(span, LEFT, RIGHT);
         this.faults = FaultRows.of(run.faults(), scale);
-        this.era = Roles.era(run.trace());
+        this.epochWord = Roles.era(run.trace());
         this.leaders = LeaderSpan.of(judged.dossier().timeline(), run.simulatedNanos()).stream()
                 .filter(leader -> span.meets(leader.span()))
                 .toList();
-        this.leading =
+        this.leaderNodes =
                 leaders.stream().map(LeaderSpan::node).distinct().sorted().toList();
         List<HoldSpan> held = HoldSpan.of(run.trace(), run.simulatedNanos());
         this.locks = held.stream().map(HoldSpan::lock).distinct().sorted().toList();
@@ -73,7 +73,7 @@ public final class OperationTimeline {
                 ? RecordedLanes.of(run.history(), span, highlights)
                 : lanes(run, span);
         this.lanes = highlights.recorded() ? all : chosen(all, highlights);
-        this.more = all.size() - lanes.size();
+        this.hiddenClients = all.size() - lanes.size();
     }
 
     /**
@@ -120,15 +120,15 @@ public final class OperationTimeline {
         return chosen;
     }
 
-    private Drawing draw(boolean near, @Nullable TimeSpan focus) {
+    private Drawing draw(boolean isCloseUp, @Nullable TimeSpan focus) {
         double top = faults.count() * FAULT_ROW + 4;
-        double locksTop = top + leading.size() * LEADER_ROW;
+        double locksTop = top + leaderNodes.size() * LEADER_ROW;
         double lanesTop = locksTop + locks.size() * LEADER_ROW + GAP;
         CloseLanes close = new CloseLanes(canvas, scale, highlights);
-        double bottom = lanesTop + (near ? close.height(lanes) : lanes.size() * WholeLanes.HEIGHT);
+        double bottom = lanesTop + (isCloseUp ? close.height(lanes) : lanes.size() * WholeLanes.HEIGHT);
 
-        if (more > 0) {
-            canvas.text(Styles.TICK, Anchor.END, LEFT - 10, bottom + 19, "+ " + more + " clients");
+        if (hiddenClients > 0) {
+            canvas.text(Styles.TICK, Anchor.END, LEFT - 10, bottom + 19, "+ " + hiddenClients + " clients");
         }
         drawFaults(bottom);
         drawAxis(top, bottom);
@@ -139,15 +139,15 @@ public final class OperationTimeline {
             Box frame = scale.box(focus.fromNanos(), focus.toNanos(), 6, y, bottom - lanesTop + 5);
             canvas.box(Styles.FOCUS, frame, "Enlarged below: " + highlights.text(focus));
         }
-        if (near) {
+        if (isCloseUp) {
             close.draw(lanes, lanesTop);
         } else {
             new WholeLanes(canvas, scale, highlights).draw(lanes, lanesTop);
         }
-        return canvas.drawing(Styles.PICTURE, WIDTH, bottom + AXIS, "", label(near));
+        return canvas.drawing(Styles.PICTURE, WIDTH, bottom + AXIS, "", label(isCloseUp));
     }
 
-    private String label(boolean near) {
+    private String label(boolean isCloseUp) {
         if (highlights.recorded()) {
             return "The operations from " + highlights.text(scale.span());
         }
@@ -158,7 +158,7 @@ public final class OperationTimeline {
         return String.format(
                 Locale.ROOT,
                 "%s of %d operations by %d clients, from %s; %s",
-                near ? "Close view" : "Timeline",
+                isCloseUp ? "Close view" : "Timeline",
                 lanes.values().stream().mapToInt(List::size).sum(),
                 lanes.size(),
                 scale.span().text(),
@@ -190,15 +190,15 @@ public final class OperationTimeline {
     }
 
     private void drawLeaders(double top) {
-        for (int row = 0; row < leading.size(); row++) {
-            String name = leading.get(row).name();
-            boolean room = fits(name + " leads", LEFT - 10);
-            drawName(canvas, name + (room ? " leads" : ""), top + row * LEADER_ROW + 14);
+        for (int row = 0; row < leaderNodes.size(); row++) {
+            String name = leaderNodes.get(row).name();
+            boolean hasRoom = fits(name + " leads", LEFT - 10);
+            drawName(canvas, name + (hasRoom ? " leads" : ""), top + row * LEADER_ROW + 14);
         }
         for (LeaderSpan leader : leaders) {
-            double y = top + leading.indexOf(leader.node()) * LEADER_ROW;
+            double y = top + leaderNodes.indexOf(leader.node()) * LEADER_ROW;
             Box bar = bar(leader.span(), 2, y);
-            String text = era + " " + leader.epoch();
+            String text = epochWord + " " + leader.epoch();
             String title = leader.node() + " " + NodeStatus.OUTVOTED.words() + " " + text;
             canvas.box(Styles.REIGN, bar, title + ", from " + leader.span().text());
             drawOutvoted(leader, y);

@@ -16,8 +16,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The lanes of a recorded history. Jepsen starts a new process after each timeout, so there may be hundreds. Then
- * those without a labelled operation share lanes.
+ * Assigns the operations of a recorded history to the lanes of a timeline. Jepsen starts a new
+ * client after each timeout, so there may be hundreds. Then the clients without a labelled
+ * operation share lanes.
  */
 final class RecordedLanes {
     private static final int LANES = 8;
@@ -71,7 +72,7 @@ final class RecordedLanes {
         lanes.computeIfAbsent(new NodeId(name), _ -> new ArrayList<>()).addAll(lane);
     }
 
-    /** Names of clients usually differ at their ends. */
+    /** Cuts the beginning of a name until it fits beside the lane. Names of clients usually differ at their ends. */
     private static String shortened(String name) {
         String shown = name;
         for (int from = 0; Styles.LANE.width(shown) > OperationTimeline.LEFT - 10; ) {

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 
-/** The lanes of the whole run: thousands of bars in a few paths, with labels for the proof. */
+/** Draws the clients' lanes in the timeline of a whole run: thousands of bars in a few paths, with labels at the operations that prove a violation. */
 record WholeLanes(Canvas canvas, TimeScale scale, Highlights highlights) {
     static final double HEIGHT = 56;
 
@@ -44,7 +44,7 @@ record WholeLanes(Canvas canvas, TimeScale scale, Highlights highlights) {
         }
     }
 
-    /** A recorded history may have many operations per pixel. */
+    /** Whether the previous bar already covers a new one. A recorded history may have many operations per pixel. */
     private static boolean covers(Segment before, double to, double y) {
         return before.y() == y && Math.abs(to - before.endX()) < 0.5;
     }
