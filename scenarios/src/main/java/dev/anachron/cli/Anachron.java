@@ -55,7 +55,7 @@ import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.RunLast;
 import picocli.CommandLine.ScopeType;
 
-/** The command whose subcommands are all others. */
+/** The top-level command: it lists the subcommands by task for the help, and loads the user's code ({@code --with}) around the one that runs. */
 @Command(
         name = "anachron",
         mixinStandardHelpOptions = true,
@@ -129,7 +129,7 @@ final class Anachron {
             """;
 
     /** The width of the column of names in the list of commands. */
-    private static final int NAMES = 15;
+    private static final int NAME_COLUMN = 15;
 
     private final Failures failures;
 
@@ -137,7 +137,7 @@ final class Anachron {
         this.failures = failures;
     }
 
-    /** Whether the arguments begin with a command that says nothing about the others. */
+    /** Whether the first argument names a command other than {@code help}, so that the list of all commands is not needed. */
     static boolean isOneCommand(List<String> args) {
         return !args.isEmpty()
                 && !args.getFirst().equals("help")
@@ -150,14 +150,14 @@ final class Anachron {
      * The command line. Only the requested commands have all their options; the others have only
      * their names. Reading all options would take longer than most commands do.
      *
-     * @param asked selects commands by name
-     * @param all whether the others are needed, too
+     * @param isRequested selects commands by name
+     * @param all whether the other commands are listed, too, by their names
      */
-    CommandLine commandLine(Predicate<String> asked, boolean all) {
+    CommandLine commandLine(Predicate<String> isRequested, boolean all) {
         CommandLine line = new CommandLine(this);
         for (Class<?> type : COMMANDS) {
             Command command = type.getAnnotation(Command.class);
-            if (asked.test(command.name())) {
+            if (isRequested.test(command.name())) {
                 line.addSubcommand(type);
             } else if (all) {
                 line.addSubcommand(command.name(), CommandSpec.create());
@@ -193,7 +193,7 @@ final class Anachron {
             layout.line(group.task() + ":");
             for (Class<?> type : group.commands()) {
                 Command command = type.getAnnotation(Command.class);
-                layout.line(Layout.padded("  " + command.name(), NAMES), command.description()[0]);
+                layout.line(Layout.padded("  " + command.name(), NAME_COLUMN), command.description()[0]);
             }
         }
         return text.toString();
@@ -227,35 +227,35 @@ final class Anachron {
 
     /** Runs the selected command with the user's protocols. */
     private int execute(ParseResult parsed) {
-        CommandLine last = parsed.asCommandLineList().getLast();
+        CommandLine selected = parsed.asCommandLineList().getLast();
         Safeguards safeguards = new Safeguards.None();
-        if (last.getCommand() instanceof GradeCommand grade) {
-            Integer helped = CommandLine.executeHelpRequest(parsed);
-            if (helped != null) {
-                return helped;
+        if (selected.getCommand() instanceof GradeCommand grade) {
+            Integer helpExitCode = CommandLine.executeHelpRequest(parsed);
+            if (helpExitCode != null) {
+                return helpExitCode;
             }
-            safeguards = grade.safeguards(last);
+            safeguards = grade.safeguards(selected);
         }
-        OwnProtocols known;
+        OwnProtocols protocols;
         try {
-            known = OwnProtocols.from(ownCode, ownArguments, safeguards);
+            protocols = OwnProtocols.from(ownCode, ownArguments, safeguards);
         } catch (UnusableProtocolException e) {
-            if (last.getCommand() instanceof GradeCommand grade && !e.isOfMachine()) {
+            if (selected.getCommand() instanceof GradeCommand grade && !e.isOfMachine()) {
                 grade.giveNoPoints(String.valueOf(e.getMessage()));
             }
-            throw new ParameterException(last, e.getMessage());
+            throw new ParameterException(selected, e.getMessage());
         }
         InputFiles inputs = InputFiles.protect();
         try (inputs) {
             ownCode.forEach(InputFiles::add);
-            known.programs().forEach(program -> checkTools(program, last));
+            protocols.programs().forEach(program -> checkTools(program, selected));
             return new RunLast().execute(parsed);
         } finally {
-            if (last.getCommand() instanceof Subcommand command) {
+            if (selected.getCommand() instanceof Subcommand command) {
                 command.tellReplaced();
             }
-            known.remarks().forEach(remark -> last.getErr().println("Note: " + remark + "."));
-            known.close();
+            protocols.remarks().forEach(remark -> selected.getErr().println("Note: " + remark + "."));
+            protocols.close();
         }
     }
 
@@ -266,7 +266,7 @@ final class Anachron {
         }
     }
 
-    /** A fault of the machine must cost no points. Other commands go on with a note. */
+    /** Checks that this machine can run the user's program. If not, {@code grade} stops, so that the student loses no points; other commands print a note. */
     private static void checkTools(ProgramProtocol program, CommandLine command) {
         if (command.getCommand() instanceof GradeCommand) {
             program.missingInterpreter().or(program::lackOfVirtualTime).ifPresent(lack -> {

@@ -126,12 +126,12 @@ final class Failures implements IParameterExceptionHandler, IExecutionExceptionH
         Throwable cause = e.getCause();
         return cause == null
                 || cause instanceof MisbehavedProgramException
-                || (cause instanceof UnsimulatedCallException && lineAtFault(e) == null)
+                || (cause instanceof UnsimulatedCallException && userCodeMessage(e) == null)
                 || cause.getStackTrace().length == 0; // Java omits it in hot code
     }
 
-    /** The message for an error in a user's protocol; null if there was none. */
-    private static @Nullable String lineAtFault(Throwable e) {
+    /** The message that names the failing line of a user's protocol; null if the error did not come from such a protocol. */
+    private static @Nullable String userCodeMessage(Throwable e) {
         for (Throwable failure = e; failure != null; failure = failure.getCause()) {
             Throwable cause = failure.getCause();
             String line = cause == null ? null : OwnProtocols.lineAtFault(cause);
@@ -139,16 +139,16 @@ final class Failures implements IParameterExceptionHandler, IExecutionExceptionH
                 return "anachron: the simulation cannot go on: " + failure.getMessage() + "\n  in "
                         + line;
             }
-            String own = OwnProtocols.lineAtFault(failure);
-            if (own != null) {
-                return "anachron: your protocol has failed: " + failure + "\n  in " + own;
+            String ownLine = OwnProtocols.lineAtFault(failure);
+            if (ownLine != null) {
+                return "anachron: your protocol has failed: " + failure + "\n  in " + ownLine;
             }
         }
         return null;
     }
 
     int ownFault(Throwable e, PrintWriter err) {
-        String line = lineAtFault(e);
+        String line = userCodeMessage(e);
         if (line != null) {
             err.println(line);
             return Exit.USAGE;

@@ -10,20 +10,19 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The main class of {@code java -jar anachron.jar}. With Java's default options a run takes twice
- * as long as with the script {@code anachron}. So for such commands it starts a second Java process
- * with the options of the script.
+ * The main class of {@code java -jar anachron.jar}. With Java's default options a run takes twice as long as with the script
+ * {@code anachron}. So for long commands it starts a second Java process with the options of the script.
  */
 public final class Jar {
     /** The commands that take long enough for a second start to pay. */
-    private static final List<String> LONG =
+    private static final List<String> LONG_COMMANDS =
             List.of("run", "shrink", "odds", "sweep", "hunt", "explore", "test", "site");
 
     private Jar() {}
 
     public static void main(String[] args) throws InterruptedException {
         Optional<String> jar =
-                args.length > 0 && LONG.contains(args[0]) ? startedPlainly() : Optional.empty();
+                args.length > 0 && LONG_COMMANDS.contains(args[0]) ? jarWithoutOptions() : Optional.empty();
         if (jar.isEmpty()) {
             Main.main(args);
             return;
@@ -51,7 +50,7 @@ public final class Jar {
      * The path of the jar; empty if the user has given options for Java, which are used then, or if
      * the system does not show them. An application made by jpackage has no such options.
      */
-    private static Optional<String> startedPlainly() {
+    private static Optional<String> jarWithoutOptions() {
         if (System.getProperty("jpackage.app-path") != null) {
             return Optional.of(System.getProperty("java.class.path"));
         }

@@ -10,7 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Reads Java's options for a command from the table that the scripts use, too. */
+/** Finds a command's JVM options in the table that the start scripts use, too. A line {@code word word: options} applies if one of its words fits. */
 final class JavaOptions {
     private JavaOptions() {}
 

@@ -15,7 +15,7 @@ import picocli.CommandLine.Help;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.TypeConversionException;
 
-/** The main class of the program. */
+/** The main class: repairs pasted arguments, runs the command, and turns failures such as a lack of memory into a message and an exit code. */
 public final class Main {
     private Main() {}
 
@@ -45,11 +45,11 @@ public final class Main {
                     List.of(Lookalikes.meant(String.join(" ", args)).split("[ \"']", -1));
             CommandLine line =
                     commandLine(failures, words::contains, !Anachron.isOneCommand(List.of(args)));
-            List<String> meant = PastedArguments.meant(
+            List<String> repaired = PastedArguments.meant(
                     List.of(args),
                     line.getCommandSpec(),
                     note -> err.println("Note: " + ControlCharacters.escaped(note) + "."));
-            return line.setOut(out).setErr(err).execute(meant.toArray(String[]::new));
+            return line.setOut(out).setErr(err).execute(repaired.toArray(String[]::new));
         } catch (OutOfMemoryError e) {
             err.println("anachron: this needs " + Terminal.tooMuchMemory() + "; "
                     + adviceToSaveMemory(args)
@@ -64,7 +64,7 @@ public final class Main {
         }
     }
 
-    /** Whether Java could not decode an argument. It replaces such bytes by this character. */
+    /** Whether Java could not decode an argument or the working directory. It replaces such bytes by U+FFFD. */
     private static boolean garbled(String[] args) {
         String folder = System.getProperty("user.dir", "");
         return folder.contains("\ufffd")

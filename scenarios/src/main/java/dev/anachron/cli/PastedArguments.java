@@ -23,15 +23,15 @@ final class PastedArguments {
     private static final Pattern SPACES = Pattern.compile("[\\p{Z}&&[^ ]]+");
 
     /** The labels of options that take any text. */
-    private static final List<String> TEXTS = List.of("WORD", "VALUE", "ID", "URL");
+    private static final List<String> FREE_TEXT_LABELS = List.of("WORD", "VALUE", "ID", "URL");
 
-    private final Deque<String> waiting;
+    private final Deque<String> unread;
     private final List<String> meant = new ArrayList<>();
     private final Consumer<String> notes;
     private CommandSpec command;
 
     private PastedArguments(List<String> words, CommandSpec command, Consumer<String> notes) {
-        this.waiting = new ArrayDeque<>(words);
+        this.unread = new ArrayDeque<>(words);
         this.command = command;
         this.notes = notes;
     }
@@ -42,15 +42,15 @@ final class PastedArguments {
     }
 
     private List<String> read() {
-        while (!waiting.isEmpty() && !last().equals("--")) {
-            String word = waiting.remove();
+        while (!unread.isEmpty() && !last().equals("--")) {
+            String word = unread.remove();
             if (new File(word).exists()) {
                 add(word, word);
             } else if (!readQuoted(word) && !split(word)) {
                 add(word, repaired(word));
             }
         }
-        meant.addAll(waiting);
+        meant.addAll(unread);
         return meant;
     }
 
@@ -59,14 +59,14 @@ final class PastedArguments {
     }
 
     /** The option whose value comes next; null for none. */
-    private @Nullable OptionSpec openOption() {
+    private @Nullable OptionSpec pendingOption() {
         OptionSpec option = command.optionsMap().get(last());
         return option != null && option.arity().min() > 0 ? option : null;
     }
 
     private void add(String written, String word) {
         CommandLine subcommand = command.subcommands().get(word);
-        if (subcommand != null && openOption() == null) {
+        if (subcommand != null && pendingOption() == null) {
             command = subcommand.getCommandSpec();
         }
         note(written, word);
@@ -86,7 +86,7 @@ final class PastedArguments {
         }
     }
 
-    /** Joins the words between curly quotes, which the shell has split; returns whether there were any. */
+    /** Joins the words between curly quotes, which the shell has split; returns whether there were any. In the search, a NUL character ends each word. */
     private boolean readQuoted(String word) {
         int open = isCurlyQuote(word, 0) ? 0 : word.indexOf('=') + 1;
         String before = word.substring(0, open);
@@ -96,20 +96,20 @@ final class PastedArguments {
                 || before.equals("--with-argument=")) {
             return false;
         }
-        String rest = word + "\0" + String.join("\0", waiting) + "\0";
+        String rest = word + "\0" + String.join("\0", unread) + "\0";
         int close = closingQuote(rest, open);
         boolean ownText =
-                open > 0 && openOption() != null && (close < word.length() || word.contains(" "));
+                open > 0 && pendingOption() != null && (close < word.length() || word.contains(" "));
         if (close < 0 || ownText) {
             return false;
         }
         rest.substring(0, close)
                 .chars()
                 .filter(character -> character == 0)
-                .forEach(character -> waiting.remove());
+                .forEach(character -> unread.remove());
         String after = rest.substring(close + 1, rest.indexOf(0, close));
         if (!after.isEmpty()) {
-            waiting.push(after);
+            unread.push(after);
         }
         String written = rest.substring(0, close + 1).replace('\0', ' ');
         add(
@@ -146,14 +146,14 @@ final class PastedArguments {
         if (parts.size() == 1 || word.contains(" ")) {
             return false;
         }
-        boolean text = keepsCharacters(openOption()) || parts.getFirst().contains("=");
+        boolean text = keepsCharacters(pendingOption()) || parts.getFirst().contains("=");
         if (text && !parts.contains("") && parts.stream().skip(1).noneMatch(this::isOption)) {
             return false;
         }
         note(word, String.join(" ", parts).strip());
         for (int i = parts.size() - 1; i >= 0; i--) {
             if (!parts.get(i).isEmpty()) {
-                waiting.push(parts.get(i));
+                unread.push(parts.get(i));
             }
         }
         return true;
@@ -164,7 +164,7 @@ final class PastedArguments {
     }
 
     private String repaired(String word) {
-        OptionSpec open = openOption();
+        OptionSpec open = pendingOption();
         if (open != null) {
             return value(open, word);
         }
@@ -178,7 +178,7 @@ final class PastedArguments {
                 : name + "=" + value(command.optionsMap().get(name), parts[1]);
     }
 
-    /** One dash may have been one hyphen or two, so the options of the command decide. */
+    /** Repairs the name of an option. A typographic dash may have been one hyphen or two, so the options of the command decide. */
     private String optionName(String written) {
         // Some PDF files have soft hyphens in place of visible ones.
         String plain = Lookalikes.meant(
@@ -193,7 +193,7 @@ final class PastedArguments {
         return plain.equals(written) ? plain : (bare.length() == 1 ? "-" : "--") + bare;
     }
 
-    /** The part after {@code =} is left to the reader of scenarios, which knows whether it is a text. */
+    /** Repairs a value up to its first {@code =}. The rest is left to the reader of scenarios, which knows whether it is free text. */
     private static String value(@Nullable OptionSpec option, String word) {
         if (keepsCharacters(option) || new File(word).exists()) {
             return word;
@@ -205,6 +205,6 @@ final class PastedArguments {
     private static boolean keepsCharacters(@Nullable OptionSpec option) {
         return option != null
                 && (List.of(option.auxiliaryTypes()).contains(Path.class)
-                        || TEXTS.contains(option.paramLabel()));
+                        || FREE_TEXT_LABELS.contains(option.paramLabel()));
     }
 }

@@ -22,7 +22,7 @@ import java.util.List;
  * operations for clients, so it is not in the catalogue.
  */
 public final class BallGame implements Protocol {
-    /** The number of players. The bits of a ball's number determine the next one. */
+    /** The number of players: five, since {@link #next} chooses among four others by the two lowest bits of a ball's hop count. */
     public static final int NODES = 5;
     /** The number of balls. */
     public static final int BALLS = 20;
@@ -36,7 +36,7 @@ public final class BallGame implements Protocol {
         return (node + 1 + (int) (hop & 3)) % NODES;
     }
 
-    /** A message with the number of a ball. */
+    /** A ball; its number grows by one with each hop. */
     private record Ball(long hop) implements Message {
         @Override
         public void describe(Description to) {

@@ -73,7 +73,7 @@ public final class BenchCommand extends Subcommand {
         return Exit.OK;
     }
 
-    /** Measures a sweep. With the default, each turn takes about 1/20 s per thread. */
+    /** Measures and prints the speed of a sweep on one thread and on all. With the default, each turn takes about 1/20 s per thread. */
     private int sweep() throws Exception {
         int processors = Runtime.getRuntime().availableProcessors();
         Scaling scaling = new SweepTiming(TURNS, Math.max(1, seconds)).measure(processors);
@@ -84,13 +84,13 @@ public final class BenchCommand extends Subcommand {
         line("Anachron " + Version.text() + " · " + machine());
         line("");
         line(terminal().bold(SweepTiming.SCENARIO) + " from many seeds, simulated and judged");
-        line("  1 thread   " + fixed(scaling.alone()) + " runs a second, "
-                + fixed(scaling.aloneAtBest()) + " in the quickest turn");
-        line("  " + scaling.threads() + " threads  " + fixed(scaling.together())
-                + " runs a second, " + fixed(scaling.togetherAtBest())
-                + " in the quickest turn; " + fixed(scaling.gain())
+        line("  1 thread   " + decimal(scaling.alone()) + " runs a second, "
+                + decimal(scaling.aloneAtBest()) + " in the quickest turn");
+        line("  " + scaling.threads() + " threads  " + decimal(scaling.together())
+                + " runs a second, " + decimal(scaling.togetherAtBest())
+                + " in the quickest turn; " + decimal(scaling.gain())
                 + " times as many as one (a plain PriorityQueue on each: "
-                + fixed(scaling.plainGain()) + " times)");
+                + decimal(scaling.plainGain()) + " times)");
         return Exit.OK;
     }
 
@@ -115,15 +115,15 @@ public final class BenchCommand extends Subcommand {
                 + terminal().bold(millions(measured.eventsPerSecond()) + " events")
                 + ", " + millions(measured.messagesPerSecond()) + " messages"
                 + operations);
-        line("  that is   " + fixed(measured.plainQueues())
+        line("  that is   " + decimal(measured.plainQueues())
                 + " times the events of a plain PriorityQueue");
     }
 
     private static String millions(double number) {
-        return fixed(number / 1e6) + " million";
+        return decimal(number / 1e6) + " million";
     }
 
-    private static String fixed(double number) {
+    private static String decimal(double number) {
         return String.format(Locale.ROOT, number < 10 ? "%.2f" : "%.1f", number);
     }
 

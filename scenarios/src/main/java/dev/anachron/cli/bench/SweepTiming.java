@@ -37,14 +37,14 @@ public final class SweepTiming {
             new Overrides(List.of("clients.c2.from=0s"), null, List.of());
 
     private static final RunLimits LIMITS = new RunLimits(Long.MAX_VALUE, 60_000_000_000L);
-    private static final double NANOS = 1e9;
+    private static final double NANOS_PER_SECOND = 1e9;
     /**
      * The warm-up takes this many times as long as one measurement, since Java compiles during the
      * first ten thousand runs or so.
      */
     private static final int WARM_UP = 3;
 
-    private static final int PENDING = 100;
+    private static final int QUEUE_SIZE = 100;
     private static final int QUEUE_EVENTS = 1_000_000;
 
     private final int turns;
@@ -136,7 +136,7 @@ public final class SweepTiming {
     }
 
     private static long queue() {
-        new PlainQueue(PENDING).run(QUEUE_EVENTS);
+        new PlainQueue(QUEUE_SIZE).run(QUEUE_EVENTS);
         return QUEUE_EVENTS;
     }
 
@@ -147,6 +147,6 @@ public final class SweepTiming {
         for (Future<Long> share : workers.invokeAll(Collections.nCopies(threads, work))) {
             done += share.get();
         }
-        return done * NANOS / (System.nanoTime() - beganNanos);
+        return done * NANOS_PER_SECOND / (System.nanoTime() - beganNanos);
     }
 }

@@ -5,18 +5,15 @@ import dev.anachron.engine.Run;
 import java.util.Arrays;
 import java.util.function.LongSupplier;
 
-/**
- * Measures a benchmark: after a warm-up, the benchmark and the reference run alternately, so that
- * both see the same state of the machine. The results are medians.
- */
+/** Measures a benchmark: after a warm-up, it alternates with a {@link PlainQueue}, so that both see the same state of the machine. The results are medians. */
 public final class Timing {
     private static final int ROUNDS = 5;
     /** Some systems count processor time in steps of ten milliseconds. */
     private static final long LEAST_NANOS = 20_000_000;
 
-    private static final int PENDING = 100;
+    private static final int QUEUE_SIZE = 100;
     private static final int QUEUE_EVENTS = 100_000;
-    private static final double NANOS = 1e9;
+    private static final double NANOS_PER_SECOND = 1e9;
 
     /** The warm-up takes most of the time, since Java needs long to compile a protocol. */
     private static final int WARMING_ROUNDS = 9;
@@ -30,12 +27,12 @@ public final class Timing {
      */
     public Timing(int seconds) {
         int rounds = WARMING_ROUNDS + 1 + 2 * ROUNDS;
-        roundNanos = Math.max(LEAST_NANOS, (long) (seconds * NANOS / rounds));
+        roundNanos = Math.max(LEAST_NANOS, (long) (seconds * NANOS_PER_SECOND / rounds));
     }
 
     public Measured measure(Benchmark benchmark) {
         Run run = benchmark.run();
-        PlainQueue queue = new PlainQueue(PENDING);
+        PlainQueue queue = new PlainQueue(QUEUE_SIZE);
         LongSupplier simulating = () -> benchmark.run().events();
         LongSupplier queueing = () -> {
             queue.run(QUEUE_EVENTS);
@@ -66,7 +63,7 @@ public final class Timing {
             events += batch.getAsLong();
             nanos = stopwatch.nanos();
         } while (nanos < leastNanos);
-        return events * NANOS / nanos;
+        return events * NANOS_PER_SECOND / nanos;
     }
 
     /** The median; for an even number of values, the mean of the middle two. */

@@ -52,7 +52,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code anachron check}: finds the promises that a history keeps. */
+/** {@code anachron check}: finds and reads a recorded history of operations or transactions, judges it, and shows the verdicts as text, JSON or a page. */
 @Command(
         name = "check",
         description = "Judges a history by all consistency models that need no other data.")
@@ -156,7 +156,7 @@ public final class CheckCommand extends Subcommand {
         Terminal terminal = terminal();
         ResultSearch.refuseScenario(history, "check");
         Path file = file();
-        HistoryFile.As as = readingOptions();
+        HistoryFile.As options = readingOptions();
         if (open && out == null) {
             out = Path.of("out", "check", name());
             InputFiles.setOrigin(EarlierResults.nameOf(file, name()), List.of());
@@ -167,10 +167,10 @@ public final class CheckCommand extends Subcommand {
         }
         Rereadable content = new Rereadable(file);
         JudgedFile judged = WorkLine.during(terminal, "judging", () -> {
-            ReadTransactions transactions = transactions(file, content, as);
+            ReadTransactions transactions = transactions(file, content, options);
             return transactions != null
                     ? judged(transactions, terminal)
-                    : judged(content, as, terminal);
+                    : judged(content, options, terminal);
         });
         return conclude(judged, terminal);
     }
@@ -184,30 +184,30 @@ public final class CheckCommand extends Subcommand {
             Supplier<FileReport> report) {}
 
     /** The findings on the file with another initial value; none if its objects cannot have that. */
-    private List<Finding> withInitial(Rereadable content, HistoryFile.As as, String value) {
+    private List<Finding> withInitial(Rereadable content, HistoryFile.As options, String value) {
         try {
-            HistoryFile.As other = new HistoryFile.As(as.format(), as.type(), value, as.timeUnit());
+            HistoryFile.As other = new HistoryFile.As(options.format(), options.type(), value, options.timeUnit());
             return HistoryJudgement.of(HistoryFile.read(content, other), levels, budget);
         } catch (IllFormedHistoryException e) {
             return List.of();
         }
     }
 
-    private JudgedFile judged(Rereadable content, HistoryFile.As as, Terminal terminal)
+    private JudgedFile judged(Rereadable content, HistoryFile.As options, Terminal terminal)
             throws IllFormedHistoryException {
-        ReadHistory read = FileWords.appliedTo(HistoryFile.read(content, as));
+        ReadHistory read = FileWords.appliedTo(HistoryFile.read(content, options));
         levels.forEach(this::checkFitsSingleOperations);
         notes.addAll(read.notes());
-        List<Finding> plain = undecidedWithout(
+        List<Finding> unhinted = undecidedIfNoSuccess(
                 read.told().count(Outcome.OK), HistoryJudgement.of(read, levels, budget));
         // Models that were not asked for are judged only if that costs next to nothing.
         ViolationHints hints = new ViolationHints(
                 read,
-                value -> withInitial(content, as, value),
+                value -> withInitial(content, options, value),
                 () -> !levels.isEmpty() && SerialOrder.isSmall(read.history())
                         ? HistoryJudgement.of(read, List.of(), budget)
-                        : plain);
-        List<Finding> findings = plain.stream().map(hints::addedTo).toList();
+                        : unhinted);
+        List<Finding> findings = unhinted.stream().map(hints::addedTo).toList();
         return new JudgedFile(
                 findings,
                 HistoryJudgement.deciding(findings, levels),
@@ -218,7 +218,7 @@ public final class CheckCommand extends Subcommand {
     }
 
     /** A store that never answers breaks no model, but must not pass a build. */
-    private static List<Finding> undecidedWithout(long successes, List<Finding> findings) {
+    private static List<Finding> undecidedIfNoSuccess(long successes, List<Finding> findings) {
         return findings.stream()
                 .map(finding -> successes > 0 || finding.status() == Verdict.Status.INVALID
                         ? finding
@@ -311,7 +311,7 @@ public final class CheckCommand extends Subcommand {
      * are requested.
      */
     private @Nullable ReadTransactions transactions(
-            Path file, Rereadable content, HistoryFile.As as)
+            Path file, Rereadable content, HistoryFile.As options)
             throws IllFormedHistoryException, DamagedResultException {
         Single single = levels.isEmpty()
                 ? Single.UNNAMED
@@ -320,11 +320,11 @@ public final class CheckCommand extends Subcommand {
                         : Single.NONE;
         Workload workload = Workload.of(model);
         if (usesRecordedTransactions() && StoredTransactions.are(file)) {
-            return StoredTransactions.read(file, as);
+            return StoredTransactions.read(file, options);
         }
-        return workload == null && as.type() != ObjectType.AUTO
+        return workload == null && options.type() != ObjectType.AUTO
                 ? null
-                : TransactionFile.read(content, as, workload, single);
+                : TransactionFile.read(content, options, workload, single);
     }
 
     private JudgedFile judged(ReadTransactions read, Terminal terminal) {
@@ -340,7 +340,7 @@ public final class CheckCommand extends Subcommand {
             }
             asked.add(level);
         }
-        List<Finding> findings = undecidedWithout(
+        List<Finding> findings = undecidedIfNoSuccess(
                 read.transactions().count(Outcome.OK),
                 TransactionJudgement.of(read, asked, budget));
         notes.addAll(read.notes());
@@ -437,17 +437,14 @@ public final class CheckCommand extends Subcommand {
                 : operations;
     }
 
-    /** Whether transactions of a run are judged as the run recorded them, and not in the words of other tools. */
+    /** Whether a result's transactions are read from Anachron's own record, and not from its {@code history.edn}. */
     private boolean usesRecordedTransactions() {
         return List.of("auto", Format.ANACHRON.text()).contains(format)
                 && model.equals("auto")
                 && initial == null;
     }
 
-    /**
-     * The history in a folder of Jepsen; null if this is none. A folder of Anachron also has a
-     * history.edn.
-     */
+    /** The history in a folder of Jepsen; null for other folders. One with {@code history.jsonl} is Anachron's, although it also has a {@code history.edn}. */
     private @Nullable Path fileOfJepsen() throws IOException, IllFormedHistoryException {
         return Files.exists(history.resolve("history.jsonl"))
                 ? null

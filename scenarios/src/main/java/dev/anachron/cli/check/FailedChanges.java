@@ -13,7 +13,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Finds the changes that an answer shows although they failed. Checkers leave them out, so their proofs lack them. */
+/**
+ * Finds changes that are recorded as failed although an answer shows their effect, such as a failed write of 5 and a read of 5.
+ * {@code check} names them in a hint, since checkers ignore failed operations.
+ */
 final class FailedChanges {
     private FailedChanges() {}
 
@@ -28,11 +31,11 @@ final class FailedChanges {
                 .filter(operation -> !operation.isRead() && !answer.precedes(operation))
                 .toList();
         return changes.stream().allMatch(change -> change.command() instanceof Command.Add)
-                ? ofCounter(answer, changes)
-                : ofValues(answer, changes);
+                ? explainingCounter(answer, changes)
+                : explainingValue(answer, changes);
     }
 
-    private static List<Operation> ofValues(Operation answer, List<Operation> changes) {
+    private static List<Operation> explainingValue(Operation answer, List<Operation> changes) {
         Value found = answer.command() instanceof Command.CompareAndSet swap && answer.mayChange()
                 ? swap.expected()
                 : answer.value();
@@ -49,7 +52,7 @@ final class FailedChanges {
     }
 
     /** The failed additions that explain a counter's surplus: a single one that equals it, or else all if they add up to it. */
-    private static List<Operation> ofCounter(Operation answer, List<Operation> additions) {
+    private static List<Operation> explainingCounter(Operation answer, List<Operation> additions) {
         long least = 0;
         long most = 0;
         for (Operation addition : additions) {

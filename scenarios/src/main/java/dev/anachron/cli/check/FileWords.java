@@ -13,7 +13,10 @@ import dev.anachron.history.OperationWords;
 
 import org.jspecify.annotations.Nullable;
 
-/** The words of a history's file for objects that are checked as equivalent ones. */
+/**
+ * Words operations as their history file does. A lock, for example, is checked as a register, but its proofs say "acquire" and "release".
+ * With {@code columns}, the file has no times, so a moment is named by its column.
+ */
 record FileWords(ObjectType type, boolean columns) implements OperationWords {
     static FileWords of(ReadHistory read) {
         return new FileWords(read.type(), read.format() == Format.LANES);

@@ -44,11 +44,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Prints the verdicts on a history. */
+/** Prints the verdicts of {@code anachron check}: the conclusion, the history's size, the map of models, and the reason and evidence for each violation. */
 final class VerdictText {
     private static final int EVIDENCE_AT_MOST = 10;
 
-    private static final int LISTED = 9;
+    private static final int NAMES_AT_MOST = 9;
 
     private final Terminal terminal;
     private final LevelMap levels;
@@ -61,7 +61,7 @@ final class VerdictText {
     /** Null for transactions. */
     private final @Nullable History history;
     /** The line of each operation or transaction, by its number; 0 for those that have no line. */
-    private final IntUnaryOperator lines;
+    private final IntUnaryOperator lineOf;
 
     /** Prepares the text for a history of single operations. */
     VerdictText(Terminal terminal, ReadHistory read) {
@@ -80,7 +80,7 @@ final class VerdictText {
         this.history = read.history();
         this.versioned = read.versioned();
         this.warnings = read.premises().warnings();
-        this.lines = read.lines()::get;
+        this.lineOf = read.lines()::get;
     }
 
     /** Prepares the text for a history of transactions. */
@@ -96,7 +96,7 @@ final class VerdictText {
         this.versioned = false;
         this.warnings = List.of();
         this.history = null;
-        this.lines = read::line;
+        this.lineOf = read::line;
     }
 
     /**
@@ -134,7 +134,7 @@ final class VerdictText {
         if (history != null) {
             printOrder(history, verdicts);
         }
-        // Only its reason tells what it means that this promise was kept.
+        // "Nothing lost" is explained even if it held, since only the reason says what was checked.
         findings.stream()
                 .filter(finding -> finding.checker().equals(NothingLost.NAME)
                         && finding.status() == Status.VALID)
@@ -172,7 +172,7 @@ final class VerdictText {
     private String conclusion(List<Finding> deciding) {
         OverallVerdict overall = OverallVerdict.of(deciding);
         String names = ": "
-                + (overall.names().size() <= LISTED
+                + (overall.names().size() <= NAMES_AT_MOST
                         ? Enumerations.all(PromiseNouns.of(overall.names()))
                         : listed(overall.names()));
         boolean single = overall.names().size() == 1;
@@ -219,13 +219,10 @@ final class VerdictText {
         verdicts.keySet().forEach(name -> names.putIfAbsent(name, name));
         int width = names.values().stream().mapToInt(String::length).max().orElse(0);
         names.forEach((name, drawn) -> terminal.say("  " + padded(drawn, width) + "  "
-                + word(Objects.requireNonNull(verdicts.get(name)))));
+                + statusText(Objects.requireNonNull(verdicts.get(name)))));
     }
 
-    /**
-     * The models on the map. There are many isolation levels, so only those that were checked are
-     * shown.
-     */
+    /** The text on the map for each model, by name. There are many isolation levels, so only those that were checked are shown. */
     private Map<String, String> drawn(Set<String> judged) {
         return levels == Isolation.MAP ? levels.of(judged).drawn() : levels.drawn();
     }
@@ -266,7 +263,7 @@ final class VerdictText {
 
     /** A list of names, shortened if it is long, since the map shows them all. */
     private static String listed(List<String> names) {
-        return Enumerations.first(names.size() <= LISTED ? LISTED : 3, PromiseNouns.of(names));
+        return Enumerations.first(names.size() <= NAMES_AT_MOST ? NAMES_AT_MOST : 3, PromiseNouns.of(names));
     }
 
     private static boolean untested(Verdict verdict) {
@@ -307,7 +304,7 @@ final class VerdictText {
                 + Digits.grouped(count.applyAsLong(Outcome.FAIL)) + " failed";
     }
 
-    private String word(Verdict verdict) {
+    private String statusText(Verdict verdict) {
         if (notJudged(verdict)) {
             return terminal.faint("not judged");
         }
@@ -323,7 +320,7 @@ final class VerdictText {
                         .map(Finding::checker)
                         .map(PromiseNouns::of)
                         .collect(Collectors.joining(", "))
-                + " " + word(verdict) + ": " + ControlCharacters.escaped(verdict.reason()));
+                + " " + statusText(verdict) + ": " + ControlCharacters.escaped(verdict.reason()));
         List<Evidence> all = verdict.evidence();
         all.stream()
                 .limit(EVIDENCE_AT_MOST)
@@ -341,7 +338,7 @@ final class VerdictText {
         if (piece.operation() < 0) {
             return SimTime.text(piece.atNanos());
         }
-        int line = lines.applyAsInt(piece.operation());
+        int line = lineOf.applyAsInt(piece.operation());
         return line > 0 ? "line " + line : levels == Isolation.MAP ? "no line" : "at first";
     }
 }

@@ -32,11 +32,15 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Adds a hint to a violation if the history was probably interpreted in a wrong way, or if its evidence is an excerpt and no weaker model has a whole proof. */
+/**
+ * Improves the text of a violation for {@code anachron check}. It adds a hint if the history was probably misread, for example without its
+ * initial value. If the cited operations alone do not prove the violation, it cites the proof of a weaker model, or says that they are an
+ * excerpt.
+ */
 final class ViolationHints {
     private static final int FAILED_AT_MOST = 5;
 
-    /** The steps of the search in the listed operations. */
+    /** The limit of search steps when the cited operations are checked alone. */
     private static final long EXCERPT_BUDGET = 100_000;
 
     private final ReadHistory read;
@@ -67,8 +71,8 @@ final class ViolationHints {
         List<Operation> failed = shown.stream()
                 .map(answer -> FailedChanges.shownBy(answer, read.history()))
                 .filter(some -> !some.isEmpty())
-                // A compare-and-set fails every day, so an initial value that explains all is
-                // likelier.
+                // A failed compare-and-set is common, so a missing initial value is the likelier
+                // cause.
                 .filter(some -> option.isEmpty()
                         || !(some.getFirst().command() instanceof Command.CompareAndSet))
                 .findFirst()
@@ -154,28 +158,28 @@ final class ViolationHints {
                             + " not.)";
         }
         return shown.stream()
-                .filter(seen -> mayBeInitial(seen, checker))
+                .filter(observer -> mayBeInitial(observer, checker))
                 .findFirst()
-                .filter(seen -> initialValueHelps(edn(valueFound(seen)), checker))
-                .map(seen -> " (If " + seen.command().key() + " held " + edn(valueFound(seen))
+                .filter(observer -> initialValueHelps(edn(valueFound(observer)), checker))
+                .map(observer -> " (If " + observer.command().key() + " held " + edn(valueFound(observer))
                         + " before this history began, say --initial "
-                        + Shell.quoted(edn(valueFound(seen))) + "." + orFailure(seen) + ")")
+                        + Shell.quoted(edn(valueFound(observer))) + "." + orFailure(observer) + ")")
                 .orElse("");
     }
 
     /** The other explanation, if a failed change would have written that value. */
-    private String orFailure(Operation seen) {
-        return FailedChanges.shownBy(seen, read.history()).isEmpty()
+    private String orFailure(Operation observer) {
+        return FailedChanges.shownBy(observer, read.history()).isEmpty()
                 ? ""
                 : " If not, a change that may have taken effect was recorded as :fail, not :info.";
     }
 
     /** The value that an operation read, or that a successful compare-and-set compared. */
-    private static Value valueFound(Operation seen) {
-        if (seen.command() instanceof Command.CompareAndSet swap) {
-            return seen.mayChange() ? swap.expected() : Value.NIL;
+    private static Value valueFound(Operation observer) {
+        if (observer.command() instanceof Command.CompareAndSet swap) {
+            return observer.mayChange() ? swap.expected() : Value.NIL;
         }
-        return seen.isRead() ? seen.value() : Value.NIL;
+        return observer.isRead() ? observer.value() : Value.NIL;
     }
 
     private boolean initialValueHelps(String initial, String checker) {
@@ -191,29 +195,29 @@ final class ViolationHints {
                 .toList();
     }
 
-    private Stream<Operation> changes(Operation seen) {
+    private Stream<Operation> changes(Operation observer) {
         return read.history().operations().stream()
-                .filter(other -> other.command().key().equals(seen.command().key()))
+                .filter(other -> other.command().key().equals(observer.command().key()))
                 .filter(other ->
-                        !other.isRead() && !other.equals(seen) && other.outcome() != Outcome.FAIL);
+                        !other.isRead() && !other.equals(observer) && other.outcome() != Outcome.FAIL);
     }
 
     /**
-     * Whether an operation found a value that no operation can have written before, and that none
-     * had replaced. Only a model of real time takes a finished write for a replacement.
+     * Whether the value that an operation found may be the initial one: no change can have written it before, and none had replaced it. A
+     * finished write counts as a replacement only in models with real time.
      */
-    private boolean mayBeInitial(Operation seen, String checker) {
-        if (!seen.ok() || Value.isEmpty(valueFound(seen))) {
+    private boolean mayBeInitial(Operation observer, String checker) {
+        if (!observer.ok() || Value.isEmpty(valueFound(observer))) {
             return false;
         }
-        Set<Value> values = new HashSet<>(Value.items(valueFound(seen)));
-        values.add(valueFound(seen));
-        return changes(seen)
+        Set<Value> values = new HashSet<>(Value.items(valueFound(observer)));
+        values.add(valueFound(observer));
+        return changes(observer)
                 .noneMatch(other -> (!HistoryJudgement.ofProcesses(checker)
                                 && other.ok()
-                                && other.precedes(seen))
+                                && other.precedes(observer))
                         || (values.contains(FailedChanges.writtenValue(other.command()))
-                                && !seen.precedes(other)));
+                                && !observer.precedes(other)));
     }
 
     private static String edn(Value value) {

@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The options of {@code maelstrom test} that decide a run, with Maelstrom's defaults. */
+/** The options of {@code maelstrom test} that decide a run, with Maelstrom's defaults. Checks their ranges and converts them to {@link TestOptions}. */
 final class MaelstromArguments {
     private static final long SECONDS_AT_MOST = 86_400;
     private static final long OPERATIONS_AT_MOST = 1_000_000;
@@ -142,17 +142,17 @@ final class MaelstromArguments {
                 MaelstromWorkload.of(oneOf("--workload", workload, MaelstromWorkload.all()));
         List<String> names = names();
         nemesis.forEach(fault -> oneOf("--nemesis", fault, List.of("partition")));
-        within("--time-limit", timeLimit, 1, SECONDS_AT_MOST);
+        checkRange("--time-limit", timeLimit, 1, SECONDS_AT_MOST);
         if (rate != 0) {
-            within("--rate", rate, 0.001, (double) OPERATIONS_AT_MOST / timeLimit);
+            checkRange("--rate", rate, 0.001, (double) OPERATIONS_AT_MOST / timeLimit);
         }
-        within("--latency", latency, 0, 60_000);
+        checkRange("--latency", latency, 0, 60_000);
         double leastInterval = Math.max(0.001, timeLimit / 2.0 / PARTITIONS_AT_MOST);
-        within("--nemesis-interval", interval, leastInterval, SECONDS_AT_MOST);
+        checkRange("--nemesis-interval", interval, leastInterval, SECONDS_AT_MOST);
         long keys = keyCount != null ? keyCount : kind == MaelstromWorkload.LIN_KV ? 3 : 10;
-        within("--key-count", keys, 1, 1_000);
-        within("--max-txn-length", statements, 1, 1_000);
-        within("--max-writes-per-key", writesPerKey, 1, OPERATIONS_AT_MOST);
+        checkRange("--key-count", keys, 1, 1_000);
+        checkRange("--max-txn-length", statements, 1, 1_000);
+        checkRange("--max-writes-per-key", writesPerKey, 1, OPERATIONS_AT_MOST);
         return new TestOptions(
                 kind,
                 names,
@@ -172,7 +172,7 @@ final class MaelstromArguments {
 
     private List<String> names() {
         if (nodeCount != null) {
-            within("--node-count", nodeCount, 1, Limit.CLIENTS.most());
+            checkRange("--node-count", nodeCount, 1, Limit.CLIENTS.most());
             return IntStream.range(0, nodeCount).mapToObj(i -> "n" + i).toList();
         }
         return nodes.isEmpty() ? List.of("n1", "n2", "n3", "n4", "n5") : nodes;
@@ -181,17 +181,17 @@ final class MaelstromArguments {
     private int clients(int nodes) {
         try {
             int count = ClientsReader.count(concurrency, nodes);
-            within("--concurrency", count, 1, Limit.CLIENTS.most());
+            checkRange("--concurrency", count, 1, Limit.CLIENTS.most());
             return count;
         } catch (Malformed e) {
-            throw wrong("--concurrency is '" + concurrency
+            throw usageError("--concurrency is '" + concurrency
                     + "'; expected a number of clients such as 10, or 2n");
         }
     }
 
     private double availability() {
         if (!availability.matches("total|[01]|0?\\.\\d+|1\\.0+")) {
-            throw wrong("--availability is '" + availability
+            throw usageError("--availability is '" + availability
                     + "'; expected total, or a number from 0 to 1");
         }
         return availability.equals("total") ? 1 : Double.parseDouble(availability);
@@ -207,18 +207,18 @@ final class MaelstromArguments {
 
     private String oneOf(String option, String word, List<String> words) {
         if (!words.contains(word)) {
-            throw wrong(option + " cannot be '" + word + "'" + Nearest.expectation(word, words));
+            throw usageError(option + " cannot be '" + word + "'" + Nearest.expectation(word, words));
         }
         return word;
     }
 
-    private void within(String option, long number, long least, long most) {
-        within(option, (double) number, (double) least, (double) most);
+    private void checkRange(String option, long number, long least, long most) {
+        checkRange(option, (double) number, (double) least, (double) most);
     }
 
-    private void within(String option, double number, double least, double most) {
+    private void checkRange(String option, double number, double least, double most) {
         if (!(number >= least && number <= most)) {
-            throw wrong(option + " is " + text(number) + "; expected " + text(least) + " to "
+            throw usageError(option + " is " + text(number) + "; expected " + text(least) + " to "
                     + text(most));
         }
     }
@@ -227,7 +227,7 @@ final class MaelstromArguments {
         return Double.isFinite(number) ? Digits.text(number, 3) : Double.toString(number);
     }
 
-    private ParameterException wrong(String message) {
+    private ParameterException usageError(String message) {
         return new ParameterException(spec.commandLine(), message);
     }
 }

@@ -145,7 +145,7 @@ public final class MaelstromCommand extends Subcommand {
                 .map(word -> word.split("=", 2)[0])
                 .filter(WITHOUT_EFFECT::contains)
                 .forEach(option -> note(option + " has no effect in a simulation"));
-        OwnProtocols own = program();
+        OwnProtocols protocols = program();
         try {
             int exit = Exit.OK;
             for (long i = 0; i < tests && exit == Exit.OK; i++) {
@@ -153,8 +153,8 @@ public final class MaelstromCommand extends Subcommand {
             }
             return exit;
         } finally {
-            own.remarks().forEach(this::note);
-            own.close();
+            protocols.remarks().forEach(this::note);
+            protocols.close();
         }
     }
 
@@ -192,6 +192,7 @@ public final class MaelstromCommand extends Subcommand {
         }
     }
 
+    /** Runs one seed, with clients that wait {@code readyNanos} for the nodes to start; prints and writes the result, and returns the exit code. */
     private int run(TestOptions test, long testSeed, long readyNanos)
             throws CannotWriteException, IOException, InvalidScenarioException {
         Loaded loaded = load(test, testSeed, readyNanos);
@@ -214,7 +215,7 @@ public final class MaelstromCommand extends Subcommand {
                 // The run is repeated with clients that wait for the slow start.
                 return run(test, testSeed, program.readyNanos());
             }
-            // The causes need further runs, which a valid one can do without.
+            // Finding the causes takes further runs, so a valid run skips that.
             Judged explained = judged.met()
                     ? judged
                     : WorkLine.during(terminal(), "blaming", () -> StoryCauses.of(judged));

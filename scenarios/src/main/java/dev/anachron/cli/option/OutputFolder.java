@@ -19,13 +19,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Chooses the default folder of a command so that a change never replaces the result that it started from. */
+/** Chooses a command's default folder so that a changed run never replaces its input: a change of {@code out/x/1} goes to {@code out/x/1-changed}. */
 public final class OutputFolder {
     private static final String CHANGED = "-changed";
 
     private OutputFolder() {}
 
-    /** Lets a command replace the result around its scenario, if the command would store the same scenario again. */
+    /** Lets a command replace the result folder that holds its scenario file, if the command would store the same scenario again. */
     public static void allowRepeating(Source source, Loaded loaded) {
         try {
             if (source.file()
@@ -40,7 +40,7 @@ public final class OutputFolder {
         }
     }
 
-    /** Lets the command move the result of another file, or of a sweep with other options, out of its default folder. */
+    /** Records the scenario file and options, so that a result of another file or other options is moved out of the default folder, and not replaced. */
     public static void keepOtherExperiments(Source source, List<String> options)
             throws IOException {
         String origin = source.file()
@@ -51,16 +51,16 @@ public final class OutputFolder {
 
     /** The usual folder, or a new one beside it if an input is in the usual folder or in an earlier change of it. */
     public static Path orBeside(Path usual, Terminal terminal) throws IOException {
-        Optional<Path> ofInput =
+        Optional<Path> inputFolder =
                 withChanges(usual).stream().filter(OutputFolder::holdsInput).findFirst();
-        if (ofInput.isEmpty() || InputFiles.repeats(ofInput.get())) {
-            return ofInput.orElse(usual);
+        if (inputFolder.isEmpty() || InputFiles.repeats(inputFolder.get())) {
+            return inputFolder.orElse(usual);
         }
         Path free = Path.of(usual + CHANGED);
         for (int number = 2; Files.exists(free); number++) {
             free = Path.of(usual + CHANGED + "-" + number);
         }
-        terminal.remark("anachron: notice: " + ofInput.get()
+        terminal.remark("anachron: notice: " + inputFolder.get()
                 + " holds the input and stays as it is; the result goes to " + free);
         return free;
     }

@@ -25,7 +25,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** The option that selects one of the broken promises. */
+/** The option {@code --promise} of {@code blame}, {@code shrink} and {@code odds}. It also runs the scenario to find the variants that violate this promise. */
 public final class PromiseArgument {
     @Option(
             names = "--promise",
@@ -52,7 +52,7 @@ public final class PromiseArgument {
                         broken(judged).map(finding -> new Broken(judged, finding)).stream())
                 .toList();
         if (broken.isEmpty()) {
-            throw nothing(arguments, loaded.scenario().seed());
+            throw nothingBroken(arguments, loaded.scenario().seed());
         }
         return broken;
     }
@@ -73,7 +73,7 @@ public final class PromiseArgument {
     }
 
     /** The error for a scenario in which no variant broke the promise. */
-    private NothingBrokenException nothing(ScenarioArguments arguments, long seed) {
+    private NothingBrokenException nothingBroken(ScenarioArguments arguments, long seed) {
         String what = promise == null ? "no promise is" : promise + " is not";
         String where = arguments.variants.isEmpty()
                 ? ""

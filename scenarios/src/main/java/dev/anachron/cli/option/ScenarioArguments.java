@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The options that select a scenario and change it. */
+/** The options that select a scenario and change it. Loads the scenario, and gives commands its headline, its default folder and the line that repeats it. */
 public final class ScenarioArguments {
     @Parameters(
             paramLabel = "SCENARIO",
@@ -56,7 +56,7 @@ public final class ScenarioArguments {
 
     private List<String> notices = List.of();
     private String title = "";
-    private boolean shipped;
+    private boolean fromCatalogue;
     private Source source = new Source("", "");
 
     public Loaded load() throws UnknownScenarioException, InvalidScenarioException {
@@ -67,7 +67,7 @@ public final class ScenarioArguments {
         }
 
         notices = loaded.notices();
-        shipped = !source.file() && new Library().names().contains(scenario);
+        fromCatalogue = !source.file() && new Library().names().contains(scenario);
         title = ScenarioName.asWritten(source, loaded.scenario().name());
         return loaded;
     }
@@ -88,7 +88,7 @@ public final class ScenarioArguments {
 
     /** Whether the scenario's slides are those of the catalogue, and not the user's. */
     public boolean hasShippedSlides() {
-        return shipped && sets.stream().noneMatch(set -> set.startsWith(ToldReader.SLIDES));
+        return fromCatalogue && sets.stream().noneMatch(set -> set.startsWith(ToldReader.SLIDES));
     }
 
     /** Loads the scenario for a command that stores this scenario in its result. */

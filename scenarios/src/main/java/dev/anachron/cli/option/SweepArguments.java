@@ -13,7 +13,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** The options for the number of runs, the number of parallel ones, and the limits of each. */
+/** The options for the number of runs, the number of parallel ones, and the limits of each, with converters that other commands use, too. */
 public final class SweepArguments {
     private static final long MILLION = 1_000_000;
 
@@ -124,12 +124,12 @@ public final class SweepArguments {
         @Override
         public StoppingRule convert(String value) {
             try {
-                Amount half = Amount.read(value.strip().replaceFirst("^(±|\\+-|\\+/-)", ""));
-                double number = half.number().doubleValue();
+                Amount halfWidth = Amount.read(value.strip().replaceFirst("^(±|\\+-|\\+/-)", ""));
+                double number = halfWidth.number().doubleValue();
                 if (number > 0
-                        && !half.unit().isEmpty()
-                        && (number < 100 || !half.unit().equals("%"))) {
-                    return new StoppingRule(number, half.unit());
+                        && !halfWidth.unit().isEmpty()
+                        && (number < 100 || !halfWidth.unit().equals("%"))) {
+                    return new StoppingRule(number, halfWidth.unit());
                 }
             } catch (Malformed e) {
                 // The message below fits this, too.

@@ -30,13 +30,13 @@ record ComparisonText(Terminal terminal) {
      * @param first the hash of A
      * @param second the hash of B
      */
-    void traces(Optional<TraceDivergence> parting, String first, String second) {
-        if (parting.isPresent()) {
+    void traces(Optional<TraceDivergence> divergence, String first, String second) {
+        if (divergence.isPresent()) {
             terminal.say("  traces: "
                     + terminal.bold(
-                            "first differ at " + TraceLine.instant(parting.get().atNanos()))
-                    + ", after " + parting.get().event() + " identical events");
-            new Partings(terminal, "A", "B").printFirst(parting.get());
+                            "first differ at " + TraceLine.instant(divergence.get().atNanos()))
+                    + ", after " + divergence.get().event() + " identical events");
+            new Partings(terminal, "A", "B").printFirst(divergence.get());
         } else if (first.equals(second)) {
             terminal.say("  traces: the same");
         } else {
@@ -66,6 +66,6 @@ record ComparisonText(Terminal terminal) {
         if (!names.isEmpty()) {
             terminal.say("  " + title + ": A → B");
         }
-        byChange.forEach((change, same) -> terminal.say("    " + same + ": " + change));
+        byChange.forEach((change, subjects) -> terminal.say("    " + subjects + ": " + change));
     }
 }

@@ -15,37 +15,37 @@ import java.util.List;
  */
 record Partings(Terminal terminal, String first, String second) {
 
-    void print(TraceDivergence parting) {
+    void print(TraceDivergence divergence) {
         int width = Math.max(first.length(), second.length());
-        String shared = " ".repeat(width);
-        parting.common().forEach(line -> line(shared, terminal.faint(line.toString())));
-        lines(Layout.padded(first, width), parting.first());
-        lines(Layout.padded(second, width), parting.second());
+        String noName = " ".repeat(width);
+        divergence.common().forEach(line -> line(noName, terminal.faint(line.toString())));
+        lines(Layout.padded(first, width), divergence.first());
+        lines(Layout.padded(second, width), divergence.second());
     }
 
     /** Prints only the first event of each side. */
-    void printFirst(TraceDivergence parting) {
-        firstLine(first, parting.first());
-        firstLine(second, parting.second());
+    void printFirst(TraceDivergence divergence) {
+        firstLine(first, divergence.first());
+        firstLine(second, divergence.second());
     }
 
-    private void firstLine(String who, List<TraceLine> lines) {
+    private void firstLine(String traceName, List<TraceLine> lines) {
         Layout.wrapping(terminal)
                 .line(
-                        "    " + terminal.bold(who) + "  ",
+                        "    " + terminal.bold(traceName) + "  ",
                         lines.isEmpty()
                                 ? "(the trace ends here)"
                                 : lines.getFirst().toString().strip());
     }
 
-    private void lines(String who, List<TraceLine> lines) {
-        lines.forEach(line -> line(terminal.bold(who), line.toString()));
+    private void lines(String traceName, List<TraceLine> lines) {
+        lines.forEach(line -> line(terminal.bold(traceName), line.toString()));
         if (lines.size() < TraceDivergence.AHEAD) {
-            line(terminal.bold(who), "(the trace ends here)");
+            line(terminal.bold(traceName), "(the trace ends here)");
         }
     }
 
-    private void line(String who, String text) {
-        terminal.line("    " + who + "  " + text);
+    private void line(String traceName, String text) {
+        terminal.line("    " + traceName + "  " + text);
     }
 }

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Finds the result that a path is a part of, or else a command that repeats the run. */
+/** Reads the result that a command's argument names or is a part of. If there is none, the error says which command to type instead. */
 public final class ResultSearch {
     /** The deepest part of a result is variant/charts/picture. */
     private static final int DEPTH = 3;
@@ -37,15 +37,15 @@ public final class ResultSearch {
         return results;
     }
 
-    /** Points to the result of a scenario that was named in its place. */
+    /** Fails if the argument is a scenario's name instead of a result; the message points to a result of it, or to the command that makes one. */
     public static void refuseScenario(Path given, String command) throws DamagedResultException {
-        if (isName(given)) {
+        if (isScenarioName(given)) {
             throw new DamagedResultException(given + ": " + advice(given, command));
         }
     }
 
     /** Whether the path is no file, but the name of a scenario in the catalogue or with results. */
-    private static boolean isName(Path given) {
+    private static boolean isScenarioName(Path given) {
         return !Files.exists(given)
                 && (new Library().names().contains(given.toString())
                         || !resultsIn(Path.of("out").resolve(given)).isEmpty());
@@ -60,7 +60,7 @@ public final class ResultSearch {
             if (given.endsWith(ResultFiles.RESULT) || isResult(given)) {
                 throw e;
             }
-            stored = StoredResult.read(around(given));
+            stored = StoredResult.read(resultFolderAbove(given));
         }
         if (!Files.exists(stored.scenarioFile())) {
             throw new DamagedResultException(stored.scenarioFile()
@@ -71,7 +71,7 @@ public final class ResultSearch {
         return stored;
     }
 
-    private static Path around(Path given) throws DamagedResultException {
+    private static Path resultFolderAbove(Path given) throws DamagedResultException {
         Path folder = given;
         for (int up = 0; up <= DEPTH && Files.exists(given); up++) {
             if (isResult(folder)) {
@@ -90,7 +90,7 @@ public final class ResultSearch {
     private static String advice(Path given, String command) {
         String name = given.toString();
         boolean catalogued = new Library().names().contains(name);
-        List<Path> results = resultsIn(catalogued || isName(given) ? Path.of("out", name) : given);
+        List<Path> results = resultsIn(catalogued || isScenarioName(given) ? Path.of("out", name) : given);
         if (!results.isEmpty()) {
             return "is no result folder; type for example: anachron " + command + " "
                     + Shell.quoted(results.getFirst().toString());

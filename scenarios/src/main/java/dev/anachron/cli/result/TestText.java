@@ -17,35 +17,35 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Prints the results of tests, and converts them for build servers. */
+/** Prints the results of {@code anachron test}, and converts them to JUnit suites for build servers. */
 record TestText(Terminal terminal, boolean details) {
     static final String UPGRADING = "see 'Upgrading' in the manual";
 
-    void print(TestResult results) {
-        String word = results.same()
-                ? (results.isVacuous()
+    void print(TestResult result) {
+        String word = result.same()
+                ? (result.isVacuous()
                         ? terminal.doubtful("untested") + " "
                         : terminal.good("same") + "     ")
-                : results.broken().isEmpty()
+                : result.broken().isEmpty()
                         ? terminal.bad("differs") + "  "
                         : terminal.bad("broken") + "   ";
-        terminal.line(word + results.name());
-        results.broken().forEach(problem -> terminal.line("  " + problem));
-        for (VariantComparison compared : results.compared()) {
-            if (!compared.passes() || !results.version().equals(Version.text())) {
-                outcome("  ", compared, results.folder());
+        terminal.line(word + result.name());
+        result.broken().forEach(problem -> terminal.line("  " + problem));
+        for (VariantComparison compared : result.compared()) {
+            if (!compared.passes() || !result.version().equals(Version.text())) {
+                outcome("  ", compared, result.folder());
             }
             compared.untested()
                     .forEach(expect -> terminal.line("  " + terminal.bold(compared.variant())
                             + ": nothing tested '" + expect + "'."));
         }
-        if (results.broken().isEmpty() && !results.same()) {
-            if (!results.version().equals(Version.text())) {
-                terminal.line("  Anachron " + results.version() + " kept it, this is "
+        if (result.broken().isEmpty() && !result.same()) {
+            if (!result.version().equals(Version.text())) {
+                terminal.line("  Anachron " + result.version() + " kept it, this is "
                         + Version.text() + "; " + UPGRADING + ".");
             }
             terminal.line("  If that is as it should be, keep what comes out now:");
-            Path folder = results.folder();
+            Path folder = result.folder();
             terminal.line("    " + Shell.onResult("run", folder) + " --no-report --out RESULT");
             terminal.line("    anachron export-test RESULT --out " + Shell.quoted(folder.toString())
                     + " --force");
@@ -92,23 +92,24 @@ record TestText(Terminal terminal, boolean details) {
     }
 
     /**
-     * Makes one suite per test. For each variant it has a test for the events and one for each verdict.
+     * Makes one suite per test. For each variant it has a test for the events, one for the verdicts, and a skipped one per untested
+     * expectation.
      */
     static List<Suite> suites(List<TestResult> all) {
         return all.stream()
-                .map(results -> new Suite(
-                        results.name(),
-                        results.name().replace('/', '.').replace('\\', '.'),
-                        tests(results)))
+                .map(result -> new Suite(
+                        result.name(),
+                        result.name().replace('/', '.').replace('\\', '.'),
+                        tests(result)))
                 .toList();
     }
 
-    private static List<Test> tests(TestResult results) {
-        if (!results.broken().isEmpty()) {
-            return List.of(new Test("can be run", Outcome.ERROR, "", results.broken()));
+    private static List<Test> tests(TestResult result) {
+        if (!result.broken().isEmpty()) {
+            return List.of(new Test("can be run", Outcome.ERROR, "", result.broken()));
         }
         List<Test> tests = new ArrayList<>();
-        for (VariantComparison compared : results.compared()) {
+        for (VariantComparison compared : result.compared()) {
             String events = compared.variant() + ": the same events";
             tests.add(
                     compared.sameEvents()

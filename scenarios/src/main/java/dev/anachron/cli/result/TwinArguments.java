@@ -28,9 +28,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/**
- * {@code compare --twin}: shows the effect of a change on a run in which everything else is equal.
- */
+/** The options of {@code compare --twin}, and its work: runs a scenario with and without a change, from the same seed, and prints the differences. */
 final class TwinArguments {
     @Option(
             names = "--twin",
@@ -57,14 +55,14 @@ final class TwinArguments {
     List<String> sets = new ArrayList<>();
 
     /** A message about missing or conflicting options; empty if all is right. */
-    String complaint(boolean results, boolean page) {
+    String complaint(boolean hasResults, boolean hasPage) {
         if (scenario == null) {
-            boolean idle = seed == null && variant == null && sets.isEmpty();
-            return idle ? "" : "--seed, --variant and --set go with --twin SCENARIO";
+            boolean noOptions = seed == null && variant == null && sets.isEmpty();
+            return noOptions ? "" : "--seed, --variant and --set go with --twin SCENARIO";
         }
-        if (results || page) {
+        if (hasResults || hasPage) {
             return "--twin compares two runs of a scenario, no results: leave out "
-                    + (results ? "the results" : "--out");
+                    + (hasResults ? "the results" : "--out");
         }
         return sets.isEmpty() ? "--twin needs a change: say --set PATH=VALUE" : "";
     }
@@ -109,7 +107,7 @@ final class TwinArguments {
         return ScenarioLoader.load(source, new Overrides(changes, seed, List.of(first)));
     }
 
-    /** The verdicts in words. What the other run broke was tested, since the changes are the only difference. */
+    /** The verdicts in words. A promise that the other run violated counts as tested, since the changes are the only difference. */
     private static Map<String, String> verdicts(Judged judged, Judged other) {
         SortedMap<String, String> words = new TreeMap<>();
         judged.verdicts().forEach((checker, verdict) -> {

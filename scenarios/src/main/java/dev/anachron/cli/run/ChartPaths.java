@@ -17,25 +17,26 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Names the pictures that most users look for among the files of a result. */
+/** Makes the lines in which {@code run} names the main pictures of a result, and collects the user's own texts in them, to check for missing letters. */
 final class ChartPaths {
     private static final int COMMANDS_AT_MOST = 200;
 
     private ChartPaths() {}
 
     static List<String> lines(Report report, Path folder) {
-        // An author may compare any two variants, and a shorter outage may have its price.
+        // The pair is called "failure and cure" only if it is one: an author's slide may compare
+        // any two variants, and a shorter outage may have its price.
         Told told = report.scenario().told();
-        boolean cure = told.slides().stream()
+        boolean isCure = told.slides().stream()
                 .filter(slide -> slide.hasTwoDiagrams()
                         && slide.variants().stream().noneMatch(told.changed()::contains))
                 .findFirst()
-                .map(aimed -> Rivals.ofViolation(report)
-                        .anyMatch(two -> aimed.variants()
+                .map(authored -> Rivals.ofViolation(report)
+                        .anyMatch(two -> authored.variants()
                                 .equals(List.of(
                                         name(report, two.failure()), name(report, two.cure())))))
                 .orElseGet(() -> Rivals.ofCost(report).noneMatch(Rivals::haveSameFaults));
-        String pairLabel = cure ? "Failure and cure: " : "Two variants: ";
+        String pairLabel = isCure ? "Failure and cure: " : "Two variants: ";
         return Stream.of(
                         line("Curve: ", VisibilityComparison.NAME, folder),
                         line("Overview: ", "overview", folder),
@@ -60,15 +61,15 @@ final class ChartPaths {
         return name.equals(report.variants().getFirst().variant().name()) ? "" : name;
     }
 
-    /** The table of steps is a picture of one variant. */
+    /** The line for the table of steps, which is in the folder of the main variant. */
     static Stream<String> steps(Report report, Path folder) {
-        Path ofMain = report.variants().size() > 1
+        Path mainFolder = report.variants().size() > 1
                 ? folder.resolve(report.main().variant().name())
                 : folder;
-        return line("Steps: ", "steps", ofMain);
+        return line("Steps: ", "steps", mainFolder);
     }
 
-    /** What these pictures may show of the user's own words. */
+    /** The texts of the user that these pictures may show: question, slide titles, answer and commands. */
     static String textOfUser(Report report) {
         return report.scenario().question()
                 + report.scenario().told().slides().stream()

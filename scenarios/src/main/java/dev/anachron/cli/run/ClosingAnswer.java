@@ -5,7 +5,7 @@ import dev.anachron.cli.terminal.Layout;
 import dev.anachron.cli.terminal.Terminal;
 import dev.anachron.report.Report;
 
-/** The answer below a table, after its caveats. */
+/** Prints the answer to a scenario's question below the table of results, after its caveats. */
 final class ClosingAnswer {
     private final Terminal terminal;
     private final String caveats;
@@ -26,7 +26,7 @@ final class ClosingAnswer {
         return !text.isEmpty();
     }
 
-    /** @param heading prints what stands directly above the answer */
+    /** @param heading prints the lines directly above the answer */
     void print(Runnable heading) {
         Layout layout = Layout.wrapping(terminal);
         if (!caveats.isEmpty()) {

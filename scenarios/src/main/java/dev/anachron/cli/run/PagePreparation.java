@@ -10,7 +10,7 @@ import dev.anachron.result.WarmUp;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** The work for a page that needs no run, done by another thread during the simulation. */
+/** Prepares a report's page on another thread during the simulation: it builds the data that the page embeds, and warms up the drawing code. */
 final class PagePreparation {
     private final ScenarioArguments arguments;
     private final long seed;

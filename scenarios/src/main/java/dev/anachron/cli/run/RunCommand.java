@@ -46,7 +46,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code anachron run}: runs a scenario and writes the result to a folder. */
+/** {@code anachron run}: loads a scenario, simulates and judges its variants, prints the transcript, and writes the result folder with its page. */
 @Command(name = "run", description = "Runs a scenario and writes its result folder.")
 public final class RunCommand extends Subcommand {
     private static final String SIMULATOR = "simulator";
@@ -134,10 +134,10 @@ public final class RunCommand extends Subcommand {
         if (!noReport) {
             page.start(rendering());
         }
-        List<Scenario.Variant> whole = arguments.whole(loaded);
-        Headline headline = arguments.headline(terminal(), !json).withSetUp(!details, whole);
+        List<Scenario.Variant> allVariants = arguments.whole(loaded);
+        Headline headline = arguments.headline(terminal(), !json).withSetUp(!details, allVariants);
         EarlierFiles earlier = EarlierFiles.in(folder);
-        ShutdownHook interrupted = ShutdownHook.add(() -> {
+        ShutdownHook onInterrupt = ShutdownHook.add(() -> {
             headline.rests();
             earlier.tellInterrupted(terminal().err());
         });
@@ -148,27 +148,27 @@ public final class RunCommand extends Subcommand {
             try (ResultDraft draft =
                     ResultFolder.draft(folder, loaded.scenario().name())) {
                 ResultWriter.start(runs, draft);
-                Runs.Maker made = new Runs.Maker(
+                Runs.Maker maker = new Runs.Maker(
                         Version.text(),
                         command(loaded, arguments.variants),
                         command(loaded, List.of()),
                         OwnProtocols.jars());
                 Report report = Runs.report(
-                                loaded.scenario(), runs, headline, this::explained, made)
-                        .among(whole);
+                                loaded.scenario(), runs, headline, this::explained, maker)
+                        .among(allVariants);
                 printResults(report);
                 Report shown =
                         write(report, loaded, noReport ? "" : page.request(), headline, draft);
-                interrupted.remove();
+                onInterrupt.remove();
                 earlier.tellReplaced(terminal().err());
                 return printPaths(shown, loaded, draft.folder());
             }
         } finally {
-            interrupted.remove();
+            onInterrupt.remove();
         }
     }
 
-    /** A user's nodes are watched only in a second run, which shows whether telling their state changes them. */
+    /** Chooses whether the run records node states for the page. A user's nodes are asked only in a second run, which shows whether asking changes them. */
     private Runs.Simulator simulator(Loaded loaded, TraceStores stores) {
         return noReport || !OwnProtocols.inUse().isEmpty()
                 ? Runs.Simulator.keeping(stores)
@@ -220,7 +220,7 @@ public final class RunCommand extends Subcommand {
                 + (odds ? " --odds" : "");
     }
 
-    /** Writes the result, and returns the report with what its page shows. */
+    /** Writes the result, and returns the report, with the node states of its page if it has one. */
     private Report write(
             Report report, Loaded loaded, String request, Headline headline, ResultDraft draft)
             throws CannotWriteException {
@@ -263,7 +263,7 @@ public final class RunCommand extends Subcommand {
                 .toList();
         charts.tellMissing(folder, variants, terminal());
         charts.tellMissingLetters(folder, ChartPaths.textOfUser(report), terminal());
-        present(folder);
+        announcePage(folder);
         return Exit.of(Judgement.outcome(report));
     }
 
@@ -288,7 +288,7 @@ public final class RunCommand extends Subcommand {
         }
     }
 
-    /** The results come first: drawing the pictures takes longer than finding them. */
+    /** Prints the transcript. It comes before the files, since drawing the pictures takes longer than judging. */
     private void printResults(Report report) {
         if (json) {
             return;
@@ -316,7 +316,7 @@ public final class RunCommand extends Subcommand {
         return noReport ? Rendering.NOTHING : charts.rendering();
     }
 
-    private void present(Path folder) throws IOException {
+    private void announcePage(Path folder) throws IOException {
         if (noReport) {
             return;
         }
@@ -330,9 +330,7 @@ public final class RunCommand extends Subcommand {
         }
     }
 
-    /**
-     * Tells the launcher the path of the page, so that it can add the engine when that is built.
-     */
+    /** Tells the start script the path of the page, so that the script can add the simulator for browsers once that is built. */
     private static void tellLauncher(Path page) {
         String note = System.getenv("ANACHRON_NOTE");
         if (note != null) {

@@ -60,20 +60,20 @@ final class RunOnReal {
         HistoryFolder.check(folder, scenario.name());
         List<RealVariant> variants = runnable(scenario, ResultFolder.nearest(folder));
         options.arguments.headline(terminal, !options.json).begins(scenario);
-        Runs.Maker made = new Runs.Maker(
+        Runs.Maker maker = new Runs.Maker(
                 Version.text(),
                 options.arguments.command("run", scenario.seed(), options.arguments.variants)
                         + " --on real" + (runs == 1 ? "" : " --runs " + runs));
         List<RealComparison.Variant> compared = new ArrayList<>();
         try {
             for (RealVariant variant : variants) {
-                compared.add(run(variant, scenario.seed(), made));
+                compared.add(run(variant, scenario.seed(), maker));
             }
         } finally {
             // Real runs cannot be repeated, so they are kept even if a later server does not start.
             if (!compared.isEmpty()) {
                 write(
-                        new RealComparison(scenario, made.version(), made.command(), compared),
+                        new RealComparison(scenario, maker.version(), maker.command(), compared),
                         folder);
             }
         }
@@ -107,14 +107,14 @@ final class RunOnReal {
         Map<String, Mapping> trees = options.arguments.trees();
         Problems problems = new Problems();
         List<RealVariant> runnable = new ArrayList<>();
-        List<String> others = new ArrayList<>();
+        List<String> skipped = new ArrayList<>();
         for (Scenario.Variant variant : scenario.variants()) {
             Mapping tree = Objects.requireNonNull(trees.get(variant.name()));
             SystemProfile profile = SystemInPlace.profile(tree, problems);
             if (profile != null && servers.systems().contains(profile.name())) {
                 runnable.add(new RealVariant(variant, tree, profile, servers, scratch));
             } else {
-                others.add(variant.name());
+                skipped.add(variant.name());
             }
         }
         String needs = "--on real needs a cluster whose 'system' is one of "
@@ -130,19 +130,19 @@ final class RunOnReal {
         for (RealVariant variant : runnable) {
             servers.version(variant.profile().name());
         }
-        if (!others.isEmpty()) {
-            terminal.remark("Not run: " + String.join(", ", others) + ", since " + needs + ".");
+        if (!skipped.isEmpty()) {
+            terminal.remark("Not run: " + String.join(", ", skipped) + ", since " + needs + ".");
         }
         return runnable;
     }
 
-    private RealComparison.Variant run(RealVariant variant, long seed, Runs.Maker made)
+    private RealComparison.Variant run(RealVariant variant, long seed, Runs.Maker maker)
             throws RealServersException, InterruptedException {
         List<RealComparison.RealRun> real = new ArrayList<>();
         for (int i = 0; i < runs; i++) {
             terminal.remark(variant.variant().name() + ": real run " + (i + 1) + " of " + runs
                     + ", for " + SimTime.span(variant.variant().setup().durationNanos()));
-            real.add(variant.runReal(seed + i, made));
+            real.add(variant.runReal(seed + i, maker));
         }
         RealComparison.Variant compared = variant.compare(real, seed);
         if (!options.json) {

@@ -21,47 +21,48 @@ public final class ShortTranscript {
     private final Terminal terminal;
     private final Report report;
     private final Layout layout;
-    private final Transcript parts;
+    private final Transcript transcript;
 
     public ShortTranscript(Terminal terminal, Report report) {
         this.terminal = terminal;
         this.report = report;
         this.layout = Layout.wrapping(terminal);
-        this.parts = new Transcript(terminal, layout);
+        this.transcript = new Transcript(terminal, layout);
     }
 
     public void print() {
         Judged main = report.main();
         Optional<ShortStory> story =
                 report.summary().focus(main).map(focus -> ShortStory.of(main, focus));
-        boolean told = story.isPresent() || Steps.captioned(main);
+        boolean hasStory = story.isPresent() || Steps.captioned(main);
         // The heading of a story has room for two variants.
-        boolean inHeading = told && report.variants().size() == 2;
+        boolean inHeading = hasStory && report.variants().size() == 2;
         if (report.variants().size() > 1 && !inHeading) {
             layout.line("");
             layout.table(VariantDescription.ofAll(report.scenario().variants(), this::fits).stream()
                     .map(entry -> List.of(terminal.bold(entry.variant()), entry.words()))
                     .toList());
         }
-        List<Judged> remarked = report.variants().stream()
-                .filter(variant -> !(told && isMain(variant)) && hasRemarks(variant))
+        List<Judged> withRemarks = report.variants().stream()
+                .filter(variant -> !(hasStory && isMain(variant)) && hasRemarks(variant))
                 .toList();
-        if (told || !remarked.isEmpty()) {
+        if (hasStory || !withRemarks.isEmpty()) {
             layout.line("");
         }
-        if (told) {
-            remarks(main, inHeading ? bothVariants(main) : "");
+        if (hasStory) {
+            printRemarks(main, inHeading ? bothVariants(main) : "");
             story.ifPresentOrElse(
-                    shortStory -> parts.story(main, shortStory), () -> parts.fewSteps(main));
+                    shortStory -> transcript.story(main, shortStory), () -> transcript.fewSteps(main));
         }
-        remarked.forEach(judged -> remarks(judged, ""));
+        withRemarks.forEach(judged -> printRemarks(judged, ""));
         FittedTable.printBriefly(RunTable.of(report, FittedTable.room(terminal, false)), terminal);
         new ClosingAnswer(terminal, report).print(() -> {});
         layout.line("");
         SimilarScenarios.hint(report, false).ifPresent(terminal::line);
-        layout.line(parts.conclusion(report).map(text -> text + " ").orElse("")
+        layout.line(transcript.conclusion(report).map(text -> text + " ").orElse("")
                 + terminal.faint("--details shows more."));
-        // A reader who changes a setting is usually trying a remedy.
+        // No hint after --set: a user who changes a setting is usually trying to prevent the
+        // violation.
         if (report.sets().isEmpty()
                 && report.variants().stream()
                         .flatMap(variant -> variant.expectations().stream())
@@ -108,12 +109,12 @@ public final class ShortTranscript {
                 || judged.odds().known();
     }
 
-    private void remarks(Judged judged, String description) {
+    private void printRemarks(Judged judged, String description) {
         if (report.variants().size() > 1) {
             layout.line("In ‘" + name(judged) + "’" + description + ":");
         }
-        parts.unmet(judged);
-        parts.remarks(judged, report.summary());
-        parts.undecided(judged);
+        transcript.unmet(judged);
+        transcript.remarks(judged, report.summary());
+        transcript.undecided(judged);
     }
 }

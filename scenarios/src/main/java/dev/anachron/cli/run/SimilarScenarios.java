@@ -16,7 +16,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Points to the catalogue if a failure and its cure both hold, since a scenario there may show how to provoke the failure. */
+/**
+ * Gives hints after a run with faults and several variants in which no promise was violated: defaults that may have prevented the failure,
+ * a pause that may have missed its moment, and a search of the catalogue for similar scenarios.
+ */
 final class SimilarScenarios {
     private SimilarScenarios() {}
 
@@ -31,9 +34,9 @@ final class SimilarScenarios {
         List<Heading> catalogue = new Library().headings();
         String examples = "No variant broke a promise. For built-in examples, type:"
                 + System.lineSeparator() + "  anachron list";
-        return Optional.of((defaults(runs.get(0), runs.get(1))
-                                + missedHolder(runs.get(0))
-                                + (details ? examples + words(runs, catalogue) : ""))
+        return Optional.of((defaultsHint(runs.get(0), runs.get(1))
+                                + missedHolderHint(runs.get(0))
+                                + (details ? examples + searchWords(runs, catalogue) : ""))
                         .strip())
                 .filter(hint -> !hint.isEmpty())
                 .filter(hint -> catalogue.stream()
@@ -41,7 +44,7 @@ final class SimilarScenarios {
                                 heading.name().equals(report.scenario().name())));
     }
 
-    /** An author who names a subject or an expectation has a result to read, and a notable outage is a result, too. */
+    /** Whether a run has no result to read: no expectation, no subject in {@code about}, no notable outage and no violation. */
     private static boolean showsNothing(Judged judged) {
         return judged.expectations().isEmpty()
                 && judged.setup().measuring().about().isEmpty()
@@ -51,7 +54,7 @@ final class SimilarScenarios {
     }
 
     /** A pause at a fixed time rarely comes between a client's check of its lease and its write. */
-    private static String missedHolder(Judged judged) {
+    private static String missedHolderHint(Judged judged) {
         boolean missed = judged.operations().stream()
                         .anyMatch(operation -> operation.command().locks())
                 && judged.setup().faults().stream()
@@ -68,24 +71,27 @@ final class SimilarScenarios {
     }
 
     /** The defaults that matter only in the first variant: one of them may have prevented the failure. */
-    private static String defaults(Judged first, Judged second) {
-        List<SetupValue> own = first.variant().values().stream()
+    private static String defaultsHint(Judged first, Judged second) {
+        List<SetupValue> onlyInFirst = first.variant().values().stream()
                 .filter(value -> value.rank() == SetupValue.Rank.DEFAULT
                         && value.party().isEmpty()
                         && second.variant().values().stream().noneMatch(value::isLike))
                 .toList();
-        return own.isEmpty() || !protocol(first).equals(protocol(second))
+        return onlyInFirst.isEmpty() || !protocol(first).equals(protocol(second))
                 ? ""
                 : "These defaults matter only in ‘" + first.variant().name() + "’:"
-                        + own.stream()
+                        + onlyInFirst.stream()
                                 .map(value -> System.lineSeparator() + "  " + value.key() + ": "
                                         + value.value())
                                 .collect(Collectors.joining())
                         + System.lineSeparator();
     }
 
-    /** A setting in which the variants differ, if it is a tag of this protocol's scenarios; else the protocol, and an outage. */
-    private static String words(List<Judged> runs, List<Heading> catalogue) {
+    /**
+     * The words for {@code anachron list}: a setting in which the variants differ, if it is a tag of this protocol's scenarios; else the
+     * protocol, and "availability" after an outage.
+     */
+    private static String searchWords(List<Judged> runs, List<Heading> catalogue) {
         String protocol = protocol(runs.getFirst());
         List<String> tags = catalogue.stream()
                 .filter(heading -> heading.tags().contains(protocol))

@@ -22,11 +22,14 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Prints what the names in {@code slides:} found, and the line that aims a slide at the automatic choice. */
+/**
+ * Prints the lines of {@code run} about slides: the files of each slide in {@code slides:}, the requests and elections that its arrows
+ * show, and a note if a diagram is crowded. It also words the automatic diagram as a {@code slides:} entry to copy.
+ */
 final class SlideLines {
     private SlideLines() {}
 
-    /** Notices go to the error stream, so that they also appear beside JSON. */
+    /** Prints each slide's files and arrows. Notices go to the error stream, so that they also appear beside JSON. */
     static void print(Report report, Path folder, Terminal terminal, boolean json) {
         for (SlideContent slide : SlideContent.of(report)) {
             List<String> files = Stream.of(".png", ".svg", ".mmd")
@@ -51,22 +54,22 @@ final class SlideLines {
                         "Note: " + name + ".png is crowded. Choose its requests with 'slides:'."));
     }
 
-    /** The first automatic diagram that was written, is crowded, and has no aimed slide in its place. */
-    private static Optional<String> crowded(Report report, List<SlideContent> aimed, Path folder) {
+    /** The first automatic diagram that was written, is crowded, and has no slide of the author in its place. */
+    private static Optional<String> crowded(Report report, List<SlideContent> authored, Path folder) {
         Judged main = report.main();
-        Path own = report.variants().size() > 1 ? folder.resolve(main.variant().name()) : folder;
+        Path mainFolder = report.variants().size() > 1 ? folder.resolve(main.variant().name()) : folder;
         if (Files.exists(folder.resolve("charts").resolve(MessageSlides.SIDE_BY_SIDE + ".png"))
-                && aimed.stream().noneMatch(SlideContent::isValidPair)
+                && authored.stream().noneMatch(SlideContent::isValidPair)
                 && MessageSlides.isPairCrowded(report)) {
             return Optional.of(MessageSlides.SIDE_BY_SIDE);
         }
         return Optional.of(MessageSlides.MESSAGES)
-                .filter(name -> aimed.isEmpty()
-                        && Files.exists(own.resolve("charts").resolve(name + ".png"))
+                .filter(name -> authored.isEmpty()
+                        && Files.exists(mainFolder.resolve("charts").resolve(name + ".png"))
                         && MessageDiagram.of(main, report.summary()).isCrowded());
     }
 
-    /** The files of its steps, and the footnotes that a bare picture lacks. */
+    /** Lines that name the files to show before and after a slide, and the footnotes that a bare picture lacks. */
     private static List<String> remarks(SlideContent slide, Path folder) {
         List<String> lines = new ArrayList<>();
         IntStream.iterate(1, index -> index + 1)
@@ -97,7 +100,7 @@ final class SlideLines {
                 + SimTime.moment(found.cause().fromNanos());
     }
 
-    /** Empty if the automatic diagram shows no request and no election. */
+    /** The {@code slides:} entry that draws the same arrows as the automatic diagram; empty if that shows no request and no election. */
     static Optional<String> automatic(Report report) {
         Judged main = report.main();
         List<String> names = DiagramChoice.of(main, report.summary()).stream()

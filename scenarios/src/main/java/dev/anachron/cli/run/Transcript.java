@@ -47,10 +47,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Prints all results of a run. {@link ShortTranscript} prints some of its parts. */
+/** Prints the results of one variant: verdicts, numbers, expectations, and the stories of its violations. {@link ShortTranscript} uses only some parts. */
 public record Transcript(Terminal terminal, Layout layout) {
     /** The width of the left column, whose longest text is {@code as expected}. */
-    private static final int WIDTH = 11;
+    private static final int LABEL_WIDTH = 11;
 
     /** The steps that have room on one screen. */
     private static final int STEPS_AT_MOST = 10;
@@ -63,7 +63,7 @@ public record Transcript(Terminal terminal, Layout layout) {
         if (!settings.isEmpty()) {
             field("set-up", settings);
         }
-        drawn(judged.variant().drawn());
+        printDrawn(judged.variant().drawn());
         String placement = Placement.text(judged.run());
         if (!placement.isEmpty()) {
             field("shards", placement);
@@ -85,7 +85,7 @@ public record Transcript(Terminal terminal, Layout layout) {
         published(judged);
         remarks(judged, summary);
         field("trace", judged.run().trace().hash());
-        Set<List<StepResult>> stories = reasons(judged);
+        Set<List<StepResult>> stories = printReasons(judged);
         Story.ofFinding(judged, summary)
                 .filter(story -> !stories.contains(asSteps(story.steps())))
                 .ifPresent(story -> {
@@ -119,16 +119,16 @@ public record Transcript(Terminal terminal, Layout layout) {
     /**
      * Prints the reasons for violations, except those that follow from the violation of a weaker
      * model or are undecided for the same reason. Returns the stories that it printed. */
-    private Set<List<StepResult>> reasons(Judged judged) {
+    private Set<List<StepResult>> printReasons(Judged judged) {
         Map<String, Verdict> verdicts = judged.verdicts();
-        Set<String> open = new LinkedHashSet<>();
+        Set<String> undecided = new LinkedHashSet<>();
         Map<Verdict, List<Finding>> alike = new LinkedHashMap<>();
         judged.findings().stream()
-                .filter(finding -> needsReason(finding, verdicts, open))
+                .filter(finding -> needsReason(finding, verdicts, undecided))
                 .forEach(finding -> alike.computeIfAbsent(finding.verdict(), _ -> new ArrayList<>())
                         .add(finding));
         Finding first = Stream.concat(
-                        alike.values().stream().flatMap(same -> explained(judged, same).stream()),
+                        alike.values().stream().flatMap(same -> withStory(judged, same).stream()),
                         judged.stories().unanswered().stream())
                 .findFirst()
                 .orElse(null);
@@ -137,20 +137,20 @@ public record Transcript(Terminal terminal, Layout layout) {
         }
         Set<List<StepResult>> stories = new LinkedHashSet<>();
         for (List<Finding> same : alike.values()) {
-            reason(same);
-            explained(judged, same)
+            printReason(same);
+            withStory(judged, same)
                     .filter(finding -> stories.add(story(judged, finding)))
                     .ifPresent(finding -> story(judged, finding, finding.equals(first)));
         }
         for (Finding finding : judged.stories().unanswered()) {
-            why(judged, finding);
+            printNumberHeading(judged, finding);
             story(judged, finding, finding.equals(first));
             stories.add(story(judged, finding));
         }
         return stories;
     }
 
-    private void why(Judged judged, Finding number) {
+    private void printNumberHeading(Judged judged, Finding number) {
         Measured measured = judged.measured(number.checker());
         layout.line("  why "
                 + MeasureSentences.clause(
@@ -164,23 +164,23 @@ public record Transcript(Terminal terminal, Layout layout) {
                 .filter(finding ->
                         finding.verdict().status() == Status.UNKNOWN && judged.isUnmet(finding))
                 .limit(1)
-                .forEach(finding -> reason(List.of(finding)));
+                .forEach(finding -> printReason(List.of(finding)));
     }
 
     /** Of promises that were broken in the same way, finds the promise with a story. */
-    private static Optional<Finding> explained(Judged judged, List<Finding> same) {
+    private static Optional<Finding> withStory(Judged judged, List<Finding> same) {
         return same.stream().filter(judged.stories()::explains).findFirst();
     }
 
     private static boolean needsReason(
-            Finding finding, Map<String, Verdict> verdicts, Set<String> open) {
+            Finding finding, Map<String, Verdict> verdicts, Set<String> undecided) {
         Status status = finding.verdict().status();
         return status == Status.INVALID
                 ? !Isolation.map(verdicts).followsFromWeaker(verdicts, finding.checker())
-                : status == Status.UNKNOWN && open.add(finding.verdict().reason());
+                : status == Status.UNKNOWN && undecided.add(finding.verdict().reason());
     }
 
-    private void drawn(Drawn drawn) {
+    private void printDrawn(Drawn drawn) {
         if (!drawn.isNothing()) {
             field(
                     "drawn",
@@ -255,7 +255,7 @@ public record Transcript(Terminal terminal, Layout layout) {
     }
 
     /** Prints a reason once, with all promises to which it applies. */
-    private void reason(List<Finding> alike) {
+    private void printReason(List<Finding> alike) {
         Verdict verdict = alike.getFirst().verdict();
         String word = terminal.coloured(verdict.status(), Findings.word(verdict.status()));
         String names = alike.stream().map(Finding::checker).collect(Collectors.joining(", "));
@@ -282,12 +282,12 @@ public record Transcript(Terminal terminal, Layout layout) {
         if (!story.heading().isEmpty()) {
             layout.line("  ", story.heading());
         }
-        List<StepResult> own = asSteps(story.steps());
-        List<StepResult> noted = Steps.among(own, judged).stream()
-                .filter(step -> own.contains(step) || !step.caption().isEmpty())
+        List<StepResult> storySteps = asSteps(story.steps());
+        List<StepResult> noted = Steps.among(storySteps, judged).stream()
+                .filter(step -> storySteps.contains(step) || !step.caption().isEmpty())
                 .map(step -> noteAlone(step, judged))
                 .toList();
-        moments(noted.size() > STEPS_AT_MOST ? own : noted);
+        printByMoment(noted.size() > STEPS_AT_MOST ? storySteps : noted);
         if (!story.reruns().isEmpty()) {
             layout.line("  ", story.reruns());
         }
@@ -300,13 +300,13 @@ public record Transcript(Terminal terminal, Layout layout) {
                 .map(step -> noteAlone(step, judged))
                 .toList();
         int shown = steps.size() > STEPS_AT_MOST ? STEPS_AT_MOST - 1 : steps.size();
-        moments(steps.subList(0, shown));
+        printByMoment(steps.subList(0, shown));
         if (shown < steps.size()) {
             layout.line("  " + Counts.grouped(steps.size() - shown, "more step") + " followed.");
         }
     }
 
-    /** Leaves out the result of a step with a note, if the table of a short script has that result. */
+    /** Keeps only the author's note of a step if the script is short, since its table shows the step's result. */
     private static StepResult noteAlone(StepResult step, Judged judged) {
         return !step.caption().isEmpty() && Steps.isShort(judged.setup())
                 ? step.withoutResult()
@@ -314,7 +314,7 @@ public record Transcript(Terminal terminal, Layout layout) {
     }
 
     /** The steps of one moment share a paragraph. */
-    private void moments(List<StepResult> steps) {
+    private void printByMoment(List<StepResult> steps) {
         int width = steps.stream()
                 .mapToInt(step -> SimTime.moment(step.atNanos()).length())
                 .max()
@@ -378,10 +378,10 @@ public record Transcript(Terminal terminal, Layout layout) {
         List<Published> published = judged.variant().published();
         for (Published figure : published) {
             Measured measured = judged.measured(figure.measure());
-            String off = Texts.difference(measured.value(), figure.value());
+            String deviation = Texts.difference(measured.value(), figure.value());
             String text = figure.measure() + " " + Judgement.shown(figure.value(), measured.unit())
                     + ", here " + Judgement.shown(measured.value(), measured.unit());
-            field("published", off.isEmpty() ? text : text + " (" + off + ")");
+            field("published", deviation.isEmpty() ? text : text + " (" + deviation + ")");
         }
         published.stream()
                 .map(Published::source)
@@ -426,11 +426,11 @@ public record Transcript(Terminal terminal, Layout layout) {
         long untested = report.variants().stream()
                 .mapToLong(judged -> judged.vacuity().untested().size())
                 .sum();
-        long open = outcomes.stream()
+        long undecided = outcomes.stream()
                 .filter(outcome -> !outcome.met() && !outcome.refuted())
                 .count();
         String count = (met - untested) + " of " + all + " expectations of the scenario met"
-                + (open == 0 ? "" : ", " + open + " expected only with some seeds")
+                + (undecided == 0 ? "" : ", " + undecided + " expected only with some seeds")
                 + (untested == 0 ? "" : ", " + untested + " untested");
         return Optional.of(
                 switch (Judgement.outcome(report)) {
@@ -438,11 +438,11 @@ public record Transcript(Terminal terminal, Layout layout) {
                     case NOT_MET -> terminal.bad(count) + ".";
                     case UNDECIDED ->
                         terminal.doubtful(count)
-                                + (met + open == all ? "." : ", the rest undecided.");
+                                + (met + undecided == all ? "." : ", the rest undecided.");
                 });
     }
 
     private void field(String name, String text) {
-        layout.line("  " + Layout.padded(name, WIDTH) + "  ", text);
+        layout.line("  " + Layout.padded(name, LABEL_WIDTH) + "  ", text);
     }
 }

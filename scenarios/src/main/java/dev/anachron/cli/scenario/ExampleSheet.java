@@ -11,19 +11,22 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/** Complete example lines for scenarios, in one paragraph per section. */
+/**
+ * Reads the sheet of example lines for scenarios, {@code examples.txt}. {@code help validate} prints it whole; for a scenario with errors,
+ * it chooses and prints the lines that are most like each mistake.
+ */
 public final class ExampleSheet {
-    private static final String MARKS = "  ## ";
+    private static final String MARK_SEPARATOR = "  ## ";
     private static final String VARIANTS = "variants";
     private static final int PER_PROBLEM = 2;
 
     private ExampleSheet() {}
 
     public static List<String> lines() {
-        return marked().stream().map(line -> line.split(MARKS, -1)[0]).toList();
+        return linesWithMarks().stream().map(line -> line.split(MARK_SEPARATOR, -1)[0]).toList();
     }
 
-    private static List<String> marked() {
+    private static List<String> linesWithMarks() {
         return Resources.text(ExampleSheet.class, "examples.txt").lines().toList();
     }
 
@@ -61,11 +64,11 @@ public final class ExampleSheet {
     static List<Sample> samples() {
         List<Sample> samples = new ArrayList<>();
         String section = "";
-        for (String line : marked()) {
+        for (String line : linesWithMarks()) {
             if (line.isEmpty() || line.startsWith("#")) {
                 continue;
             }
-            String[] parts = line.split(MARKS, -1);
+            String[] parts = line.split(MARK_SEPARATOR, -1);
             if (!line.startsWith(" ")) {
                 section = line.substring(0, line.indexOf(':'));
             }
@@ -79,7 +82,7 @@ public final class ExampleSheet {
         return samples;
     }
 
-    /** A mistake in a variant gets a variant, and a sample for the section that it changes. */
+    /** Chooses the samples for one mistake. A mistake in a variant gets a sample variant, and a sample of the section that the variant changes. */
     private static Stream<Sample> choose(List<Sample> samples, Topic topic) {
         List<String> path = topic.path();
         Stream<Sample> chosen = best(samples, path.getFirst(), topic);
@@ -95,19 +98,19 @@ public final class ExampleSheet {
                 .map(word -> word.replace('_', '-'))
                 .toList();
         String key = topic.path().getLast();
-        // The keys that lead to a mistake say more than those around it.
+        // The keys on the path to a mistake weigh four times as much as those around it.
         ToLongFunction<Sample> likeness =
                 sample -> 4 * sample.count(words) + sample.count(topic.nearby());
-        Comparator<Sample> likest = Comparator.comparingLong(likeness).reversed();
+        Comparator<Sample> mostSimilarFirst = Comparator.comparingLong(likeness).reversed();
         List<Sample> correcting = samples.stream()
                 .filter(sample ->
                         sample.corrects(section, key) || sample.corrects(section, topic.value()))
-                .sorted(likest)
+                .sorted(mostSimilarFirst)
                 .toList();
         Stream<Sample> ofSection = samples.stream()
                 .filter(sample -> sample.section().equals(section))
                 .filter(sample -> correcting.isEmpty() || sample.count(List.of(key)) > 0)
-                .sorted(likest)
+                .sorted(mostSimilarFirst)
                 .limit(1);
         return Stream.concat(correcting.stream(), ofSection);
     }

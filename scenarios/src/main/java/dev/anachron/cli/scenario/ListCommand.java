@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
 /** {@code anachron list}: lists the catalogue. */
 @Command(name = "list", description = "Lists the scenarios of the catalogue, or searches them.")
 public final class ListCommand extends Subcommand {
-    private static final List<String> FIRST = List.of(
+    private static final List<String> FOR_BEGINNERS = List.of(
             "dethroned-leader",
             "monotonic-reads",
             "cap-partition",
@@ -107,12 +107,12 @@ public final class ListCommand extends Subcommand {
     private static void byTopic(Library library, List<Heading> all, Terminal terminal) {
         Layout layout = Layout.wrapping(terminal);
         layout.line("Start with:");
-        List<Heading> first = FIRST.stream()
+        List<Heading> first = FOR_BEGINNERS.stream()
                 .flatMap(name -> all.stream().filter(heading -> heading.name().equals(name)))
                 .toList();
         table(first, false, terminal);
         all.stream()
-                .filter(heading -> !FIRST.contains(heading.name()))
+                .filter(heading -> !FOR_BEGINNERS.contains(heading.name()))
                 .collect(Collectors.groupingBy(
                         heading -> library.topic(heading.name()),
                         TreeMap::new,
@@ -125,7 +125,7 @@ public final class ListCommand extends Subcommand {
         layout.line("");
         layout.line(all.size()
                 + " scenarios. Search them with words, for example: anachron list lease");
-        layout.line("To begin: anachron run " + FIRST.getFirst());
+        layout.line("To begin: anachron run " + FOR_BEGINNERS.getFirst());
     }
 
     private static String json(List<Heading> found) {

@@ -93,7 +93,7 @@ public final class NewCommand extends Subcommand {
         return Exit.OK;
     }
 
-    /** A schema with other content may be edited or in use, so the new one then gets a number. */
+    /** Writes the scenario and its schema. An existing schema with other content may be in use, so the new one then gets a number in its name. */
     private void writeScenario() throws CannotWriteException {
         Path scenario = out.resolve(name + ".yaml");
         if (Files.exists(scenario)) {
@@ -144,7 +144,7 @@ public final class NewCommand extends Subcommand {
         line("  mvn test -f " + Shell.quoted(folder.toString()));
     }
 
-    /** The part of a POM for the Maven repository that a package has; empty without one. */
+    /** The POM's entry for the Maven repository that an installed Anachron brings along; empty without one. */
     private static String repositories() {
         Path repository = Installation.beside("repository");
         return Files.isDirectory(repository)

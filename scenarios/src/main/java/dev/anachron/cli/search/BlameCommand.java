@@ -70,9 +70,9 @@ public final class BlameCommand extends Subcommand {
         say("  " + BlameText.of(blame));
         for (int suspect = 0; suspect < blame.suspects().size(); suspect++) {
             int index = suspect;
-            boolean always =
-                    blame.enough().stream().allMatch(way -> way.isEmpty() || way.contains(index));
-            String role = !blame.needs(suspect) ? "innocent " : always ? "needed   " : "one of   ";
+            boolean inEverySet =
+                    blame.enough().stream().allMatch(faultSet -> faultSet.isEmpty() || faultSet.contains(index));
+            String role = !blame.needs(suspect) ? "innocent " : inEverySet ? "needed   " : "one of   ";
             say("    " + role + " " + withTimes(blame.suspects().get(suspect).fault()));
         }
         Missed missed = blame.missed();

@@ -44,9 +44,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/**
- * {@code anachron explore}: tries every order of messages, timeouts and crashes instead of one run.
- */
+/** {@code anachron explore}: tries every order of messages, timeouts and crashes. It repeats a counterexample as an ordinary run, and writes that result. */
 @Command(
         name = "explore",
         description = {
@@ -61,7 +59,7 @@ public final class ExploreCommand extends Subcommand {
      * The possible times between two steps of a counterexample. Shorter ones are used if timers
      * would fire in between.
      */
-    private static final List<Long> STEPS_NANOS =
+    private static final List<Long> STEP_GAPS_NANOS =
             List.of(SimTime.MILLI, 100 * SimTime.MICRO, 10 * SimTime.MICRO);
 
     @Mixin
@@ -144,17 +142,17 @@ public final class ExploreCommand extends Subcommand {
         Loaded loaded = arguments.load();
         Path folder = out != null
                 ? out
-                : arguments.defaultFolder(name(loaded), loaded.scenario().seed(), terminal());
+                : arguments.defaultFolder(resultName(loaded), loaded.scenario().seed(), terminal());
         mayReplace(folder);
-        ResultFolder.check(folder, name(loaded));
+        ResultFolder.check(folder, resultName(loaded));
         if (!json) {
             // The question is usually about answers to clients, which this search cannot judge.
             arguments.headline(terminal(), true).withoutQuestion(loaded.scenario());
         }
         Explored explored = null;
         Explored undecided = null;
-        VersionMix doubtful = null;
-        for (VersionMix step : mixes(loaded)) {
+        VersionMix undecidedMix = null;
+        for (VersionMix step : upgradeSteps(loaded)) {
             if (explored != null && !json) {
                 print(explored, loaded);
             }
@@ -165,7 +163,7 @@ public final class ExploreCommand extends Subcommand {
             }
             if (explored.end() != Explored.End.COMPLETE && undecided == null) {
                 undecided = explored;
-                doubtful = step;
+                undecidedMix = step;
             }
         }
         if (explored == null) {
@@ -173,10 +171,10 @@ public final class ExploreCommand extends Subcommand {
         }
         if (json && undecided != null && explored.end() == Explored.End.COMPLETE) {
             explored = undecided; // the result says no more than its least certain step
-            mix = doubtful;
+            mix = undecidedMix;
         }
         Counterexample found = explored.counterexample();
-        Specimen specimen = found == null ? null : specimen(found, name(loaded));
+        Specimen specimen = found == null ? null : specimen(found, resultName(loaded));
         if (specimen != null) {
             specimen.write(folder, noReport ? Rendering.NOTHING : Rendering.USUAL);
         }
@@ -198,7 +196,7 @@ public final class ExploreCommand extends Subcommand {
     }
 
     /** The steps of a rolling upgrade; empty if there is none, or if the search begins later. */
-    private List<VersionMix> mixes(Loaded loaded) {
+    private List<VersionMix> upgradeSteps(Loaded loaded) {
         return after == 0 ? VersionMix.of(yaml(loaded)) : List.of();
     }
 
@@ -210,10 +208,10 @@ public final class ExploreCommand extends Subcommand {
         Bounds bounds = new Bounds(timeouts, crashes, depth, states, order);
         ProgressLine line = new ProgressLine(terminal());
         // A full bar means that the search gives up.
-        Explorer.Watcher watcher = (met, open, steps) -> line.update(
-                met,
+        Explorer.Watcher watcher = (visited, open, steps) -> line.update(
+                visited,
                 states,
-                () -> met + " states, " + Math.round(line.perSecond(met)) + " a second, " + steps
+                () -> visited + " states, " + Math.round(line.perSecond(visited)) + " a second, " + steps
                         + " steps deep, " + open + " to go on from");
         try {
             return Explorer.explore(yaml, after, bounds, watcher);
@@ -222,13 +220,10 @@ public final class ExploreCommand extends Subcommand {
         }
     }
 
-    /**
-     * The steps of a counterexample as an ordinary run; null if this run does not break the
-     * promise.
-     */
+    /** The steps of a counterexample as an ordinary run; null if this run does not break the promise. */
     private static @Nullable Specimen specimen(Counterexample found, String name) throws Exception {
         try (TraceStores stores = TraceStores.temporary()) {
-            for (long stepNanos : STEPS_NANOS) {
+            for (long stepNanos : STEP_GAPS_NANOS) {
                 EditableScenario scenario = found.scenario(stepNanos).withText("name", name);
                 Specimen specimen = Specimen.of(scenario, stores);
                 Finding finding = specimen.finding(found.promise());
@@ -248,7 +243,7 @@ public final class ExploreCommand extends Subcommand {
         return loaded.scenario().variants().getFirst().name();
     }
 
-    private static String name(Loaded loaded) {
+    private static String resultName(Loaded loaded) {
         return loaded.scenario().name() + "-counterexample";
     }
 
@@ -260,20 +255,20 @@ public final class ExploreCommand extends Subcommand {
                 + Counts.of(timeouts, "timeout") + " and " + Counts.of(crashes, "crash", "crashes")
                 + (after == 0 ? "" : " after " + SimTime.span(after))
                 + (mix == null ? "" : " " + mix.text()) + ":");
-        String met = Counts.of(explored.states(), "state") + ", up to "
+        String visited = Counts.of(explored.states(), "state") + ", up to "
                 + Counts.of(explored.depth(), "step") + " from the first";
         String unfinished = terminal().doubtful("not explored to the end")
-                + ": no rule about nodes is violated in " + met;
+                + ": no rule about nodes is violated in " + visited;
         say(
                 switch (explored.end()) {
                     case COMPLETE ->
                         explored.tested()
                                 ? terminal().good("explored to the end")
-                                        + ": no rule about nodes is violated in " + met
-                                : "explored to the end: " + met;
+                                        + ": no rule about nodes is violated in " + visited
+                                : "explored to the end: " + visited;
                     case BROKEN ->
                         Objects.requireNonNull(explored.counterexample()).promise() + " is "
-                                + terminal().bad("violated") + "; found after " + met;
+                                + terminal().bad("violated") + "; found after " + visited;
                     case DEPTH -> unfinished + ", and --depth allows no more steps";
                     case STATES -> unfinished + ", and --states allows no more states";
                 });

@@ -112,7 +112,7 @@ final class HuntArguments {
                 faults.stream().distinct().sorted().toList(), nodes, promises, kept, settings, all);
     }
 
-    /** The budget of one of so many variants. */
+    /** The budget of each variant; they share the time equally. */
     Hunt.Budget budget(int variants) {
         long time = nanos != null
                 ? nanos / variants
@@ -132,7 +132,7 @@ final class HuntArguments {
         }
     }
 
-    /** Keeps the kinds that only a nemesis draws out of a shell's completion. */
+    /** The names for a shell's completion: only the kinds of faults that a hunt uses. */
     static final class FaultNames implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {

@@ -35,7 +35,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code anachron hunt}: chooses faults, sizes and load until a cluster fails. */
+/**
+ * {@code anachron hunt}: chooses faults, sizes and load until a cluster fails, then shrinks each finding and writes it as a result. A
+ * "lookalike" is a failed run that resembles another finding; it is reported only if it still differs after shrinking.
+ */
 @Command(
         name = "hunt",
         description =
@@ -102,11 +105,11 @@ public final class HuntCommand extends Subcommand {
     }
 
     private Path folder(Path root, Scenario scenario, Scenario.Variant variant, int finding) {
-        Path ofVariant = (out == null && !arguments.variants.isEmpty())
+        Path variantFolder = (out == null && !arguments.variants.isEmpty())
                         || scenario.variants().size() > 1
                 ? root.resolve(variant.name())
                 : root;
-        return hunting.all ? ofVariant.resolve(Integer.toString(finding)) : ofVariant;
+        return hunting.all ? variantFolder.resolve(Integer.toString(finding)) : variantFolder;
     }
 
     private static void checkWritable(Path folder, String name)
@@ -201,14 +204,14 @@ public final class HuntCommand extends Subcommand {
             HuntText text)
             throws Exception {
         try (TraceStores stores = TraceStores.temporary()) {
-            Optional<Specimen> told = hunt.told(failedRun, smallest, stores);
-            if (told.isPresent()) {
+            Optional<Specimen> specimen = hunt.told(failedRun, smallest, stores);
+            if (specimen.isPresent()) {
                 mayReplace(folder);
-                told.get().write(folder, Rendering.USUAL);
+                specimen.get().write(folder, Rendering.USUAL);
                 progress.written(failedRun);
                 hunt.firstWrongStep(failedRun, smallest)
                         .ifPresent(step -> text.wrongStep(step.getKey(), step.getValue()));
-                text.smallest(told.get(), folder);
+                text.smallest(specimen.get(), folder);
             } else {
                 Path file = WholeFile.add(Path.of(folder + ".yaml"), Content.of(smallest.yaml()));
                 progress.written(failedRun);

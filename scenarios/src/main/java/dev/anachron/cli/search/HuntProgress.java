@@ -22,16 +22,16 @@ final class HuntProgress implements Hunt.Watcher, AutoCloseable {
     private final Hunt.Budget budget;
     private final Path folder;
     private final ProgressLine line;
-    private final ShutdownHook keeper;
+    private final ShutdownHook onInterrupt;
 
-    /** The findings that are in no result yet. */
+    /** The findings that are in no result yet, each with the YAML of its smallest scenario so far. */
     private final Map<FailedRun, Supplier<String>> unwritten = new LinkedHashMap<>();
 
-    private long started;
-    private long counted;
+    private long startedRuns;
+    private long countedRuns;
     private int states;
     private int findings;
-    private boolean searches = true;
+    private boolean searching = true;
 
     /** @param folder the result; after an interruption, the scenarios are beside it */
     HuntProgress(Terminal terminal, Hunt.Budget budget, Path folder) {
@@ -39,26 +39,26 @@ final class HuntProgress implements Hunt.Watcher, AutoCloseable {
         this.budget = budget;
         this.folder = folder.toAbsolutePath().normalize();
         this.line = new ProgressLine(terminal);
-        this.keeper = ShutdownHook.add(this::keep);
+        this.onInterrupt = ShutdownHook.add(this::saveUnwritten);
     }
 
     @Override
     public synchronized boolean goesOn() {
-        started++;
+        startedRuns++;
         showSearch();
         return true;
     }
 
     @Override
     public synchronized void seen(FailedRun failedRun) {
-        if (searches && unwritten.keySet().stream().noneMatch(failedRun::sharesCauseWith)) {
+        if (searching && unwritten.keySet().stream().noneMatch(failedRun::sharesCauseWith)) {
             unwritten.put(failedRun, failedRun::yaml);
         }
     }
 
     @Override
     public synchronized void counted(HuntStatistics statistics, List<FailedRun> found) {
-        counted = statistics.runs();
+        countedRuns = statistics.runs();
         states = statistics.states();
         findings = found.size();
         found.forEach(this::seen);
@@ -66,11 +66,11 @@ final class HuntProgress implements Hunt.Watcher, AutoCloseable {
     }
 
     private void showSearch() {
-        long runs = Math.max(started, counted);
+        long runs = Math.max(startedRuns, countedRuns);
         double share = Math.max(
                 (double) runs * budget.part().of() / budget.runs(),
                 (double) line.elapsedNanos() / budget.nanos());
-        if (searches) {
+        if (searching) {
             show(
                     share,
                     () -> runs + " runs, " + states + " states"
@@ -85,7 +85,7 @@ final class HuntProgress implements Hunt.Watcher, AutoCloseable {
 
     /** The search has ended with these findings. */
     synchronized void found(List<FailedRun> failedRuns) {
-        searches = false;
+        searching = false;
         unwritten.clear();
         failedRuns.forEach(failedRun -> unwritten.put(failedRun, failedRun::yaml));
         line.erase();
@@ -104,10 +104,10 @@ final class HuntProgress implements Hunt.Watcher, AutoCloseable {
         line.erase();
     }
 
-    private synchronized void keep() {
-        searches = false;
+    private synchronized void saveUnwritten() {
+        searching = false;
         line.erase();
-        terminal.remark("Interrupted after " + Math.max(started, counted) + " runs"
+        terminal.remark("Interrupted after " + Math.max(startedRuns, countedRuns) + " runs"
                 + (budget.part().of() > 1 ? " of this part" : "")
                 + (unwritten.isEmpty() ? ", with no finding to keep." : "."));
         int number = 0;
@@ -126,7 +126,7 @@ final class HuntProgress implements Hunt.Watcher, AutoCloseable {
 
     @Override
     public void close() {
-        if (keeper.remove()) {
+        if (onInterrupt.remove()) {
             line.erase();
         }
     }

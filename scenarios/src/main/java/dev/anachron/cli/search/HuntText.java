@@ -26,10 +26,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** What a hunt prints. */
+/** Prints the texts of a hunt: what it will vary, its statistics, the situations that no run reached, and each finding with its smallest scenario. */
 record HuntText(Terminal terminal, boolean details) {
 
-    private static final int LABELS = 12;
+    private static final int LABEL_WIDTH = 12;
     private static final int FEW_RUNS = 1_000;
 
     void begin(Scenario scenario, Scenario.Variant variant, Hunt hunt) {
@@ -193,7 +193,7 @@ record HuntText(Terminal terminal, boolean details) {
     }
 
     private void field(String label, String text) {
-        Layout.wrapping(terminal).line(Layout.padded("  " + label, LABELS), text);
+        Layout.wrapping(terminal).line(Layout.padded("  " + label, LABEL_WIDTH), text);
     }
 
     private void line(String text) {

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Ends a search that found nothing: says what it judged, and what a plain run of the scenario breaks nevertheless. */
+/** After a hunt or exploration that found nothing, prints the promises that it judged, and those that an ordinary run of the scenario violates anyway. */
 record SearchLimits(Terminal terminal, ScenarioArguments arguments) {
     /** The plain run must not take longer than a short search. */
     private static final RunLimits LIMITS = RunLimits.ofEvents(2_000_000);

@@ -109,8 +109,8 @@ public final class ShrinkCommand extends Subcommand {
 
     private Shrunk shrunk(Loaded loaded, Broken broken, Path folder) {
         int budget = (int) Math.min(runs, Integer.MAX_VALUE);
-        Path kept = folder.resolveSibling(folder.getFileName() + ".yaml");
-        try (ShrinkProgress progress = new ShrinkProgress(terminal(), budget, kept)) {
+        Path fileIfInterrupted = folder.resolveSibling(folder.getFileName() + ".yaml");
+        try (ShrinkProgress progress = new ShrinkProgress(terminal(), budget, fileIfInterrupted)) {
             return Shrink.of(
                     loaded,
                     broken.judged(),
@@ -131,17 +131,17 @@ public final class ShrinkCommand extends Subcommand {
         smallest.loaded().resolvedYaml().lines().forEach(line -> line("  " + line));
         line("");
         replacements(broken.judged(), judged).forEach(this::say);
-        List<String> left = unscripted(judged.setup());
-        left.forEach(this::say);
+        List<String> randomParts = unscripted(judged.setup());
+        randomParts.forEach(this::say);
         say("Tried " + shrunk.runs() + " scenarios"
                 + (!shrunk.complete()
                         ? "; more of them (--runs, --patience) may find a smaller one."
-                        : left.isEmpty() ? ": nothing more can go." : "."));
+                        : randomParts.isEmpty() ? ": nothing more can go." : "."));
         terminal().result(folder, true);
         return Exit.OK;
     }
 
-    /** The parts that still draw their operations or pauses at random. */
+    /** Sentences about the parts that still draw their operations or pauses at random. */
     private static List<String> unscripted(Setup setup) {
         List<String> workloads = setup.clients().stream()
                 .flatMap(client -> Stream.ofNullable(client.workload()))
@@ -162,7 +162,7 @@ public final class ShrinkCommand extends Subcommand {
         return sentences;
     }
 
-    /** The search mostly removes things, so it says what it has put in their place. */
+    /** Sentences about the faults and the seed that the search put in, since users expect it only to remove things. */
     private static List<String> replacements(Judged given, Judged smallest) {
         List<FaultType> added = new ArrayList<>();
         smallest.setup().faults().forEach(fault -> added.add(fault.fault().type()));

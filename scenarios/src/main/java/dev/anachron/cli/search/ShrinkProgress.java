@@ -20,7 +20,7 @@ final class ShrinkProgress implements Shrink.Watcher, AutoCloseable {
     private final int budget;
     private final Path file;
     private final ProgressLine line;
-    private final ShutdownHook keeper;
+    private final ShutdownHook onInterrupt;
     private volatile Supplier<String> smallest = () -> "";
 
     /** @param file the file for the smallest scenario so far, after an interruption */
@@ -29,7 +29,7 @@ final class ShrinkProgress implements Shrink.Watcher, AutoCloseable {
         this.budget = budget;
         this.file = file;
         this.line = new ProgressLine(terminal);
-        this.keeper = ShutdownHook.add(this::keep);
+        this.onInterrupt = ShutdownHook.add(this::saveSmallest);
     }
 
     @Override
@@ -43,7 +43,7 @@ final class ShrinkProgress implements Shrink.Watcher, AutoCloseable {
                         + found.get().lines().count() + " lines");
     }
 
-    private void keep() {
+    private void saveSmallest() {
         String yaml = smallest.get();
         if (!yaml.isEmpty()) {
             try {
@@ -58,7 +58,7 @@ final class ShrinkProgress implements Shrink.Watcher, AutoCloseable {
 
     @Override
     public void close() {
-        if (keeper.remove()) {
+        if (onInterrupt.remove()) {
             line.erase();
         }
     }

@@ -31,17 +31,14 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * {@code anachron sweep}: runs a scenario with many seeds, and with every combination of some
- * settings.
- */
+/** {@code anachron sweep}: runs a scenario with many seeds, and with every combination of some settings. */
 @Command(
         name = "sweep",
         description =
                 "Runs a scenario with many seeds and settings, and plots the result against the settings.")
 public final class SweepCommand extends Subcommand {
-    /** The seeds that {@code --until} may take in place of the scenario's own. */
-    private static final long SEEDS_UNTIL = 1000;
+    /** With {@code --until}, a scenario's own range of seeds is extended to this many. */
+    private static final long MAX_SEEDS_UNTIL = 1000;
 
     @Parameters(
             paramLabel = "SCENARIO",
@@ -107,26 +104,26 @@ public final class SweepCommand extends Subcommand {
         mayReplace(folder);
         try (Crew<Task, List<Ending>> crew =
                         machines.engine.crew(trials, machines.master, arguments.jobs);
-                SweepFolder into = SweepFolder.begin(folder, design, resume)) {
-            into.discarded()
+                SweepFolder sweepFolder = SweepFolder.begin(folder, design, resume)) {
+            sweepFolder.discarded()
                     .ifPresent(why -> terminal()
                             .err()
                             .println("anachron: warning: " + why
                                     + "; its runs are made again, since they may differ"));
-            long finished = into.seeds();
-            Sweep sweep = new Sweep(plan, into);
+            long finishedSeeds = sweepFolder.seeds();
+            Sweep sweep = new Sweep(plan, sweepFolder);
             try (SweepProgress progress = new SweepProgress(terminal(), design)) {
-                progress.begins(trials.setups(), finished, arguments.enough != null);
+                progress.begins(trials.setups(), finishedSeeds, arguments.enough != null);
                 sweep.run(crew, arguments.enough(), progress);
             }
-            if (finished > 0 && into.seeds() == finished) {
+            if (finishedSeeds > 0 && sweepFolder.seeds() == finishedSeeds) {
                 terminal()
                         .remark("The sweep in " + folder
                                 + " is finished; nothing was left to run.");
             }
             Summary summary = SweepProgress.writing(terminal(), design, () -> {
                 Summary whole = sweep.summary();
-                into.finish(SweepFiles.of(whole, into, trials.loaded().resolvedYaml()));
+                sweepFolder.finish(SweepFiles.of(whole, sweepFolder, trials.loaded().resolvedYaml()));
                 return whole;
             });
             if (!arguments.enough().isPrecise(plan.variables(), summary.tallies())) {
@@ -141,12 +138,12 @@ public final class SweepCommand extends Subcommand {
     }
 
     private Span seeds(Experiment experiment) {
-        Span own = experiment.seeds();
+        Span scenarioSeeds = experiment.seeds();
         return arguments.seeds != null
                 ? arguments.seeds
                 : arguments.enough != null && experiment.section().isPresent()
-                        ? new Span(own.low(), Math.max(own.high(), own.low() + SEEDS_UNTIL - 1))
-                        : own;
+                        ? new Span(scenarioSeeds.low(), Math.max(scenarioSeeds.high(), scenarioSeeds.low() + MAX_SEEDS_UNTIL - 1))
+                        : scenarioSeeds;
     }
 
     private Path defaultFolder(Source source, Design design) throws IOException {

@@ -23,22 +23,22 @@ import java.util.Locale;
  * otherwise a line now and then.
  */
 final class SweepProgress implements Sweep.Watcher, AutoCloseable {
-    /** From this many cells on, writing the results takes seconds. */
+    /** From this many cells (combinations of settings) on, writing the results takes seconds. */
     private static final int MANY_CELLS = 100;
 
     private final Terminal terminal;
     private final Design design;
     private final ProgressLine line;
-    private final ShutdownHook farewell;
-    private long before = -1;
-    private long done;
+    private final ShutdownHook onInterrupt;
+    private long resumedSeeds = -1; // finished by an earlier command; -1 until known
+    private long doneSeeds;
     private boolean interrupted;
 
     SweepProgress(Terminal terminal, Design design) {
         this.terminal = terminal;
         this.design = design;
         this.line = new ProgressLine(terminal);
-        this.farewell = ShutdownHook.add(this::sayHowToGoOn);
+        this.onInterrupt = ShutdownHook.add(this::sayHowToGoOn);
     }
 
     /** Writes the results after the last run. A terminal counts the seconds; a log gets a line if the sweep is large. */
@@ -68,7 +68,7 @@ final class SweepProgress implements Sweep.Watcher, AutoCloseable {
 
     @Override
     public synchronized void partlyDone(long seeds, int runs) {
-        if (!interrupted && done == 0) {
+        if (!interrupted && doneSeeds == 0) {
             line.update(
                     seeds,
                     design.seeds(),
@@ -78,10 +78,10 @@ final class SweepProgress implements Sweep.Watcher, AutoCloseable {
 
     @Override
     public synchronized void done(long seeds, List<Tally> tallies) {
-        before = before < 0 ? seeds - 1 : before;
-        done = seeds;
+        resumedSeeds = resumedSeeds < 0 ? seeds - 1 : resumedSeeds;
+        doneSeeds = seeds;
         if (!interrupted) {
-            line.update(done, design.seeds(), () -> text(tallies));
+            line.update(doneSeeds, design.seeds(), () -> text(tallies));
         }
     }
 
@@ -94,24 +94,24 @@ final class SweepProgress implements Sweep.Watcher, AutoCloseable {
     private String text(List<Tally> tallies) {
         long unmet = tallies.stream()
                 .flatMap(tally -> tally.expectations().stream())
-                .filter(came -> !came.expected().sometimes())
-                .mapToLong(came -> came.unmet().count())
+                .filter(result -> !result.expected().sometimes())
+                .mapToLong(result -> result.unmet().count())
                 .sum();
         long failed = tallies.stream()
                 .mapToLong(tally -> tally.runs() - tally.ended())
                 .sum();
-        double left = (design.seeds() - done) / Math.max(1e-9, seedsASecond());
-        return done + "/" + design.seeds()
+        double secondsLeft = (design.seeds() - doneSeeds) / Math.max(1e-9, seedsPerSecond());
+        return doneSeeds + "/" + design.seeds()
                 + " seeds, " + rate() + ", unmet " + unmet
-                + (failed > 0 ? ", failed " + failed : "") + ", " + clock(left) + " left";
+                + (failed > 0 ? ", failed " + failed : "") + ", " + clock(secondsLeft) + " left";
     }
 
-    private double seedsASecond() {
-        return line.perSecond(done - Math.max(0, before));
+    private double seedsPerSecond() {
+        return line.perSecond(doneSeeds - Math.max(0, resumedSeeds));
     }
 
     private String rate() {
-        double runs = seedsASecond() * design.cells().size();
+        double runs = seedsPerSecond() * design.cells().size();
         return String.format(Locale.ROOT, runs < 10 ? "%.1f" : "%.0f", runs) + " runs a second";
     }
 
@@ -131,11 +131,11 @@ final class SweepProgress implements Sweep.Watcher, AutoCloseable {
 
     @Override
     public void close() {
-        farewell.remove();
+        onInterrupt.remove();
         line.erase();
-        if (done > 0) {
+        if (doneSeeds > 0) {
             terminal.remark("ran "
-                    + (done - Math.max(0, before)) * design.cells().size() + " runs ("
+                    + (doneSeeds - Math.max(0, resumedSeeds)) * design.cells().size() + " runs ("
                     + rate() + ")");
         }
     }

@@ -74,13 +74,13 @@ final class SweepText {
         }
         answer.caveats().forEach(caveat -> layout.line(terminal.doubtful(caveat)));
         answer.violations().stream().limit(details ? Long.MAX_VALUE : 1).forEach(this::print);
-        expectations();
-        Predicate<Tally> controls = summary.controls();
+        printExpectations();
+        Predicate<Tally> isControl = summary.controls();
         summary.tallies().stream()
                 .filter(tally -> !tally.failed().isEmpty()
-                        || (!tally.doubts().isEmpty() && !controls.test(tally)))
+                        || (!tally.doubts().isEmpty() && !isControl.test(tally)))
                 .limit(PROBLEMS_AT_MOST)
-                .forEach(this::problems);
+                .forEach(this::printProblems);
         answer.unmet().ifPresent(this::print);
         if (!details) {
             layout.line(terminal.faint("--details shows more."));
@@ -101,7 +101,7 @@ final class SweepText {
         terminal.line("  " + replay.command());
     }
 
-    private void expectations() {
+    private void printExpectations() {
         List<ExpectationResult> all = summary.tallies().stream()
                 .flatMap(tally -> tally.expectations().stream())
                 .toList();
@@ -147,20 +147,20 @@ final class SweepText {
                         : ", not with seed " + first + (seeds.count() > SEEDS_SHOWN ? " …" : ""));
     }
 
-    private void problems(Tally tally) {
+    private void printProblems(Tally tally) {
         if (tally.outcome() == SearchOutcome.UNDECIDED) {
             tally.doubts()
-                    .forEach(doubt -> withExample(
+                    .forEach(doubt -> printWithExample(
                             tally,
                             terminal.doubtful("undecided") + ": " + doubt.text(),
                             tally.vacuous()));
         }
         tally.failed()
-                .forEach((how, seeds) ->
-                        withExample(tally, terminal.bad(how) + " " + seeds.count(), seeds));
+                .forEach((failureKind, seeds) ->
+                        printWithExample(tally, terminal.bad(failureKind) + " " + seeds.count(), seeds));
     }
 
-    private void withExample(Tally tally, String text, Seeds seeds) {
+    private void printWithExample(Tally tally, String text, Seeds seeds) {
         layout.line("  ", answer.name(tally) + ": " + text + (seeds.count() > 0 ? "; see" : ""));
         seeds.first().stream().limit(1).forEach(run -> terminal.line("    " + run.replay()));
     }

@@ -23,7 +23,8 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Grades each submission in a Java of its own, so that none can harm the grading of another.
+ * Grades the submissions of a class and writes the table of their points. Each runs in a Java process of its own, so that none can harm
+ * another's grading.
  *
  * @param arguments the arguments of {@code grade} that all submissions share
  */
@@ -34,20 +35,20 @@ record ClassGrading(Lab lab, List<String> arguments, Path out, Consumer<String> 
         return out.resolve(GradeFiles.TABLE);
     }
 
-    /** Writes the table after each submission, and returns whether all got a whole grade. */
+    /** Writes the table after each submission, and returns whether all were graded to the end. */
     boolean grade(List<Path> submissions)
             throws IOException, CannotWriteException, InterruptedException {
         StringBuilder table = new StringBuilder(Csv.row(Stream.concat(
                         Stream.of("student", "points", "remark", "first failure"),
                         lab.tasks().stream().map(task -> Csv.text(task.title())))
                 .toList()));
-        ListedFolder all = GradeFiles.ofClass(out);
-        all.check(List.of(GradeFiles.TABLE));
+        ListedFolder classFolder = GradeFiles.ofClass(out);
+        classFolder.check(List.of(GradeFiles.TABLE));
         for (Path code : submissions) {
             GradeFiles.of(out, student(code)).checkWithLog();
         }
         Path log = TemporaryFolders.untilExit("anachron-grade").resolve("log");
-        boolean whole = true;
+        boolean allGraded = true;
         for (Path code : submissions) {
             String student = student(code);
             GradeFiles files = GradeFiles.of(out, student);
@@ -64,7 +65,7 @@ record ClassGrading(Lab lab, List<String> arguments, Path out, Consumer<String> 
                         case -1 -> "stopped after " + MINUTES_AT_MOST + " minutes of real time";
                         default -> "stopped with exit code " + exit;
                     };
-            whole &= Files.exists(file) && exit >= 0 && exit <= Exit.USAGE;
+            allGraded &= Files.exists(file) && exit >= 0 && exit <= Exit.USAGE;
             String failure = exit == Exit.OK
                     ? ""
                     : results.path("output").asString("").strip().replaceAll("\\R\\s*", " ");
@@ -77,7 +78,7 @@ record ClassGrading(Lab lab, List<String> arguments, Path out, Consumer<String> 
             table.append(Csv.row(row));
             // Excel needs a byte order mark for accents; plain tables spare other readers that.
             String mark = table.chars().allMatch(c -> c < 128) ? "" : "\uFEFF";
-            all.write(GradeFiles.TABLE, Content.of(mark + table));
+            classFolder.write(GradeFiles.TABLE, Content.of(mark + table));
             progress.accept("[" + (submissions.indexOf(code) + 1) + " of " + submissions.size()
                     + "] " + student + ": "
                     + (points.isEmpty() ? "" : points + " of " + lab.points() + " points")
@@ -90,8 +91,8 @@ record ClassGrading(Lab lab, List<String> arguments, Path out, Consumer<String> 
                         .forEach(cause -> progress.accept("  " + cause));
             }
         }
-        all.complete(GradeFiles.TABLE);
-        return whole;
+        classFolder.complete(GradeFiles.TABLE);
+        return allGraded;
     }
 
     static boolean mayBeCode(Path file) {
@@ -124,12 +125,12 @@ record ClassGrading(Lab lab, List<String> arguments, Path out, Consumer<String> 
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
-        Runnable end = () -> {
+        Runnable killProcesses = () -> {
             List<ProcessHandle> nodes = process.descendants().toList();
             process.destroyForcibly();
             nodes.forEach(ProcessHandle::destroyForcibly);
         };
-        ShutdownHook hook = ShutdownHook.add(end);
+        ShutdownHook hook = ShutdownHook.add(killProcesses);
         try {
             long endNanos = LimitClock.nanos() + TimeUnit.MINUTES.toNanos(MINUTES_AT_MOST);
             while (!process.waitFor(1, TimeUnit.SECONDS)) {
@@ -140,7 +141,7 @@ record ClassGrading(Lab lab, List<String> arguments, Path out, Consumer<String> 
             return process.exitValue();
         } finally {
             hook.remove();
-            end.run();
+            killProcesses.run();
         }
     }
 }

@@ -34,7 +34,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
-/** {@code anachron grade}: awards points to a student's protocol. */
+/**
+ * {@code anachron grade}: awards points to a student's protocol for the tasks of a lab, prints them with hints, and writes the grading
+ * files. For a whole class, it checks the folder of submissions and hands it to {@link ClassGrading}.
+ */
 @Command(
         name = "grade",
         description = "Awards points to a student's protocol (--with) for the scenarios of a lab.")
@@ -72,11 +75,11 @@ public final class GradeCommand extends Subcommand {
                     + " your own code, or a disposable machine.")
     boolean trusted;
 
-    /** For one submission of a class: the folders with the others, and with their grades. */
+    /** Set when a class is graded: the folders with all submissions and all grades, which this student's code must not read. */
     @Option(names = "--hide", hidden = true)
     List<Path> hidden = new ArrayList<>();
 
-    private static final Path USUAL = Path.of("out", "grade");
+    private static final Path DEFAULT_OUT = Path.of("out", "grade");
     private final List<Grade.Mark> marks = new ArrayList<>();
 
     @Option(
@@ -104,7 +107,7 @@ public final class GradeCommand extends Subcommand {
         }
         line(lab.name() + " · " + student);
         try (TraceStores stores = TraceStores.temporary()) {
-            Grade grade = Grading.of(lab, student, stores, mark -> keep(lab, mark));
+            Grade grade = Grading.of(lab, student, stores, mark -> saveAndPrint(lab, mark));
             print(lab, grade);
             write(lab, grade);
             return grade.points() == lab.points() ? Exit.OK : Exit.NOT_MET;
@@ -120,7 +123,7 @@ public final class GradeCommand extends Subcommand {
             return LabReader.read(file).isForPractice()
                     ? new Safeguards.Practice()
                     : new Safeguards.Secret(
-                            file.toRealPath().resolveSibling(""), outOrUsual(), hidden);
+                            file.toRealPath().resolveSibling(""), outOrDefault(), hidden);
         } catch (InvalidScenarioException | UnreadableFileException | IOException e) {
             throw new CommandLine.ExecutionException(command, String.valueOf(e.getMessage()), e);
         }
@@ -142,12 +145,12 @@ public final class GradeCommand extends Subcommand {
         }
     }
 
-    private Path outOrUsual() {
-        return out == null ? USUAL : out;
+    private Path outOrDefault() {
+        return out == null ? DEFAULT_OUT : out;
     }
 
     private GradeFiles files() {
-        return out != null ? new GradeFiles(out) : GradeFiles.of(USUAL, String.valueOf(student));
+        return out != null ? new GradeFiles(out) : GradeFiles.of(DEFAULT_OUT, String.valueOf(student));
     }
 
     private Lab selected(Lab lab) {
@@ -185,7 +188,7 @@ public final class GradeCommand extends Subcommand {
         List<Path> all = files.stream().filter(ClassGrading::mayBeCode).toList();
         files.stream()
                 .filter(path -> !all.contains(path))
-                .forEach(path -> indented("Skipped " + path));
+                .forEach(path -> printIndented("Skipped " + path));
         if (all.isEmpty()) {
             throw usage("--submissions " + folder
                     + ": expected a folder with a file or folder for each student");
@@ -201,10 +204,10 @@ public final class GradeCommand extends Subcommand {
                 file.toString(),
                 "--trusted=" + trusted,
                 "--hide=" + folder,
-                "--hide=" + outOrUsual()));
+                "--hide=" + outOrDefault()));
         tasks.forEach(task -> shared.add("--task=" + task));
-        ClassGrading grading = new ClassGrading(lab, shared, outOrUsual(), text -> {
-            indented(text);
+        ClassGrading grading = new ClassGrading(lab, shared, outOrDefault(), text -> {
+            printIndented(text);
             terminal().out().flush();
         });
         line(lab.name() + " · " + Counts.of(all.size(), "submission"));
@@ -213,12 +216,12 @@ public final class GradeCommand extends Subcommand {
         if (!trusted) {
             Confinement.createHidden(grading.out());
         }
-        boolean whole = grading.grade(all);
+        boolean allGraded = grading.grade(all);
         line("Table: " + grading.table());
-        return whole ? Exit.OK : Exit.USAGE;
+        return allGraded ? Exit.OK : Exit.USAGE;
     }
 
-    private void keep(Lab lab, Grade.Mark mark) {
+    private void saveAndPrint(Lab lab, Grade.Mark mark) {
         marks.add(mark);
         try {
             files().writePoints(lab, Grade.soFar(lab, marks));
@@ -271,17 +274,17 @@ public final class GradeCommand extends Subcommand {
         if (!grade.hint().lines().isEmpty()) {
             line("");
             line("The first task that failed can go wrong like this:");
-            grade.hint().lines().forEach(this::indented);
+            grade.hint().lines().forEach(this::printIndented);
         }
         grade.marks().stream().filter(mark -> !mark.solved()).skip(1).forEach(mark -> {
             line("");
             line(mark.task().title() + ":");
             List<String> cause = mark.cause().lines().toList();
-            Stream.of(cause.getFirst(), cause.getLast()).distinct().forEach(this::indented);
+            Stream.of(cause.getFirst(), cause.getLast()).distinct().forEach(this::printIndented);
         });
     }
 
-    private void indented(String text) {
+    private void printIndented(String text) {
         line("  " + ControlCharacters.escaped(text.replace("\t", "    ")));
     }
 }

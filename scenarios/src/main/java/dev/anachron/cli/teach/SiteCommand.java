@@ -57,7 +57,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code anachron site}: writes the catalogue as web pages that a course can publish. */
+/** {@code anachron site}: writes web pages that a course can publish: scenarios, lessons, exercises, sweeps, the manual and an index. */
 @Command(
         name = "site",
         description = "Writes a static site: every scenario's page, an index, and the manual.")
@@ -72,7 +72,7 @@ public final class SiteCommand extends Subcommand {
     /** The text of each scenario, by its name. */
     private final Map<String, Source> sources = new HashMap<>();
 
-    /** Experiments are kept by their names on the command line. */
+    /** The sweeps to run for the site, by their scenario's name on the command line. */
     private final Map<String, Experiment> experiments = new LinkedHashMap<>();
 
     @Option(
@@ -113,11 +113,11 @@ public final class SiteCommand extends Subcommand {
     @Override
     public Integer call() throws Exception {
         String address = address();
-        List<Site.Part> parts = parts();
+        List<Site.Part> parts = loadScenarios();
         Syllabus course = course(parts);
         parts.forEach(part -> notices(part.loaded(), course).forEach(terminal()::remark));
         if (courseOnly) {
-            keepCourse(course, parts);
+            removeOutsideCourse(course, parts);
         }
         List<Practice> practices = practices(course);
         SiteMap map = new SiteMap(
@@ -151,11 +151,11 @@ public final class SiteCommand extends Subcommand {
     }
 
     private void writeExperiments(Site site) throws Exception {
-        int begun = 0;
+        int started = 0;
         for (var experiment : experiments.entrySet()) {
-            begun++;
+            started++;
             terminal()
-                    .remark("sweeping " + experiment.getKey() + " (" + begun + " of "
+                    .remark("sweeping " + experiment.getKey() + " (" + started + " of "
                             + experiments.size() + ")");
             site.write(experiment.getKey(), experiment.getValue());
         }
@@ -187,7 +187,7 @@ public final class SiteCommand extends Subcommand {
         }
     }
 
-    private void keepCourse(Syllabus course, List<Site.Part> parts) {
+    private void removeOutsideCourse(Syllabus course, List<Site.Part> parts) {
         sources.keySet()
                 .retainAll(Stream.concat(
                                 course.lessons().stream().map(Lesson::scenario),
@@ -268,7 +268,7 @@ public final class SiteCommand extends Subcommand {
         return SyllabusReader.read(Source.read(syllabus.toString(), "a syllabus"), names);
     }
 
-    /** A lecturer's tasks for the editor, which are tried first; none without an engine for browsers. */
+    /** The lessons' exercises for the page's editor. Fails if one has a flaw; empty without an engine for browsers. */
     private List<Practice> practices(Syllabus course) throws InvalidScenarioException {
         List<Practice> practices = new ArrayList<>();
         for (Lesson lesson : course.lessons()) {
@@ -295,7 +295,7 @@ public final class SiteCommand extends Subcommand {
                 : loaded.notices();
     }
 
-    /** Tries and lists the "Break it" exercises. A scenario keeps its page if an exercise has the same name. */
+    /** The pages of the "Break it" exercises; fails if one has a flaw. An exercise is left out if a scenario's page has its name. */
     private List<ChallengePage> challenges(Syllabus course) throws InvalidScenarioException {
         List<ChallengePage> pages = new ArrayList<>();
         for (ChallengePage page : ChallengePage.all(course, courseSources())) {
@@ -330,8 +330,8 @@ public final class SiteCommand extends Subcommand {
         return taken ? null : site.writing(playground).call();
     }
 
-    /** Loads all parts of the site first, so that errors are found before any run. */
-    private List<Site.Part> parts() throws UnknownScenarioException, InvalidScenarioException {
+    /** Loads all scenarios of the site first, so that errors are found before any run. */
+    private List<Site.Part> loadScenarios() throws UnknownScenarioException, InvalidScenarioException {
         Library library = new Library();
         List<Site.Part> parts = new ArrayList<>();
         List<String> taken = new ArrayList<>(List.of("index"));

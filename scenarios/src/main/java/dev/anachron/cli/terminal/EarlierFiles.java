@@ -18,9 +18,10 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * The files of a result before a command replaces it, to say so if the new result differs or lacks some.
+ * The files of a result folder before a command writes into it. Afterwards it prints what the command replaced, moved or removed.
  *
  * @param named the folder as the user wrote it
+ * @param identity what tells this result from a different one; empty if the folder has no result
  * @param names the paths within it; those of folders end with a slash
  * @param copies the files that were kept under another name before
  * @param aside the place to which the folder may be moved

@@ -22,9 +22,9 @@ public final class FittedTable {
     private static final String GAP = "  ";
 
     /** A text is hard to read in a narrower column. */
-    private static final int READABLE = 18;
+    private static final int MIN_TEXT_WIDTH = 18;
 
-    /** The most usual column of a promise would be three times as wide as its cells. */
+    /** This frequent heading would make its column three times as wide as its cells, so it may be hyphenated. */
     private static final String LONG_HEADING = "linearizable";
 
     private static final List<String> HYPHENATED = List.of("linear-", "izable");
@@ -40,7 +40,7 @@ public final class FittedTable {
         this.width = Layout.wrapping(terminal).width();
     }
 
-    /** Prints the parts, what is equal in all their rows, and the notes. */
+    /** Prints a run's tables, then the values that are equal in all their rows, and the notes. */
     public static void print(RunTable whole, Terminal terminal) {
         Layout layout = Layout.wrapping(terminal);
         whole.parts().forEach(part -> print(part, terminal));
@@ -54,7 +54,7 @@ public final class FittedTable {
         }
     }
 
-    /** Prints the parts, and the lines and notes directly below them. */
+    /** Like {@link #print(RunTable, Terminal)}, but with the common values and the notes directly below the tables. */
     public static void printBriefly(RunTable table, Terminal terminal) {
         Layout layout = Layout.wrapping(terminal);
         table.parts().forEach(part -> print(part, terminal));
@@ -76,7 +76,7 @@ public final class FittedTable {
         fitted.print(fitted.allColumns());
     }
 
-    /** The room of this terminal, in which a table fits if it stays in one piece. */
+    /** Tells the makers of tables what fits into this terminal: a table that need not be split in two. */
     public static Room room(Terminal terminal, boolean details) {
         return Room.ofTerminal(details, table -> {
             FittedTable fitted = new FittedTable(table, terminal);
@@ -85,7 +85,7 @@ public final class FittedTable {
         });
     }
 
-    /** The pieces of a sentence, in which harm catches the eye. */
+    /** Joins the pieces of a sentence; those that report harm are red. */
     private static String joined(List<Table.Cell> pieces, Terminal terminal) {
         return pieces.stream()
                 .map(cell -> cell.harm() ? terminal.bad(cell.text()) : cell.text())
@@ -96,6 +96,7 @@ public final class FittedTable {
         return IntStream.range(0, table.headings().size()).boxed().toList();
     }
 
+    /** Whether the table fits if the first cell of each row gets a line of its own above the others. */
     private boolean fitsBelowNames(List<Integer> columns) {
         return columns.size() > 1
                 && (table.kind(0) == Table.Kind.SECTION
@@ -105,18 +106,18 @@ public final class FittedTable {
 
     private void print(List<Integer> columns) {
         List<Integer> others = columns.subList(1, columns.size());
-        int names = Math.max(1, Math.min(table.texts(), columns.size() - 1));
+        int nameColumns = Math.max(1, Math.min(table.texts(), columns.size() - 1));
         if ((fits(columns, width) && table.kind(0) != Table.Kind.SECTION) || others.isEmpty()) {
             printRows(columns, "");
-        } else if (fitsBelowNames(columns) || columns.size() <= names + 1) {
+        } else if (fitsBelowNames(columns) || columns.size() <= nameColumns + 1) {
             printRows(others, GAP);
         } else {
             int end = columns.size() - 1;
-            while (end > names + 1 && !fits(columns.subList(0, end), width)) {
+            while (end > nameColumns + 1 && !fits(columns.subList(0, end), width)) {
                 end--;
             }
             print(columns.subList(0, end));
-            print(Stream.concat(columns.stream().limit(names), columns.stream().skip(end))
+            print(Stream.concat(columns.stream().limit(nameColumns), columns.stream().skip(end))
                     .toList());
         }
     }
@@ -136,7 +137,7 @@ public final class FittedTable {
     private int narrowest(int column) {
         return Math.max(
                 longest(lines(table.headings().get(column), 1).stream()),
-                cellWidth(column, READABLE));
+                cellWidth(column, MIN_TEXT_WIDTH));
     }
 
     /** The width of a column's cells if its texts are broken to fit this room. */
@@ -159,7 +160,7 @@ public final class FittedTable {
                 .toList();
     }
 
-    /** Headings are broken before cells, since that costs only one line. */
+    /** The width of each column. Headings are broken into lines before cells are, since that costs only one line. */
     private int[] widths(List<Integer> columns, int room) {
         int[] least = columns.stream().mapToInt(this::narrowest).toArray();
         int[] cells =
@@ -200,7 +201,7 @@ public final class FittedTable {
         }
     }
 
-    /** @param heading whether the cells end in the last line, and do not begin in the first */
+    /** @param heading whether the cells are aligned at the bottom, as headings are */
     private List<String> lines(
             List<String> row,
             List<Integer> columns,
@@ -215,9 +216,9 @@ public final class FittedTable {
         for (int number = 0; number < height; number++) {
             StringBuilder line = new StringBuilder();
             for (int i = 0; i < widths.length; i++) {
-                int own = heading ? number - height + cells.get(i).size() : number;
+                int cellLine = heading ? number - height + cells.get(i).size() : number;
                 String piece =
-                        0 <= own && own < cells.get(i).size() ? cells.get(i).get(own) : "";
+                        0 <= cellLine && cellLine < cells.get(i).size() ? cells.get(i).get(cellLine) : "";
                 String padding = " ".repeat(Math.max(0, widths[i] - piece.length()));
                 String styled =
                         !piece.isEmpty() && harm.test(columns.get(i)) ? terminal.bad(piece) : piece;

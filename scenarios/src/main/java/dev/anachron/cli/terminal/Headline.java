@@ -11,9 +11,7 @@ import dev.anachron.scenario.Scenario;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Prints the data for a repetition before the run begins, and then shows its progress.
- */
+/** Prints the heading of a run before it begins: the scenario's name, seed, set-up, changes and question. Then it shows the run's progress. */
 public final class Headline implements Progress {
     private final Terminal terminal;
     private final boolean heading;
@@ -21,8 +19,8 @@ public final class Headline implements Progress {
     private final List<String> sets;
     private final List<String> notices;
     private final ProgressLine line;
-    private boolean setUp;
-    private List<Scenario.Variant> whole = List.of();
+    private boolean showsSetUp;
+    private List<Scenario.Variant> allVariants = List.of();
     private @Nullable WorkLine work;
 
     /**
@@ -53,12 +51,12 @@ public final class Headline implements Progress {
     }
 
     /**
-     * @param wanted whether the set-up takes the place of the version, as on one screen
+     * @param wanted whether the heading names the set-up instead of Anachron's version
      * @param all the variants of the scenario, even if they do not run
      */
     public Headline withSetUp(boolean wanted, List<Scenario.Variant> all) {
-        whole = all;
-        setUp = wanted;
+        allVariants = all;
+        showsSetUp = wanted;
         return this;
     }
 
@@ -71,7 +69,7 @@ public final class Headline implements Progress {
         }
     }
 
-    /** Prints the notices and the data for a repetition. */
+    /** Prints the notices, a warning if the run is too large, and the heading without the question. */
     public void withoutQuestion(Scenario scenario) {
         notices.forEach(terminal::remark);
         RunSize.warn(
@@ -85,11 +83,11 @@ public final class Headline implements Progress {
                             title.isEmpty() ? scenario.name() : ControlCharacters.escaped(title))
                     + " · seed " + scenario.seed();
             int lines = FaultLine.ofAll(scenario.variants()).isEmpty() ? 2 : 3;
-            String words = setUp
+            String words = showsSetUp
                     ? SetUpLine.OfVariants.among(scenario.variants())
                             .heading(text -> layout.fits(start + " · " + text, lines))
                     : "Anachron " + Version.number();
-            String rest = FaultLine.joined(words, FaultLine.ofControls(scenario.variants(), whole));
+            String rest = FaultLine.joined(words, FaultLine.ofControls(scenario.variants(), allVariants));
             layout.line(start + (rest.isEmpty() ? "" : " · " + ControlCharacters.escaped(rest)));
             if (!sets.isEmpty()) {
                 layout.line("with " + String.join(", ", sets));
@@ -138,7 +136,7 @@ public final class Headline implements Progress {
         }
     }
 
-    /** Removes what a terminal shows about the work, before other output. */
+    /** Erases the progress line, before other output. */
     public synchronized void rests() {
         if (work != null) {
             work.close();

@@ -44,7 +44,7 @@ public record Layout(PrintWriter out, int width) {
 
     /** Prints a text after a start. Further lines of the text begin below its first word. */
     public void line(String start, String text) {
-        int indent = columns(start);
+        int indent = visibleWidth(start);
         List<String> lines = wrapped(text, Math.max(NARROWEST, width - indent));
         for (int i = 0; i < lines.size(); i++) {
             out.println((i == 0 ? start : " ".repeat(indent)) + lines.get(i));
@@ -60,15 +60,15 @@ public record Layout(PrintWriter out, int width) {
     static List<String> wrapped(String text, int room) {
         List<String> lines = new ArrayList<>();
         StringBuilder line = new StringBuilder();
-        int used = -1;
+        int lineWidth = -1;
         for (String word : BREAK.split(text, -1)) {
-            if (used >= 0 && used + 1 + columns(word) > room) {
+            if (lineWidth >= 0 && lineWidth + 1 + visibleWidth(word) > room) {
                 lines.add(line.toString());
                 line.setLength(0);
-                used = -1;
+                lineWidth = -1;
             }
-            line.append(used < 0 ? "" : " ").append(word);
-            used += 1 + columns(word);
+            line.append(lineWidth < 0 ? "" : " ").append(word);
+            lineWidth += 1 + visibleWidth(word);
         }
         lines.add(line.toString());
         return lines;
@@ -86,14 +86,14 @@ public record Layout(PrintWriter out, int width) {
     }
 
     public static String padded(String text, int columns) {
-        return text + " ".repeat(Math.max(0, columns - columns(text)));
+        return text + " ".repeat(Math.max(0, columns - visibleWidth(text)));
     }
 
     private static int widest(List<List<String>> rows, int column) {
-        return rows.stream().mapToInt(row -> columns(row.get(column))).max().orElse(0);
+        return rows.stream().mapToInt(row -> visibleWidth(row.get(column))).max().orElse(0);
     }
 
-    private static int columns(String text) {
+    private static int visibleWidth(String text) {
         return text.indexOf('\u001b') < 0
                 ? text.length()
                 : COLOUR.matcher(text).replaceAll("").length();

@@ -13,20 +13,20 @@ public final class ProgressLine {
     private static final long EVERY_NANOS = SimTime.millis(200);
 
     private final Terminal terminal;
-    private final long begunNanos;
+    private final long startNanos;
     private long dueNanos = FIRST_NANOS;
 
     public ProgressLine(Terminal terminal) {
         this(terminal, System.nanoTime());
     }
 
-    ProgressLine(Terminal terminal, long begunNanos) {
+    ProgressLine(Terminal terminal, long startNanos) {
         this.terminal = terminal;
-        this.begunNanos = begunNanos;
+        this.startNanos = startNanos;
     }
 
     public long elapsedNanos() {
-        return Math.max(1, System.nanoTime() - begunNanos);
+        return Math.max(1, System.nanoTime() - startNanos);
     }
 
     public double perSecond(long count) {

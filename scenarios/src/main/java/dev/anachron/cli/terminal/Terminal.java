@@ -8,7 +8,7 @@ import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Help.Ansi.Style;
 
 /**
- * The output of a command.
+ * The two output streams of a command, with helpers that wrap sentences, colour words and show a progress line.
  *
  * @param out the requested output
  * @param err progress and warnings

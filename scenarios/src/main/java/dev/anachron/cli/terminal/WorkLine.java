@@ -11,14 +11,14 @@ import java.util.concurrent.TimeUnit;
 public final class WorkLine implements AutoCloseable {
 
     private final Terminal terminal;
-    private final long begunNanos = System.nanoTime();
-    private String what;
+    private final long startNanos = System.nanoTime();
+    private String activity;
     private boolean shown;
     private boolean closed;
 
-    private WorkLine(Terminal terminal, String what) {
+    private WorkLine(Terminal terminal, String activity) {
         this.terminal = terminal;
-        this.what = what;
+        this.activity = activity;
     }
 
     /** Work that prints nothing. */
@@ -27,9 +27,9 @@ public final class WorkLine implements AutoCloseable {
     }
 
     /** Does the work, and shows its line if there is a terminal. */
-    public static <T, E extends Exception> T during(Terminal terminal, String what, Work<T, E> work)
+    public static <T, E extends Exception> T during(Terminal terminal, String activity, Work<T, E> work)
             throws E {
-        WorkLine line = onTerminal(terminal, what);
+        WorkLine line = onTerminal(terminal, activity);
         try {
             return work.run();
         } finally {
@@ -37,32 +37,32 @@ public final class WorkLine implements AutoCloseable {
         }
     }
 
-    static WorkLine onTerminal(Terminal terminal, String what) {
+    static WorkLine onTerminal(Terminal terminal, String activity) {
         return terminal.colours()
-                ? start(terminal, what, ProgressLine.FIRST_NANOS, SimTime.SECOND)
-                : new WorkLine(terminal, what);
+                ? start(terminal, activity, ProgressLine.FIRST_NANOS, SimTime.SECOND)
+                : new WorkLine(terminal, activity);
     }
 
-    static WorkLine start(Terminal terminal, String what, long firstNanos, long everyNanos) {
-        WorkLine line = new WorkLine(terminal, what);
+    static WorkLine start(Terminal terminal, String activity, long firstNanos, long everyNanos) {
+        WorkLine line = new WorkLine(terminal, activity);
         Thread thread = new Thread(() -> line.showUntilClosed(firstNanos, everyNanos), "progress");
         thread.setDaemon(true);
         thread.start();
         return line;
     }
 
-    /** The time goes on, so that several short steps do not add up to a long silence. */
+    /** Changes the text. The seconds are not reset, so that several short steps do not add up to a long silence. */
     synchronized void next(String step) {
-        what = step;
+        activity = step;
     }
 
     private synchronized void showUntilClosed(long firstNanos, long everyNanos) {
         long dueNanos = firstNanos;
         try {
             while (!closed) {
-                long elapsedNanos = System.nanoTime() - begunNanos;
+                long elapsedNanos = System.nanoTime() - startNanos;
                 if (elapsedNanos >= dueNanos) {
-                    terminal.progress(what + " … " + elapsedNanos / SimTime.SECOND + " s");
+                    terminal.progress(activity + " … " + elapsedNanos / SimTime.SECOND + " s");
                     shown = true;
                     dueNanos = elapsedNanos + everyNanos;
                 }
