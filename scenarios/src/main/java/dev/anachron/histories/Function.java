@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The operations in histories, with all their names. */
+/** The kinds of operations in recorded histories (Jepsen's {@code :f}), each with its names in other tools, and the rules for its argument and result. */
 public enum Function {
     READ("read", "get", "r"),
     WRITE("write", "put", "w", "set"),
@@ -16,9 +16,7 @@ public enum Function {
     ADD("add"),
     INCREMENT("increment", "inc", "incr"),
     DECREMENT("decrement", "dec", "decr"),
-    /**
-     * For a set. Maelstrom broadcasts a message to all nodes, and reads the messages that arrived.
-     */
+    /** For a set. Maelstrom broadcasts a message to all nodes, and reads the messages that arrived. */
     INSERT("insert", "broadcast"),
     REMOVE("remove"),
     APPEND("append"),
@@ -37,9 +35,9 @@ public enum Function {
 
     private static final Map<String, Function> BY_NAME = byName();
 
-    private static final Pattern WORDS = Pattern.compile("([a-z])(?=[A-Z])");
+    private static final Pattern CAMEL_HUMP = Pattern.compile("([a-z])(?=[A-Z])");
     /** Operations of common tests whose objects cannot be checked here. */
-    private static final Map<String, String> OTHERS = Map.of(
+    private static final Map<String, String> UNSUPPORTED = Map.of(
             "send", "a message to a log, as in Jepsen's test of Kafka",
             "poll", "a read from a log, as in Jepsen's test of Kafka",
             "subscribe", "a subscription to a log, as in Jepsen's test of Kafka",
@@ -61,7 +59,7 @@ public enum Function {
 
     /** {@code compareAndSet} and {@code COMPARE_AND_SET} in the form {@code compare-and-set}. */
     private static String hyphened(String name) {
-        return WORDS.matcher(name).replaceAll("$1-").replace('_', '-').toLowerCase(Locale.ROOT);
+        return CAMEL_HUMP.matcher(name).replaceAll("$1-").replace('_', '-').toLowerCase(Locale.ROOT);
     }
 
     /**
@@ -73,7 +71,7 @@ public enum Function {
             return ":transfer is a transfer between accounts; expected only reads of all accounts beside it,"
                     + " which --model bank judges";
         }
-        String what = OTHERS.get(name);
+        String what = UNSUPPORTED.get(name);
         return what == null
                 ? null
                 : ":" + name + " is " + what

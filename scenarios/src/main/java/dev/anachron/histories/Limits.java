@@ -6,7 +6,7 @@ import dev.anachron.text.MalformedException;
 
 import java.io.IOException;
 
-/** The limits of a history, far above real use, so that a damaged file is refused before it fills the memory. */
+/** The size limits of a history, and a reader of lines that enforces them. They are far above real use, and refuse a damaged file before it fills memory. */
 public final class Limits {
     /** The greatest number of values within each other. */
     public static final int DEPTH = 100;

@@ -9,7 +9,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * What the verdict on a history from class rests on, although its author may not have meant it.
+ * The assumptions behind the verdict on a history in classroom notation, such as {@code P1: W(x)a}. They are shown, since the author may
+ * not have meant them.
  *
  * @param zero whether objects start at 0 without {@code --initial}
  * @param warnings sentences about likely slips
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
 public record Premises(boolean zero, List<String> warnings) {
     public static final Premises NONE = new Premises(false, List.of());
 
-    /** Word capitalises by itself, and a stale read of what is then another object breaks nothing. */
+    /** Warns of two objects whose names differ only in case. Word processors capitalise by themselves, which would hide a stale read. */
     public static Premises of(boolean zero, List<Operation> operations) {
         Map<String, String> spellings = new HashMap<>();
         for (Operation operation : operations) {

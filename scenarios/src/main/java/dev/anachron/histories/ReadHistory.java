@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *     null if they are used
  * @param lines the line of each operation's beginning, by its number in the history; 0 for added
  *     operations
- * @param kept the promise of a store with such objects that only converges; null for none
+ * @param kept the checker that no item of its sets, counters or queues was lost; null if it does not apply
  * @param notes sentences about how the file was understood
  * @param faults the faults that the test's nemesis recorded
  */
@@ -42,7 +42,7 @@ public record ReadHistory(
                 .toList());
     }
 
-    /** This history, to be judged by the order of its changes, and not only by whether one is lost. */
+    /** A copy without {@link #kept}, so that the order of its changes is judged, and not only whether one is lost. */
     public ReadHistory inOrder() {
         return new ReadHistory(
                 file, format, type, versioned, remark, history, lines, null, order, notes, premises,

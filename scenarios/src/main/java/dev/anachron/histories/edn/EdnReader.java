@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EdnReader {
     /** The greatest exponent of a number, more than any language has. */
-    private static final int LARGEST = 400;
+    private static final int MAX_EXPONENT = 400;
 
     public static final String NO_COMMA =
             " Was a comma put into a number? Here a comma is a space: write 1000, not 1,000";
@@ -34,21 +34,21 @@ public final class EdnReader {
 
     private static final int RECENT_BITS = 10;
     /** Spreads similar words (Knuth, volume 3, 6.4). */
-    private static final int MIX = 0x9E3779B9;
+    private static final int HASH_MULTIPLIER = 0x9E3779B9;
 
     /** Numbers with fewer digits fit into a {@code long}. */
-    private static final int DIGITS = 18;
+    private static final int LONG_DIGITS = 18;
 
     private static final Pattern WITH_FRACTION = Pattern.compile("[.eEM]");
-    private static final Pattern ZEROS_FIRST = Pattern.compile("[-+]?0\\d+");
+    private static final Pattern LEADING_ZEROS = Pattern.compile("[-+]?0\\d+");
 
-    /** Represents a value after {@code #_}. */
+    /** Stands for a value after {@code #_}. It is recognised by its line 0, which no real value has. */
     private static final Edn DISCARDED = new Edn.Nil(0, 0);
 
     private final Characters in;
     private final boolean json;
     private final Map<String, String> words = new HashMap<>();
-    /** Some of these words, each at a place that follows from its characters. */
+    /** A cache in front of {@link #words}: recent words, each in the slot that its hash selects. */
     private final String[] recent = new String[1 << RECENT_BITS];
 
     private final StringBuilder token = new StringBuilder();
@@ -142,13 +142,13 @@ public final class EdnReader {
             case '(' -> new Edn.Vec(items(')', depth, line, column), line, column);
             case '"' -> new Edn.Str(string(line, column), line, column);
             case '\\' -> new Edn.Word(character(line, column), line, column);
-            case '#' -> dispatched(depth, line, column);
+            case '#' -> afterHash(depth, line, column);
             case '^' -> {
                 in.read();
                 value(depth + 1); // metadata
                 yield value(depth + 1);
             }
-            case Characters.END -> throw ended(line, column, "a value");
+            case Characters.END -> throw endOfFile(line, column, "a value");
             case '}', ']', ')' ->
                 throw new MalformedException(
                         line,
@@ -158,7 +158,7 @@ public final class EdnReader {
         };
     }
 
-    private static MalformedException ended(int line, int column, String expected) {
+    private static MalformedException endOfFile(int line, int column, String expected) {
         return new MalformedException(
                 line, column, "the file ends here; expected " + expected + CUT_OFF);
     }
@@ -176,13 +176,13 @@ public final class EdnReader {
                                 + "' before the end of the file" + CUT_OFF);
             }
             if (CLOSING.indexOf(in.peek()) >= 0) {
-                String begun =
+                String opening =
                         (in.line() == line ? "" : "in line " + line + ", ") + "in column " + column;
                 throw new MalformedException(
                         in.line(),
                         in.column(),
                         "found '" + (char) in.read() + "'; expected '" + close
-                                + "' for what begins " + begun);
+                                + "' for what begins " + opening);
             }
             Edn item = value(depth + 1);
             if (item.line() != DISCARDED.line()) {
@@ -227,7 +227,7 @@ public final class EdnReader {
         return false;
     }
 
-    private Edn dispatched(int depth, int line, int column) throws IOException, MalformedException {
+    private Edn afterHash(int depth, int line, int column) throws IOException, MalformedException {
         in.read();
 
         if (isSpace(in.peek())) {
@@ -243,7 +243,7 @@ public final class EdnReader {
             }
             case '\'' ->
                 new Edn.Word("#" + word(line, column), line, column); // a variable of Clojure
-            case '"' -> new Edn.Word("#" + expression(line, column), line, column);
+            case '"' -> new Edn.Word("#" + regex(line, column), line, column);
             case '_' -> {
                 in.read();
                 value(depth + 1);
@@ -257,13 +257,13 @@ public final class EdnReader {
     }
 
     /** Reads a regular expression, {@code #"a\\d+"}, in which backslashes are not escapes. */
-    private String expression(int line, int column) throws IOException, MalformedException {
+    private String regex(int line, int column) throws IOException, MalformedException {
         StringBuilder text = new StringBuilder();
         text.appendCodePoint(in.read());
         int before = 0;
         while (in.peek() != '"' || before == '\\') {
             if (in.peek() == Characters.END) {
-                throw ended(line, column, "'\"'");
+                throw endOfFile(line, column, "'\"'");
             }
             int next = in.read();
             before = next == '\\' && before == '\\' ? 0 : next;
@@ -281,7 +281,7 @@ public final class EdnReader {
         int open = 0;
         do {
             if (in.peek() == Characters.END) {
-                throw ended(line, column, "'>'");
+                throw endOfFile(line, column, "'>'");
             }
             int next = in.read();
             open += next == '<' ? 1 : next == '>' ? -1 : 0;
@@ -294,10 +294,10 @@ public final class EdnReader {
         token.setLength(0);
         token.appendCodePoint(in.read());
         if (in.peek() == Characters.END) {
-            throw ended(line, column, "a character");
+            throw endOfFile(line, column, "a character");
         }
         token.appendCodePoint(in.read());
-        return rest(line, column);
+        return restOfWord(line, column);
     }
 
     private static void append(StringBuilder text, int character, int line, int column)
@@ -364,13 +364,13 @@ public final class EdnReader {
         token.setLength(0);
         if (in.peek() >= '0' && in.peek() <= '9') {
             long number = digits();
-            if (ends(in.peek()) && isWhole()) {
+            if (endsWord(in.peek()) && isWhole()) {
                 return new Edn.Num(number, line, column);
             }
         }
-        String word = rest(line, column);
+        String word = restOfWord(line, column);
         if (word.isEmpty() && in.peek() == Characters.END) {
-            throw ended(line, column, "a value");
+            throw endOfFile(line, column, "a value");
         }
         if (word.isEmpty()) {
             String odd = Character.toString(in.read());
@@ -396,10 +396,10 @@ public final class EdnReader {
         return (first >= '0' && first <= '9') || (signed && Character.isDigit(word.charAt(1)));
     }
 
-    /** Reads digits, and returns their number if there are not too many. */
+    /** Reads as many digits as fit into a {@code long}, and returns their value. */
     private long digits() throws IOException {
         long number = 0;
-        while (in.peek() >= '0' && in.peek() <= '9' && token.length() < DIGITS) {
+        while (in.peek() >= '0' && in.peek() <= '9' && token.length() < LONG_DIGITS) {
             int digit = in.read();
             token.append((char) digit);
             number = 10 * number + digit - '0';
@@ -407,13 +407,13 @@ public final class EdnReader {
         return number;
     }
 
-    /** Whether the digits so far are a number as programs write it. */
+    /** Whether the digits so far are a plain number: short enough, and without a leading zero. */
     private boolean isWhole() {
-        return token.length() < DIGITS && (token.charAt(0) != '0' || token.length() == 1);
+        return token.length() < LONG_DIGITS && (token.charAt(0) != '0' || token.length() == 1);
     }
 
     private Edn number(String word, int line, int column) throws MalformedException {
-        if (ZEROS_FIRST.matcher(word).matches()) {
+        if (LEADING_ZEROS.matcher(word).matches()) {
             throw new MalformedException(
                     line,
                     column,
@@ -434,7 +434,7 @@ public final class EdnReader {
     private Edn fraction(String word, int line, int column) {
         try {
             BigDecimal number = new BigDecimal(word.replaceFirst("[MN]$", "")).stripTrailingZeros();
-            if (number.scale() < -LARGEST) {
+            if (number.scale() < -MAX_EXPONENT) {
                 return new Edn.Word(word, line, column);
             }
             if (number.scale() > 0) {
@@ -452,12 +452,12 @@ public final class EdnReader {
 
     private String word(int line, int column) throws IOException, MalformedException {
         token.setLength(0);
-        return rest(line, column);
+        return restOfWord(line, column);
     }
 
-    /** Reads the rest of a word. An invisible character is damage after ASCII, but a joiner in other scripts. */
-    private String rest(int line, int column) throws IOException, MalformedException {
-        while (!ends(in.peek())) {
+    /** Reads the rest of a word. An invisible character is dropped after ASCII, but kept in other scripts, where it may join letters. */
+    private String restOfWord(int line, int column) throws IOException, MalformedException {
+        while (!endsWord(in.peek())) {
             int next = in.read();
             if (!invisible(next)
                     || (!token.isEmpty() && token.charAt(token.length() - 1) >= 0x80)) {
@@ -470,7 +470,7 @@ public final class EdnReader {
         return intern();
     }
 
-    private boolean ends(int next) {
+    private boolean endsWord(int next) {
         return switch (next) {
             case ':' -> json;
             case Characters.END,
@@ -493,12 +493,12 @@ public final class EdnReader {
 
     /** Returns the same object for equal words, since a history has few different ones. */
     private String intern() {
-        int place = token.length();
+        int slot = token.length();
         for (int i = 0; i < token.length(); i++) {
-            place = 31 * place + token.charAt(i);
+            slot = 31 * slot + token.charAt(i);
         }
-        place = (place * MIX) >>> (Integer.SIZE - RECENT_BITS);
-        String last = recent[place];
+        slot = (slot * HASH_MULTIPLIER) >>> (Integer.SIZE - RECENT_BITS);
+        String last = recent[slot];
         if (last != null && last.contentEquals(token)) {
             return last;
         }
@@ -507,7 +507,7 @@ public final class EdnReader {
             return word;
         }
         String known = words.putIfAbsent(word, word);
-        recent[place] = known == null ? word : known;
-        return recent[place];
+        recent[slot] = known == null ? word : known;
+        return recent[slot];
     }
 }

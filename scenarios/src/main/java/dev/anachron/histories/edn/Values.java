@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Converts EDN into values of objects. */
+/** Converts EDN from a history file into the {@link Value}s and commands that checkers compare. */
 public final class Values {
     private Values() {}
 
@@ -101,7 +101,7 @@ public final class Values {
         throw Edn.expected(edn, "a whole number");
     }
 
-    /** A written value, which must not be empty. */
+    /** A written value, which must not be nil. */
     public static Value written(Edn argument) throws MalformedException {
         if (argument instanceof Edn.Nil) {
             throw Edn.expected(argument, "the value to write");
@@ -109,7 +109,7 @@ public final class Values {
         return of(argument);
     }
 
-    /** A list whose items may be texts. As such, they would continue a text, as in a store of texts. */
+    /** A list whose items may be texts. These become words, since checkers would otherwise join appended texts into one. */
     public static Value list(Edn edn) {
         return edn instanceof Edn.Vec vec && !vec.items().isEmpty()
                 ? new Value.Listing(vec.items().stream().map(Values::element).toList())

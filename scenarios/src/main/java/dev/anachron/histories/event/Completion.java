@@ -8,8 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds what a history omits: an invocation before each result, and a process of its own for each operation. The
- * order that this makes up must not be judged; {@link KnownOrder} says which one is real.
+ * Fills in what a history omits, and passes the events on: an invocation before each result, or a process of its own for each operation.
+ * The order that this makes up must not be judged; {@link KnownOrder} says which one is real.
  */
 public final class Completion implements Events {
     private final KnownOrder order;
@@ -19,8 +19,8 @@ public final class Completion implements Events {
 
     private final Events next;
     private final Findings findings;
-    private final List<Event> open = new ArrayList<>();
-    private int processes;
+    private final List<Event> openInvocations = new ArrayList<>();
+    private int nextProcess;
 
     public Completion(KnownOrder order, boolean tuples, Events next, Findings findings) {
         this.order = order;
@@ -40,7 +40,7 @@ public final class Completion implements Events {
         if (!order.processes() && event.process() != null) {
             next.take(event); // the nemesis
         } else if (!event.hasKnownType()) {
-            next.take(withAnyProcess(event)); // refused there
+            next.take(withAnyProcess(event)); // the next reader reports it
         } else if (!order.realTime()) {
             Event result = withAnyProcess(event);
             if (!isNemesis(result)) {
@@ -49,7 +49,7 @@ public final class Completion implements Events {
             next.take(result);
         } else if (event.typeKeyword().equals(":invoke")) {
             Event invocation = withAnyProcess(event);
-            open.add(invocation);
+            openInvocations.add(invocation);
             next.take(invocation);
         } else {
             end(event);
@@ -71,7 +71,7 @@ public final class Completion implements Events {
         Edn place = event.place();
         return order.processes()
                 ? event
-                : event.withProcess(new Edn.Num(processes++, place.line(), place.column()));
+                : event.withProcess(new Edn.Num(nextProcess++, place.line(), place.column()));
     }
 
     private Event invocation(Event result) {
@@ -95,15 +95,15 @@ public final class Completion implements Events {
 
     /** Ends the only open operation, or the only one that fits. A guess could make up an order of real time. */
     private void end(Event event) {
-        List<Event> fitting = open.size() == 1
-                ? open
-                : open.stream()
+        List<Event> fitting = openInvocations.size() == 1
+                ? openInvocations
+                : openInvocations.stream()
                         .filter(candidate -> fits(candidate, event))
                         .limit(2)
                         .toList();
         if (fitting.size() == 1) {
             Event invocation = fitting.get(0);
-            open.remove(invocation);
+            openInvocations.remove(invocation);
             next.take(event.withProcess(invocation.process()));
             return;
         }

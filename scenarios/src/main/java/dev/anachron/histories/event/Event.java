@@ -11,7 +11,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The beginning or the end of an operation, from any format.
+ * The beginning or the end of an operation, from any format, with the error messages about its missing or wrong fields.
  *
  * @param process a number, or a word for a process that is not a client
  * @param type {@code :invoke}, {@code :ok}, {@code :fail} or {@code :info}
@@ -31,9 +31,9 @@ public record Event(
         Edn place,
         long loggedNanos) {
     private static final List<String> TYPES = List.of(":invoke", ":ok", ":fail", ":info");
-    private static final List<String> NEEDED = List.of(":process", ":type", ":f", ":value");
+    private static final List<String> REQUIRED_FIELDS = List.of(":process", ":type", ":f", ":value");
 
-    private static final Map<String, String> OTHER_WORDS = Map.of(
+    private static final Map<String, String> FIELD_SYNONYMS = Map.of(
             ":op", ":f",
             ":func", ":f",
             ":function", ":f",
@@ -88,7 +88,7 @@ public record Event(
             return " is a number; expected a keyword." + EdnReader.NO_COMMA;
         }
         String name = ":" + key.name();
-        return NEEDED.contains(name)
+        return REQUIRED_FIELDS.contains(name)
                 ? " is no keyword; expected " + name
                 : " is no keyword; expected one as :value, with a colon before it";
     }
@@ -143,10 +143,10 @@ public record Event(
         if (fields != null) {
             for (int i = 0; i < fields.size(); i++) {
                 String key = fields.key(i).text();
-                if (!NEEDED.contains(key)
+                if (!REQUIRED_FIELDS.contains(key)
                         && (keyword.equals(Nearest.of(key, List.of(keyword)))
                                 || FieldNames.beginAlike(key.substring(1), keyword.substring(1))
-                                || keyword.equals(OTHER_WORDS.get(key.toLowerCase(Locale.ROOT))))) {
+                                || keyword.equals(FIELD_SYNONYMS.get(key.toLowerCase(Locale.ROOT))))) {
                     return "; is " + key + " meant to be it?";
                 }
             }

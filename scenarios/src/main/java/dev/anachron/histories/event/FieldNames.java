@@ -16,21 +16,21 @@ import org.jspecify.annotations.Nullable;
  * field that the same event lacks, or begins like it. Each name is reported once.
  */
 public final class FieldNames {
-    /** Events with ever new names must not fill the memory. */
-    private static final int REMEMBERED = 1 << 10;
+    /** The limit of the cache of similar names, so that events with ever new names cannot fill the memory. */
+    private static final int MAX_CACHED = 1 << 10;
 
     private static final String NONE = "";
 
-    /** Without these fields nothing can be read, so a shorter or longer name is hardly a tool's own field. */
+    /** A missing one of these is an error even if a name only begins like it, as "proc" does: nothing can be read without it. */
     private static final List<String> REQUIRED =
             List.of("type", "process", "outcome", "invokedNanos");
 
-    /** The fields without which a history would be misread. */
+    /** A misspelling of one of these is an error, since the history would be misread; of other fields, it gets a note. */
     private final List<String> essential;
 
     private final List<String> all;
     private final Findings findings;
-    private final Map<String, String> similar = new HashMap<>();
+    private final Map<String, String> nearestByName = new HashMap<>();
     private final Set<String> reported = new HashSet<>();
 
     private FieldNames(List<String> essential, List<String> others, Findings findings) {
@@ -66,30 +66,29 @@ public final class FieldNames {
     }
 
     /**
-     * The essential field that a name misspells, which is a problem; null for none. Any other misspelt field gets a
-     * note.
+     * Checks a field's name, and reports it if it is misspelt. Returns the essential field that was meant; null if the name is no error.
      *
      * @param has whether the event has a field
      * @param mark what the file has before a name: a colon in EDN
      */
     public @Nullable String meant(
             String name, Predicate<String> has, String mark, int line, IntSupplier column) {
-        String meant = similar.get(name);
+        String meant = nearestByName.get(name);
         if (meant == null) {
             meant = similar(name);
-            if (similar.size() < REMEMBERED) {
-                similar.put(name, meant);
+            if (nearestByName.size() < MAX_CACHED) {
+                nearestByName.put(name, meant);
             }
         }
-        boolean partial = meant.equals(NONE) || has.test(meant);
-        if (partial) {
+        boolean byPrefix = meant.equals(NONE) || has.test(meant);
+        if (byPrefix) {
             meant = missingWithSameBeginning(name, has);
         }
         if (meant == null) {
             return null;
         }
         String question = "; did you mean '" + mark + meant + "'?";
-        boolean refused = partial
+        boolean refused = byPrefix
                 ? REQUIRED.contains(meant)
                 : essential.contains(meant) && !isOwnField(name, meant);
         if (reported.add(name)) {

@@ -10,9 +10,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A client that chooses its own values invokes a change with nil, and names the value only when the change ends. */
+/**
+ * Fills in the arguments that a history names only at an operation's end. A client that chooses its own values records, for example,
+ * {@code :invoke :write nil} and then {@code :ok :write 5}; this becomes a write of 5.
+ */
 public final class LateValues {
-    /** Such a change could explain any later answer. */
+    /** The error for a change of unknown outcome without a value, which could explain any later answer. */
     public static final String NEVER_NAMED =
             "this may have taken effect, but names no value, while other changes name theirs when they end;"
                     + " expected the value that it tried to store or remove";
@@ -26,13 +29,13 @@ public final class LateValues {
         } else if (isBlank(argument)) {
             return end;
         } else if (argument instanceof Edn.Vec asked
-                && end instanceof Edn.Vec told
-                && asked.size() == told.size()
+                && end instanceof Edn.Vec answered
+                && asked.size() == answered.size()
                 && lacksValue(argument)) {
             List<Edn> items = new ArrayList<>(asked.items());
             int first = TransactionSyntax.matches(asked) ? 0 : items.size() - 1;
             for (int i = first; i < items.size(); i++) {
-                items.set(i, filled(items.get(i), told.get(i)));
+                items.set(i, filled(items.get(i), answered.get(i)));
             }
             return new Edn.Vec(items, asked.line(), asked.column());
         }
@@ -76,7 +79,7 @@ public final class LateValues {
                         && !lacksValue(recorded.argument))
                 .map(recorded -> Objects.requireNonNull(recorded.result).text())
                 .collect(Collectors.toSet());
-        boolean late = false;
+        boolean anyFilled = false;
         for (Recorded operation : operations) {
             if (operation.key == null
                     || (operation.key instanceof Edn.Nil && operation.answeredKey != null)) {
@@ -86,22 +89,22 @@ public final class LateValues {
             boolean status = operation.result instanceof Edn.Word word
                     && (statuses.contains(word.text())
                             || (word.isKeyword() && operation.outcome != Outcome.OK));
-            if (isOpen(operation) && !status) {
+            if (lacksArgument(operation) && !status) {
                 operation.argument = filled(operation.argument, operation.result);
-                late |= !isOpen(operation);
+                anyFilled |= !lacksArgument(operation);
             }
         }
-        if (late) {
+        if (anyFilled) {
             findings.note(
                     "It names some values only at the end of their operations; those were taken.");
-            operations.removeIf(recorded -> isOpen(recorded) && recorded.outcome == Outcome.FAIL);
+            operations.removeIf(recorded -> lacksArgument(recorded) && recorded.outcome == Outcome.FAIL);
             operations.stream()
-                    .filter(recorded -> isOpen(recorded) && recorded.outcome == Outcome.INFO)
+                    .filter(recorded -> lacksArgument(recorded) && recorded.outcome == Outcome.INFO)
                     .forEach(recorded -> findings.add(recorded.place, NEVER_NAMED));
         }
     }
 
-    private static boolean isOpen(Recorded operation) {
+    private static boolean lacksArgument(Recorded operation) {
         return operation.function.needsArgument() && lacksValue(operation.argument);
     }
 }

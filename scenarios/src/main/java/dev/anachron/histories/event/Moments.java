@@ -8,12 +8,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives times to the events of a history, which come in their order. {@code :time} may contradict it: until 2020,
- * Jepsen read the clock before it ordered the events, and some tests write 0 or -1 for every event. The times are
- * used unless many of them are far out of order, or one is a second late.
+ * Gives a time to each event of a history, such that times never contradict the order of the events. The file's {@code :time} may: until
+ * 2020, Jepsen read the clock before it ordered the events, and some tests write 0 or -1 for every event. The file's times are used unless
+ * some are missing, many are far out of order, or one is a second late; then events are a millisecond apart.
  */
 public final class Moments {
-    /** The greatest step back in time that needs no stall of the recorder as its reason. */
+    /** Times may go back this far between events without being taken for a wrong order. */
     public static final long TOLERATED_NANOS = SimTime.millis(10);
 
     /** If many events are this late, the times do not show how old a read was. */
@@ -23,12 +23,10 @@ public final class Moments {
     private final TimeOrder order;
     private final Nemesis nemesis = new Nemesis();
     private long[] times = new long[1 << 10];
-    private int events;
+    private int eventCount;
 
-    /**
-     * Whether Anachron wrote the history. Then events with equal times happened at the same time.
-     */
-    private boolean exact;
+    /** Whether Anachron wrote the history. Then events with equal times happened at the same time. */
+    private boolean fromAnachron;
 
     private @Nullable String remark;
 
@@ -42,16 +40,16 @@ public final class Moments {
         long nanos = units.nanos(event);
         // A log has one order, that of its lines, whatever its clock did.
         order.take(event, event.loggedNanos() == Recorded.UNKNOWN ? nanos : Recorded.UNKNOWN);
-        if (events == times.length) {
-            times = Arrays.copyOf(times, 2 * events);
+        if (eventCount == times.length) {
+            times = Arrays.copyOf(times, 2 * eventCount);
         }
-        times[events] = nanos;
-        exact |= event.more(":client") != null;
-        return events++;
+        times[eventCount] = nanos;
+        fromAnachron |= event.more(":client") != null;
+        return eventCount++;
     }
 
     public void takeOfNemesis(Event event, long nanos) {
-        nemesis.take(event, nanos, events);
+        nemesis.take(event, nanos, eventCount);
     }
 
     /** The recorded faults, once the times are settled. */
@@ -63,19 +61,19 @@ public final class Moments {
     public void settle() {
         units.end();
         order.end();
-        times = moments();
+        times = settledTimes();
     }
 
     public long at(int event) {
         return times[event];
     }
 
-    /** The time of something that the file has before this event: its own if that can be used. */
+    /** The time of a nemesis event just before this client event: {@code ownNanos} if the file's times are used, or else the time of that client event. */
     long between(int event, long ownNanos) {
         if (remark == null && ownNanos != Recorded.UNKNOWN) {
             return Math.max(0, ownNanos);
         }
-        return events == 0 ? 0 : times[Math.min(event, events - 1)];
+        return eventCount == 0 ? 0 : times[Math.min(event, eventCount - 1)];
     }
 
     /** Sets the times of all operations. */
@@ -90,40 +88,40 @@ public final class Moments {
     }
 
     /** The time of each event: the file's if it can be used, otherwise one millisecond per event. */
-    private long[] moments() {
-        long[] moments = Arrays.copyOf(times, events);
-        remark = whyNot(moments);
+    private long[] settledTimes() {
+        long[] moments = Arrays.copyOf(times, eventCount);
+        remark = whyUnusable(moments);
         if (remark != null) {
-            for (int i = 0; i < events; i++) {
+            for (int i = 0; i < eventCount; i++) {
                 moments[i] = SimTime.millis(i);
             }
             return moments;
         }
-        for (int i = 0; i < events; i++) {
-            moments[i] = Math.max(moments[i], i == 0 ? 0 : moments[i - 1] + (exact ? 0 : 1));
+        for (int i = 0; i < eventCount; i++) {
+            moments[i] = Math.max(moments[i], i == 0 ? 0 : moments[i - 1] + (fromAnachron ? 0 : 1));
         }
         return moments;
     }
 
-    private static @Nullable String whyNot(long[] moments) {
+    private static @Nullable String whyUnusable(long[] moments) {
         int unknown = 0;
         long latest = 0;
-        long back = 0;
-        int far = 0;
+        long maxStepBack = 0;
+        int farEvents = 0;
         for (long nanos : moments) {
             unknown += nanos == Recorded.UNKNOWN ? 1 : 0;
-            back = Math.max(back, latest - nanos);
-            far += latest - nanos > FAR_NANOS ? 1 : 0;
+            maxStepBack = Math.max(maxStepBack, latest - nanos);
+            farEvents += latest - nanos > FAR_NANOS ? 1 : 0;
             latest = Math.max(latest, nanos);
         }
         if (unknown == moments.length) {
             return "It does not say when";
         } else if (unknown > 0) {
             return "It does not say of every event when";
-        } else if (far > Math.max(1, moments.length / 100) || back >= SimTime.SECOND) {
-            return "Its times cannot be used, since they go back by " + SimTime.span(back);
+        } else if (farEvents > Math.max(1, moments.length / 100) || maxStepBack >= SimTime.SECOND) {
+            return "Its times cannot be used, since they go back by " + SimTime.span(maxStepBack);
         }
-        return moments.length > 1 && moments[0] == latest && back == 0
+        return moments.length > 1 && moments[0] == latest && maxStepBack == 0
                 ? "Its times are all the same"
                 : null;
     }

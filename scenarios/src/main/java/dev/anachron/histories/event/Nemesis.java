@@ -12,14 +12,18 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Finds the faults in the events of a nemesis. A fault lasts from the call that begins it until its end is completed. */
+/**
+ * Turns the events of a Jepsen nemesis, the process that injects faults, into faults with a beginning and an end, for reports. Their names
+ * are free, so it pairs them by their words: {@code :stop-partition} ends {@code :start-partition}. The words that both share, here
+ * "partition", are the <i>subject</i>.
+ */
 public final class Nemesis {
     private final List<Seen> events = new ArrayList<>();
 
-    /** @param place the number of clients' events before it */
+    /** An event of the nemesis; {@code place} is the number of clients' events before it. */
     private record Seen(Event event, long nanos, int place) {}
 
-    /** @param left the nodes at which it has not ended yet */
+    /** A fault that has not ended, with its index among all faults; {@code left} has the nodes that it still affects. */
     private record Open(int number, NemesisOperation began, FaultType type, Set<String> left) {}
 
     public void take(Event event, long nanos, int place) {
@@ -33,11 +37,11 @@ public final class Nemesis {
         List<FaultReport> faults = new ArrayList<>();
         List<Open> open = new ArrayList<>();
         for (NemesisOperation operation : operations) {
-            boolean server = operation.type() == FaultType.OTHER
+            boolean isServerAction = operation.type() == FaultType.OTHER
                     && servers.contains(operation.subject())
                     && (operation.saysBegin() || operation.words().contains("stop"));
-            FaultType type = server ? FaultType.CRASH : operation.type();
-            if (!(server ? operation.saysBegin() : operation.saysEnd())) {
+            FaultType type = isServerAction ? FaultType.CRASH : operation.type();
+            if (!(isServerAction ? operation.saysBegin() : operation.saysEnd())) {
                 boolean lasts = operation.saysBegin()
                         || type != FaultType.OTHER
                         || isEnded(operation, operations);
@@ -49,13 +53,13 @@ public final class Nemesis {
                 }
                 continue;
             }
-            List<Open> meant = meant(operation, type, open);
-            if (meant.isEmpty() && operation.words().contains("restart")) {
+            List<Open> candidates = faultsMeantBy(operation, type, open);
+            if (candidates.isEmpty() && operation.words().contains("restart")) {
                 faults.add(report(
                         new Open(faults.size(), operation, FaultType.RESTART, Set.of()),
                         operation.toNanos()));
             }
-            for (Open fault : ended(operation, meant)) {
+            for (Open fault : endedAmong(operation, candidates)) {
                 faults.set(fault.number(), report(fault, operation.toNanos()));
                 open.remove(fault);
             }
@@ -63,6 +67,7 @@ public final class Nemesis {
         return faults;
     }
 
+    /** Joins each call with its completion, and drops operations that failed, did nothing or only check. */
     private List<NemesisOperation> operations(Moments moments) {
         List<NemesisOperation> operations = new ArrayList<>();
         NemesisOperation called = null;
@@ -129,7 +134,7 @@ public final class Nemesis {
     }
 
     /** The open faults that an ending operation is about. */
-    private static List<Open> meant(NemesisOperation end, FaultType type, List<Open> open) {
+    private static List<Open> faultsMeantBy(NemesisOperation end, FaultType type, List<Open> open) {
         List<Open> ofType = open.stream()
                 .filter(fault -> type == FaultType.OTHER || fault.type() == type)
                 .toList();
@@ -146,18 +151,18 @@ public final class Nemesis {
         }
         return end.words().contains("heal")
                         && open.stream().anyMatch(fault -> fault.type() == FaultType.PARTITION)
-                ? meant(end, FaultType.PARTITION, open)
+                ? faultsMeantBy(end, FaultType.PARTITION, open)
                 : subject.isEmpty() ? ofType : List.of();
     }
 
-    /** An end that names some of the affected nodes is only about these. */
-    private static List<Open> ended(NemesisOperation end, List<Open> meant) {
+    /** The candidates that this operation ends. If it names some of their nodes, it ends only the faults that then affect no other node. */
+    private static List<Open> endedAmong(NemesisOperation end, List<Open> candidates) {
         Set<String> nodes = end.value().nodes();
-        if (meant.stream().allMatch(fault -> Collections.disjoint(fault.left(), nodes))) {
-            return meant;
+        if (candidates.stream().allMatch(fault -> Collections.disjoint(fault.left(), nodes))) {
+            return candidates;
         }
-        meant.forEach(fault -> fault.left().removeAll(nodes));
-        return meant.stream().filter(fault -> fault.left().isEmpty()).toList();
+        candidates.forEach(fault -> fault.left().removeAll(nodes));
+        return candidates.stream().filter(fault -> fault.left().isEmpty()).toList();
     }
 
     private static FaultReport report(Open fault, long untilNanos) {

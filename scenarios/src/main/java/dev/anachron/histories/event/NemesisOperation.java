@@ -12,7 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * An operation of the nemesis, from its call to its completion.
+ * An operation of Jepsen's fault injector, from its call to its completion. The words of its name show the type of fault, and whether it
+ * begins or ends one.
  *
  * @param words the parts of the operation's {@code :f}
  */

@@ -15,10 +15,13 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the values that {@code jepsen.nemesis} writes: grudges, results by node, and targets. */
+/**
+ * Reads the {@code :value} of an event of {@code jepsen.nemesis}: a list of target nodes, a result per node, or a <i>grudge</i>, which maps
+ * each node to the nodes whose messages it drops in a partition.
+ */
 final class NemesisValue {
-    private static final String OLD_GRUDGE = "Cut off ";
-    private static final int LONGEST = 80;
+    private static final String OLD_GRUDGE_PREFIX = "Cut off ";
+    private static final int MAX_TEXT_LENGTH = 80;
 
     private final @Nullable Edn value;
 
@@ -76,11 +79,11 @@ final class NemesisValue {
     }
 
     private @Nullable Edn oldGrudge() {
-        if (!name().startsWith(OLD_GRUDGE)) {
+        if (!name().startsWith(OLD_GRUDGE_PREFIX)) {
             return null;
         }
         try {
-            List<Edn> values = EdnReader.first(1, name().substring(OLD_GRUDGE.length()), 1, 1);
+            List<Edn> values = EdnReader.first(1, name().substring(OLD_GRUDGE_PREFIX.length()), 1, 1);
             return values.isEmpty() ? null : values.getFirst();
         } catch (MalformedException e) {
             return null; // shown as it is
@@ -94,9 +97,9 @@ final class NemesisValue {
             return sides(grudge);
         }
         String text = nodes().isEmpty() ? name() : String.join(" ", nodes());
-        return text.codePointCount(0, text.length()) <= LONGEST
+        return text.codePointCount(0, text.length()) <= MAX_TEXT_LENGTH
                 ? text
-                : text.substring(0, text.offsetByCodePoints(0, LONGEST)) + "…";
+                : text.substring(0, text.offsetByCodePoints(0, MAX_TEXT_LENGTH)) + "…";
     }
 
     private static String sides(SortedMap<String, SortedSet<String>> grudge) {

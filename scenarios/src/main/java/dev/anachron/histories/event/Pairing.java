@@ -20,9 +20,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the completion of each invocation: the next event of the same process. A process has one
- * operation at a time. A process may continue after an {@code :info}, as jepsen.history allows; then the
- * outcome of the earlier operation stays unknown.
+ * Pairs a history's events into {@link Recorded} operations, and reports those that do not pair. An invocation ends with the next event of
+ * the same process. A process has one operation at a time. A process may continue after an {@code :info}, as jepsen.history allows; then
+ * the outcome of the earlier operation stays unknown.
  */
 public final class Pairing implements Events {
     private final Findings findings;
@@ -32,7 +32,7 @@ public final class Pairing implements Events {
     private final Map<Client, Recorded> open = new HashMap<>();
 
     /** Processes whose current operation is of an unknown kind. */
-    private final Set<Client> strange = new HashSet<>();
+    private final Set<Client> inUnknownOperation = new HashSet<>();
 
     /** Processes that have begun an operation. */
     private final Set<Client> seen = new HashSet<>();
@@ -40,9 +40,9 @@ public final class Pairing implements Events {
     /** Invocations without {@code :value}, whose ends may still have it. */
     private final Map<Recorded, Event> withoutValue = new LinkedHashMap<>();
 
-    private boolean missed;
+    private boolean eventMissed;
 
-    private final Set<String> namedOnce = new HashSet<>();
+    private final Set<String> reportedNames = new HashSet<>();
     private final Moments moments;
     private long lastFaultNanos = Circumstances.UNKNOWN.lastFaultNanos();
     private boolean leaderless;
@@ -56,9 +56,7 @@ public final class Pairing implements Events {
         this.clientNames = new ClientNames(findings);
     }
 
-    /**
-     * The operations in the order of their beginnings. An operation without an end may have taken effect.
-     */
+    /** The operations in the order of their beginnings. An operation without an end may have taken effect. */
     public List<Recorded> operations() {
         moments.settle(operations);
         withoutValue.forEach(this::reportNoValue);
@@ -86,7 +84,7 @@ public final class Pairing implements Events {
     /** An event could not be read. If another event seems to be missing, this may be the one. */
     @Override
     public void missed() {
-        missed = true;
+        eventMissed = true;
     }
 
     @Override
@@ -100,11 +98,11 @@ public final class Pairing implements Events {
             findings.add(event.wrongType());
         }
         if (name == null || problem != null || event.type() == null) {
-            missed = true;
+            eventMissed = true;
             return;
         }
-        String said = event.typeKeyword();
-        Client process = processes.client(name, said);
+        String type = event.typeKeyword();
+        Client process = processes.client(name, type);
         if (process == null) {
             long nanos = times.nanos(event);
             moments.takeOfNemesis(event, nanos);
@@ -115,18 +113,18 @@ public final class Pairing implements Events {
         }
         if (!event.hasKnownType()) {
             findings.add(event.wrongType());
-            missed = true;
+            eventMissed = true;
             return;
         }
-        int place = moments.take(event);
-        if (said.equals(":invoke")) {
-            invoked(process, event, place);
+        int eventNumber = moments.take(event);
+        if (type.equals(":invoke")) {
+            invoked(process, event, eventNumber);
         } else {
-            completed(process, event, place);
+            completed(process, event, eventNumber);
         }
     }
 
-    private void invoked(Client process, Event event, int place) {
+    private void invoked(Client process, Event event, int eventNumber) {
         if (seen.add(process)) {
             clientNames.take(process.name(), process.number(), event.place().line());
         }
@@ -134,11 +132,11 @@ public final class Pairing implements Events {
         Function function = unnamed ? Function.TRANSACTION : function(event);
         Edn name = unnamed ? event.place() : event.function();
         if (function == null || name == null) {
-            strange.add(process);
+            inUnknownOperation.add(process);
             return;
         }
         Recorded other = open.get(process);
-        if (other != null && !missed) {
+        if (other != null && !eventMissed) {
             findings.add(
                     event.place(),
                     "process " + process.name() + " invokes :" + function.text() + " while its :"
@@ -146,7 +144,7 @@ public final class Pairing implements Events {
                             + " is open; expected the end of that first");
             return;
         }
-        Recorded operation = new Recorded(process, function, event, name, place);
+        Recorded operation = new Recorded(process, function, event, name, eventNumber);
         if (function.needsArgument() && event.value() == null) {
             if (event.hint(":value").isEmpty()) {
                 withoutValue.put(operation, event);
@@ -168,9 +166,9 @@ public final class Pairing implements Events {
                 event.place(), "this has no :value; expected " + expected + event.hint(":value"));
     }
 
-    private void completed(Client process, Event event, int place) {
+    private void completed(Client process, Event event, int eventNumber) {
         Recorded operation = open.remove(process);
-        if (operation == null && (missed || strange.remove(process))) {
+        if (operation == null && (eventMissed || inUnknownOperation.remove(process))) {
             return;
         }
         if (operation == null) {
@@ -184,13 +182,13 @@ public final class Pairing implements Events {
         }
         Function function = event.function() == null ? operation.function : function(event);
         if (function != null && function != operation.function) {
-            String begun = operation.function.text();
+            String invokedName = operation.function.text();
             findings.add(
                     event.place(),
-                    process.endsAnother(function.text(), begun, operation.place.line()));
+                    process.endsAnother(function.text(), invokedName, operation.place.line()));
         }
         operation.outcome = event.outcome();
-        operation.returnedNanos = place;
+        operation.returnedNanos = eventNumber;
         operation.result = event.value();
         operation.error = event.error();
         Event invocation = withoutValue.remove(operation);
@@ -217,7 +215,7 @@ public final class Pairing implements Events {
             return null;
         }
         Function function = Function.of(name.name());
-        if (function == null && namedOnce.add(name.name())) {
+        if (function == null && reportedNames.add(name.name())) {
             String other = Function.ofOthers(name.name());
             findings.add(
                     name,

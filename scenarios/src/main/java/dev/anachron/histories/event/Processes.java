@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Processes {
     /** The first number for clients that have names, or numbers that are too large. */
-    private static final int OWN = 1 << 30;
+    private static final int FIRST_ASSIGNED = 1 << 30;
 
     private final Map<String, Client> named = new HashMap<>();
     /** One object for each client, since a history has few of them. */
@@ -27,7 +27,7 @@ public final class Processes {
     public record Client(int number, String name) {
         /** The name in reports. */
         public String text() {
-            return number < OWN ? "p" + name : name;
+            return number < FIRST_ASSIGNED ? "p" + name : name;
         }
 
         /** The message about an end without an open operation. */
@@ -37,8 +37,8 @@ public final class Processes {
         }
 
         /** The message about an end whose function is not the one that began in this line. */
-        public String endsAnother(String ended, String begun, int line) {
-            return "process " + name + " ends a :" + ended + ", but began a :" + begun + " in line "
+        public String endsAnother(String ended, String invoked, int line) {
+            return "process " + name + " ends a :" + ended + ", but began a :" + invoked + " in line "
                     + line;
         }
     }
@@ -51,7 +51,7 @@ public final class Processes {
 
     /** The client of an event; null if the process is not a client. */
     public @Nullable Client client(Edn process, String type) {
-        if (process instanceof Edn.Num number && number.number() >= 0 && number.number() < OWN) {
+        if (process instanceof Edn.Num number && number.number() >= 0 && number.number() < FIRST_ASSIGNED) {
             return client((int) number.number());
         }
         String name = process.name();
@@ -63,13 +63,13 @@ public final class Processes {
         }
         Client known = named.get(name);
         if (known == null && !type.equals(":info")) {
-            known = new Client(OWN + named.size(), name);
+            known = new Client(FIRST_ASSIGNED + named.size(), name);
             named.put(name, known);
         }
         return known;
     }
 
     private Client client(int number) {
-        return numbered.computeIfAbsent(number, own -> new Client(own, Integer.toString(own)));
+        return numbered.computeIfAbsent(number, key -> new Client(key, Integer.toString(key)));
     }
 }

@@ -8,17 +8,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notes where the times of events contradict their order, since the verdict follows the order. A recorder that stalls
- * logs an event late, but never swaps two whole operations, as joined logs do. Such swaps are refused.
+ * Checks the times of a history's events against their order, which decides the verdict. A small step back in time gets a note, since a
+ * recorder may log an event late. A <i>swap</i> is an operation that, by its times, ended before an earlier, finished operation began. A
+ * wide swap or a very late event is an error: logs were probably joined without sorting.
  */
 public final class TimeOrder {
-    /** Only {@code :index} vouches for the place of an event that is logged this late. */
+    /** An event that is logged this late is an error, unless it has an {@code :index}. */
     private static final long STALL_NANOS = SimTime.seconds(1);
 
-    /** The unit of the times may be wrong, so a swap across this share of the history is far, too. */
+    /** A swap across this share of the history's duration is wide, too, since the unit of the times may be wrong. */
     private static final double FAR_SHARE = 0.25;
 
-    /** @param after the latest invocation among the operations that had ended before, by the order */
+    /** An invocation; {@code after} is the time of the latest invocation among the operations that ended before it in the order of events. */
     private record Call(double time, double after) {}
 
     private final Map<String, Call> open = new HashMap<>();
@@ -36,9 +37,9 @@ public final class TimeOrder {
     private final Map<String, Long> latestNanos = new HashMap<>();
 
     private @Nullable Edn previous;
-    private boolean asInFile = true;
+    private boolean inFileOrder = true;
     private int firstLine;
-    private long backNanos;
+    private long maxBackNanos;
 
     public TimeOrder(KnownOrder order, Findings findings) {
         this.realTime = order.realTime();
@@ -48,15 +49,15 @@ public final class TimeOrder {
     /** Takes the next event of a client. */
     public void take(Event event, long nanos) {
         Edn place = event.place();
-        asInFile &= previous == null
+        inFileOrder &= previous == null
                 || previous.line() < place.line()
                 || (previous.line() == place.line() && previous.column() <= place.column());
         previous = place;
-        String own = event.process() == null ? "" : event.process().name();
-        String process = realTime ? "" : own;
+        String processName = event.process() == null ? "" : event.process().name();
+        String process = realTime ? "" : processName;
         findSwap(
                 event,
-                own,
+                processName,
                 process,
                 nanos == Recorded.UNKNOWN ? Times.fraction(event) : (double) nanos);
         if (nanos == Recorded.UNKNOWN) {
@@ -64,10 +65,10 @@ public final class TimeOrder {
         }
         long latest = Math.max(nanos, latestNanos.getOrDefault(process, 0L));
         latestNanos.put(process, latest);
-        if (nanos < latest && backNanos == 0) {
+        if (nanos < latest && maxBackNanos == 0) {
             firstLine = place.line();
         }
-        backNanos = Math.max(backNanos, latest - nanos);
+        maxBackNanos = Math.max(maxBackNanos, latest - nanos);
         if (stalled == null
                 && nanos > 0
                 && latest - nanos >= STALL_NANOS
@@ -95,16 +96,16 @@ public final class TimeOrder {
     public void end() {
         boolean wide = widestSwap > (double) Moments.TOLERATED_NANOS
                 || (realTime && widestSwap > FAR_SHARE * (lastTime - firstTime));
-        Edn far = swapped != null && wide ? swapped : stalled;
-        if (far != null) {
+        Edn offender = swapped != null && wide ? swapped : stalled;
+        if (offender != null) {
             findings.add(
-                    far,
+                    offender,
                     "by its :time, this happened long before events that precede it; expected one order of events."
                             + " If logs were joined, sort the events by :time and remove any :index. If the clocks are wrong, remove :time");
-        } else if (backNanos > 0) {
+        } else if (maxBackNanos > 0) {
             findings.note("Its times contradict the order of its events, first in line " + firstLine
-                    + ", by up to " + SimTime.span(backNanos) + "; the order of "
-                    + (asInFile ? "the file" : ":index") + " was taken.");
+                    + ", by up to " + SimTime.span(maxBackNanos) + "; the order of "
+                    + (inFileOrder ? "the file" : ":index") + " was taken.");
         }
     }
 }

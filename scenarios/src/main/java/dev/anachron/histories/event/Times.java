@@ -13,18 +13,18 @@ public final class Times {
 
     private static final Pattern FRACTION = Pattern.compile("\\d+\\.\\d+");
 
-    private final @Nullable TimeUnit asked;
+    private final @Nullable TimeUnit namedUnit;
     private final Findings findings;
-    private boolean any;
-    private boolean tooLate;
+    private boolean anyTime;
+    private boolean overflowReported;
 
     /**
      * Prepares the conversion.
      *
-     * @param asked the unit that the user named; null for Jepsen's nanoseconds
+     * @param namedUnit the unit that the user named; null for Jepsen's nanoseconds
      */
-    public Times(@Nullable TimeUnit asked, Findings findings) {
-        this.asked = asked;
+    public Times(@Nullable TimeUnit namedUnit, Findings findings) {
+        this.namedUnit = namedUnit;
         this.findings = findings;
     }
 
@@ -37,29 +37,29 @@ public final class Times {
         if (time == null || (whole == Recorded.UNKNOWN && !fraction)) {
             return event.loggedNanos();
         }
-        if (asked == null && fraction) {
+        if (namedUnit == null && fraction) {
             findings.note(
                     "Its times have fractions, so they are not nanoseconds; --time-unit names their unit.");
-        } else if (!any && asked != null) {
-            findings.note("Its times are taken as " + asked.title() + ".");
-        } else if (!any && event.more(":client") == null) {
+        } else if (!anyTime && namedUnit != null) {
+            findings.note("Its times are taken as " + namedUnit.title() + ".");
+        } else if (!anyTime && event.more(":client") == null) {
             findings.note("Its times are taken as nanoseconds; --time-unit names another unit.");
         }
-        any = true;
-        if (asked == null) {
+        anyTime = true;
+        if (namedUnit == null) {
             return whole;
         }
-        BigDecimal nanos = new BigDecimal(time.name()).movePointRight(asked.exponent());
+        BigDecimal nanos = new BigDecimal(time.name()).movePointRight(namedUnit.exponent());
         if (nanos.toBigInteger().bitLength() < Long.SIZE - 1) {
             return nanos.longValue();
         }
-        if (!tooLate) {
+        if (!overflowReported) {
             findings.add(
                     time,
-                    time.name() + " " + asked.title()
+                    time.name() + " " + namedUnit.title()
                             + " are more than 146 years; expected a smaller --time-unit");
         }
-        tooLate = true;
+        overflowReported = true;
         return Recorded.UNKNOWN;
     }
 
@@ -73,7 +73,7 @@ public final class Times {
 
     /** Notes an option without effect, after the last event. */
     public void end() {
-        if (asked != null && !any) {
+        if (namedUnit != null && !anyTime) {
             findings.note(UNUSED);
         }
     }

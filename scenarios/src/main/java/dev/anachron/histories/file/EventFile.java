@@ -24,8 +24,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Reads the events of a file in their order, with what they omit. As in Jepsen, the order is that of {@code :index}
- * if every event of a client has one. An index that repeats gives no order, so that of the file counts.
+ * Reads the events of a history file in any layout, and gives them to a reader in their order, with omitted invocations or processes filled
+ * in. As in Jepsen, the order is that of {@code :index} if every event of a client has one. An index that repeats gives no order, so that
+ * of the file counts.
  */
 final class EventFile {
     private final Rereadable file;
@@ -49,7 +50,7 @@ final class EventFile {
     /**
      * Returns a reader that has taken all events. The events are kept in memory only if they must be sorted.
      *
-     * @param worthSorting asks the first reader, which got the order of the file
+     * @param worthSorting tests the first reader, which got the events in the file's order, for whether a second, sorted reading is needed
      */
     <E extends Events> E readInto(Supplier<E> readers, Predicate<E> worthSorting, Findings findings)
             throws IOException, MalformedException {
@@ -68,7 +69,7 @@ final class EventFile {
         return readTwice;
     }
 
-    /** Reads the file a second time, since only now its order is known to be another one. */
+    /** Reads the file a second time, and passes its events on sorted by {@code :index}. */
     private void sortInto(Events events, Findings findings) throws IOException, MalformedException {
         List<Event> inFile = new ArrayList<>();
         Processes processes = new Processes();
@@ -97,10 +98,10 @@ final class EventFile {
         long lastIndex = Recorded.UNKNOWN;
         for (Event event : inFile) {
             long time = event.number(":time");
-            long own = event.number(":index");
+            long eventIndex = event.number(":index");
             long tolerated =
-                    own != Recorded.UNKNOWN && own < lastIndex ? 0 : Moments.TOLERATED_NANOS;
-            lastIndex = own;
+                    eventIndex != Recorded.UNKNOWN && eventIndex < lastIndex ? 0 : Moments.TOLERATED_NANOS;
+            lastIndex = eventIndex;
             if (time != Recorded.UNKNOWN && latest - time > tolerated) {
                 findings.add(
                         index,
@@ -136,7 +137,7 @@ final class EventFile {
         }
     }
 
-    /** Passes events on, and follows their indexes. */
+    /** Passes events on, and notes whether all have an index, and whether the indexes ascend. */
     private final class Indexes implements Events {
         private final Events next;
         private final Processes processes = new Processes();

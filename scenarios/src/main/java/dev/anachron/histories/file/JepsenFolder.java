@@ -18,10 +18,7 @@ import org.jspecify.annotations.Nullable;
  * run.
  */
 public final class JepsenFolder {
-    /**
-     * The files in the folder of a run, the best ones first. A run that was stopped has only its
-     * log.
-     */
+    /** The files in the folder of a run, the best ones first. A run that was stopped has only its log. */
     private static final List<String> FILES = List.of(
             "history.edn",
             "history.edn.gz",
@@ -30,7 +27,7 @@ public final class JepsenFolder {
             "jepsen.log",
             "jepsen.log.gz");
     /** The depth of a run's files below {@code store}. */
-    private static final int DEEP = 3;
+    private static final int RUN_DEPTH = 3;
 
     /** The file by which a result of Anachron is recognised. All its variants count as one run. */
     public static final String RESULT = "result.json";
@@ -44,12 +41,12 @@ public final class JepsenFolder {
      */
     public static @Nullable Path historyIn(Path folder)
             throws IOException, IllFormedHistoryException {
-        Path own = ofRun(folder);
-        if (own != null) {
-            return own;
+        Path direct = historyOfRun(folder);
+        if (direct != null) {
+            return direct;
         }
         Path latest = folder.resolve("latest");
-        Path last = Files.isDirectory(latest) ? ofRun(latest) : null;
+        Path last = Files.isDirectory(latest) ? historyOfRun(latest) : null;
         if (last != null) {
             return last;
         }
@@ -57,7 +54,7 @@ public final class JepsenFolder {
             return historyIn(folder.resolve("store"));
         }
         Map<Path, Path> runs = new TreeMap<>();
-        try (Stream<Path> files = Files.walk(folder, DEEP)) {
+        try (Stream<Path> files = Files.walk(folder, RUN_DEPTH)) {
             List<Path> folders = files.filter(
                             file -> Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS))
                     .sorted()
@@ -67,7 +64,7 @@ public final class JepsenFolder {
                 Path history =
                         Files.isRegularFile(result) && Files.exists(run.resolve("scenario.yaml"))
                                 ? result
-                                : ofRun(run);
+                                : historyOfRun(run);
                 // A run with several objects also has a history for each of them, in subfolders.
                 if (history != null && runs.keySet().stream().noneMatch(run::startsWith)) {
                     runs.put(run, history);
@@ -87,7 +84,7 @@ public final class JepsenFolder {
         return runs.values().stream().findFirst().orElse(null);
     }
 
-    private static @Nullable Path ofRun(Path folder) {
+    private static @Nullable Path historyOfRun(Path folder) {
         return FILES.stream()
                 .map(folder::resolve)
                 .filter(Files::isRegularFile)

@@ -9,40 +9,40 @@ import dev.anachron.histories.event.Findings;
 import dev.anachron.histories.event.Processes;
 
 /**
- * Finds what a history omits throughout, as bug reports and Elle's examples do: invocations or processes. For a
- * complete history, its first event is enough.
+ * Scans a history to find out whether it omits all invocations or all processes, as bug reports and
+ * Elle's examples do. A complete one needs only one event.
  */
 final class Survey implements Events {
     private final Processes processes = new Processes();
-    private boolean invocations;
-    private boolean named;
-    private boolean any;
-    private boolean pairs = true;
+    private boolean hasInvocations;
+    private boolean hasProcesses;
+    private boolean hasEvents;
+    private boolean allTuples = true;
 
     @Override
     public void take(Event event) {
         if (!processes.isOfClient(event)) {
             return;
         }
-        any = true;
-        invocations |= event.typeKeyword().equals(":invoke");
-        named |= event.process() != null || !event.hint(":process").isEmpty();
-        pairs &= event.value() instanceof Edn.Vec pair && pair.size() == 2;
+        hasEvents = true;
+        hasInvocations |= event.typeKeyword().equals(":invoke");
+        hasProcesses |= event.process() != null || !event.hint(":process").isEmpty();
+        allTuples &= event.value() instanceof Edn.Vec pair && pair.size() == 2;
     }
 
     @Override
     public boolean enough() {
-        return invocations && named;
+        return hasInvocations && hasProcesses;
     }
 
     KnownOrder order() {
-        return any ? new KnownOrder(invocations, named) : KnownOrder.ALL;
+        return hasEvents ? new KnownOrder(hasInvocations, hasProcesses) : KnownOrder.ALL;
     }
 
-    /** Passes events on with what they omit. */
+    /** Wraps a reader so that it gets the events with the omitted parts filled in. */
     Events completing(Events next, Findings findings) {
         return order().equals(KnownOrder.ALL)
                 ? next
-                : new Completion(order(), pairs, next, findings);
+                : new Completion(order(), allTuples, next, findings);
     }
 }

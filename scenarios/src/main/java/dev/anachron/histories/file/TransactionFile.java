@@ -49,7 +49,7 @@ public final class TransactionFile {
      * @throws IllFormedHistoryException if the file has transactions and cannot be checked
      */
     public static @Nullable ReadTransactions read(
-            Rereadable file, HistoryFile.As as, @Nullable Workload asked, Single single)
+            Rereadable file, HistoryFile.As options, @Nullable Workload namedWorkload, Single single)
             throws IllFormedHistoryException {
         Findings findings = new Findings(file.name());
         Edn initial;
@@ -57,18 +57,18 @@ public final class TransactionFile {
         KnownOrder order;
         Recognition recognised;
         try (InputStream in = Unpacked.of(file)) {
-            recognised = Recognition.of(Unpacked.beginning(in), as.format());
-            initial = HistoryFile.initial(as, recognised.format());
+            recognised = Recognition.of(Unpacked.beginning(in), options.format());
+            initial = HistoryFile.initial(options, recognised.format());
             if (recognised.layout() == Recognition.Layout.OPERATIONS) {
                 return null;
             }
             if (recognised.layout() == Recognition.Layout.PLUME) {
-                return ofPlume(file, as, new Characters(in), findings);
+                return ofPlume(file, options, new Characters(in), findings);
             }
             EventFile source = new EventFile(file, recognised.layout());
             order = source.order();
             events = source.readInto(
-                    () -> new TransactionEvents(asked, initial, as.timeUnit(), order, findings),
+                    () -> new TransactionEvents(namedWorkload, initial, options.timeUnit(), order, findings),
                     first -> first.workload() != null,
                     findings);
             if (source.wasReadTwice()) {
@@ -86,11 +86,11 @@ public final class TransactionFile {
         }
         Transactions transactions = events.transactions();
         Workload workload = Objects.requireNonNull(events.workload());
-        boolean operations = workload == Workload.LIST_APPEND || workload == Workload.REGISTERS;
-        if (operations && !events.several() && !single.includes(events.unnamed())) {
+        boolean mayBeSingleOperations = workload == Workload.LIST_APPEND || workload == Workload.REGISTERS;
+        if (mayBeSingleOperations && !events.several() && !single.includes(events.unnamed())) {
             return null;
         }
-        if (workload == Workload.LIST_APPEND && as.initial() != null) {
+        if (workload == Workload.LIST_APPEND && options.initial() != null) {
             findings.add(
                     1,
                     1,
@@ -98,7 +98,7 @@ public final class TransactionFile {
                             + " --initial");
         }
         if (workload == Workload.BANK && initial != null) {
-            HistoryFile.requireNumber(as, initial);
+            HistoryFile.requireNumber(options, initial);
         }
         findings.throwIfAny();
         return new ReadTransactions(
@@ -112,7 +112,7 @@ public final class TransactionFile {
     }
 
     private static ReadTransactions ofPlume(
-            Rereadable file, HistoryFile.As as, Characters in, Findings findings)
+            Rereadable file, HistoryFile.As options, Characters in, Findings findings)
             throws IOException, IllFormedHistoryException {
         Transactions transactions = null;
         try {
@@ -120,7 +120,7 @@ public final class TransactionFile {
         } catch (MalformedException e) {
             findings.add(e);
         }
-        if (as.initial() != null) {
+        if (options.initial() != null) {
             findings.add(1, 1, "the initial value is 0 in Plume's text; expected no --initial");
         }
         findings.throwIfAny();
@@ -130,7 +130,7 @@ public final class TransactionFile {
                 Format.PLUME,
                 Workload.REGISTERS,
                 read,
-                as,
+                options,
                 new TransactionRecords.Listed(
                         false,
                         transaction -> new TransactionRecords.Call(

@@ -16,7 +16,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a history whose events are maps in EDN or JSON: one after the other, or all in one vector.
+ * Reads a history whose events are maps in EDN or JSON: one after the other, all in one vector, or in Clojure code that defines them. It
+ * skips the lines of a log between them, and reports misspelt fields.
  */
 public final class EdnHistory {
     /** The beginning of code in Clojure, such as {@code (def h [...])}. */
@@ -28,10 +29,10 @@ public final class EdnHistory {
     private final Findings findings;
     private final FieldNames names;
     private final LogClock clock = new LogClock();
-    private final SkippedEvents similar = new SkippedEvents();
+    private final SkippedEvents skippedEvents = new SkippedEvents();
 
     /** Whether some text could not be read, which may have had the end of the list. */
-    private boolean skipped;
+    private boolean skippedText;
 
     /** Whether code has defined a history. */
     private boolean defined;
@@ -54,12 +55,12 @@ public final class EdnHistory {
             skipNoise();
             if (vector && (reader.skips(']') || reader.skips(')'))) {
                 vector = false;
-            } else if (!takes(events)) {
+            } else if (!takeNext(events)) {
                 break;
             }
         }
-        similar.end(findings);
-        if (vector && !skipped && !findings.full() && !events.enough()) {
+        skippedEvents.end(findings);
+        if (vector && !skippedText && !findings.full() && !events.enough()) {
             findings.add(
                     line,
                     column,
@@ -70,17 +71,17 @@ public final class EdnHistory {
 
     /** Skips the lines of a log or terminal between events, and such text before an event. */
     private void skipNoise() throws IOException {
-        boolean begins = in.column() == 1;
+        boolean atLineStart = in.column() == 1;
         while (true) {
             while (Character.isWhitespace(in.peek())) {
-                begins |= in.read() == '\n';
+                atLineStart |= in.read() == '\n';
             }
-            if (!begins || "{#;".indexOf(in.peek()) >= 0 || in.peek() == Characters.END) {
+            if (!atLineStart || "{#;".indexOf(in.peek()) >= 0 || in.peek() == Characters.END) {
                 return;
             }
             String line = in.peek(Noise.ENOUGH);
             if (Noise.is(line)) {
-                similar.take(line, in.line());
+                skippedEvents.take(line, in.line());
                 Limits.skipLine(in);
                 continue;
             }
@@ -91,8 +92,8 @@ public final class EdnHistory {
         }
     }
 
-    /** Reads the next event. After an error it continues with the next line. */
-    private boolean takes(Events events) throws IOException, MalformedException {
+    /** Reads the next event; false at the end of the file. After an error it continues with the next line. */
+    private boolean takeNext(Events events) throws IOException, MalformedException {
         Edn next = null;
         try {
             next = reader.next();
@@ -106,7 +107,7 @@ public final class EdnHistory {
             events.missed();
             findings.add(e);
             if (!(next instanceof Edn.Fields)) {
-                skipped = true;
+                skippedText = true;
                 Limits.skipLine(in);
             }
         }
@@ -194,7 +195,7 @@ public final class EdnHistory {
             if (event != null) {
                 events.take(event);
             } else {
-                similar.take(message.string(), map.line());
+                skippedEvents.take(message.string(), map.line());
             }
         } else {
             events.take(Event.of(corrected(json ? JsonEvent.inEdn(map) : map)));

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Converts the arrays of {@code history.jsonl} into sets, lists or concurrent values of a register, depending on the
- * operations on the object.
+ * Decides what the arrays in {@code history.jsonl} mean, from the other operations on the same object: {@code [1, 2]} is a set if items are
+ * inserted, a list if they are appended, and otherwise the concurrent values (siblings) of a register.
  */
 final class JsonArrays {
     private enum Shape {
@@ -24,7 +24,7 @@ final class JsonArrays {
 
     private final Map<String, Shape> shapes = new HashMap<>();
 
-    /** The objects of which a read returned a collection. A run gives the siblings of a counter a version. */
+    /** The objects of which a read returned an array without a version. With a version, the array holds siblings. */
     private final Set<String> collections = new HashSet<>();
 
     /** The objects to which texts were appended. */
@@ -34,17 +34,17 @@ final class JsonArrays {
 
     static List<Operation> settled(List<Operation> operations, ObjectType type) {
         JsonArrays arrays = new JsonArrays();
-        operations.forEach(arrays::see);
+        operations.forEach(arrays::noteShape);
         if (type == ObjectType.COUNTER) {
             arrays.collections.clear();
         }
         operations.replaceAll(arrays::inserting);
-        operations.forEach(arrays::see);
+        operations.forEach(arrays::noteShape);
         operations.replaceAll(arrays::settled);
         return operations;
     }
 
-    private void see(Operation operation) {
+    private void noteShape(Operation operation) {
         Command command = operation.command();
         if (command instanceof Command.Append append && append.item() instanceof Value.Text) {
             appended.add(command.key());
@@ -101,7 +101,7 @@ final class JsonArrays {
         return with(operation, operation.command(), value);
     }
 
-    /** An item of a list. As a text it would continue a text, as in a store of texts. */
+    /** An item of a list. A text becomes a word, since checkers would otherwise join appended texts into one. */
     private static Value element(Value item) {
         return item instanceof Value.Text ? new Value.Word(item.text()) : item;
     }

@@ -43,20 +43,21 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Reads {@code history.jsonl}, which has one operation per line, in the order of their beginnings.
+ * Reads Anachron's {@code history.jsonl} into operations or transactions, and reports each wrong field with its line and column. The file
+ * has one operation per line, in the order of their beginnings.
  */
 public final class JsonHistory {
     /** The operations that Anachron writes. For increment and decrement there is a hint. */
-    private static final Set<Function> OWN = EnumSet.complementOf(
+    private static final Set<Function> SUPPORTED = EnumSet.complementOf(
             EnumSet.of(Function.DRAIN, Function.GENERATE, Function.TRANSACTION));
 
-    private static final List<String> ON_LOGS =
+    private static final List<String> LOG_OPERATIONS =
             List.of("send", "poll", "commit-offsets", "list-offsets");
 
     private static final Pattern VERSION = Pattern.compile("(\\d{1,18})(?:@(\\d{1,18}))?");
 
     /** A comment, or a mark around code in Markdown. */
-    private static final Pattern NOTE = Pattern.compile("^\\s*(?:```|//|#)");
+    private static final Pattern COMMENT = Pattern.compile("^\\s*(?:```|//|#)");
 
     /** A read without a value returned nil, unless it has its answer under one of these names. */
     private static final List<String> OTHER_WORDS_FOR_VALUE =
@@ -76,8 +77,9 @@ public final class JsonHistory {
     private Circumstances circumstances = Circumstances.UNKNOWN;
 
     /** Whether some change has its argument only in 'value'. */
-    private boolean late;
+    private boolean hasLateArguments;
 
+    /** The errors for changes of unknown outcome without an argument; reported only if others have late arguments. */
     private final List<MalformedException> neverNamed = new ArrayList<>();
 
     /** A line of the file. */
@@ -99,7 +101,7 @@ public final class JsonHistory {
             return misspelt;
         }
 
-        /** Whether the line has an answer, which is optional. */
+        /** Whether the line has a non-null {@code value}. */
         boolean answers() {
             return node.hasNonNull("value");
         }
@@ -159,7 +161,7 @@ public final class JsonHistory {
         while (in.peek() != Characters.END && !findings.full()) {
             int number = in.line();
             String text = Limits.line(in);
-            if (text.isBlank() || NOTE.matcher(text).find() || Noise.is(text)) {
+            if (text.isBlank() || COMMENT.matcher(text).find() || Noise.is(text)) {
                 continue;
             }
             try {
@@ -173,7 +175,7 @@ public final class JsonHistory {
                 findings.add(e);
             }
         }
-        if (late) {
+        if (hasLateArguments) {
             neverNamed.forEach(findings::add);
         }
     }
@@ -232,11 +234,11 @@ public final class JsonHistory {
             throw new MalformedException(
                     number,
                     location == null ? 1 : Math.max(1, location.getColumnNr()),
-                    what(e, last));
+                    errorText(e, last));
         }
     }
 
-    private static String what(JacksonException e, boolean last) {
+    private static String errorText(JacksonException e, boolean last) {
         if (e instanceof JsonTree.KeyTwiceException) {
             return "one of its fields is there twice; expected each once";
         } else if (e instanceof StreamConstraintsException) {
@@ -303,16 +305,16 @@ public final class JsonHistory {
     }
 
     private static Outcome outcome(Line line) throws MalformedException {
-        String said = line.string("outcome");
-        return switch (said) {
+        String written = line.string("outcome");
+        return switch (written) {
             case "ok" -> Outcome.OK;
             case "fail" -> Outcome.FAIL;
             case "info" -> Outcome.INFO;
             default ->
                 throw line.wrong(
                         "outcome",
-                        "unknown outcome '" + said + "'; expected one of ok, fail, info"
-                                + Nearest.hint(said, List.of("ok", "fail", "info")));
+                        "unknown outcome '" + written + "'; expected one of ok, fail, info"
+                                + Nearest.hint(written, List.of("ok", "fail", "info")));
         };
     }
 
@@ -328,10 +330,7 @@ public final class JsonHistory {
         return version;
     }
 
-    /**
-     * The version in a text such as {@code 7@2}, or {@code 7} without epochs; null for any other
-     * text.
-     */
+    /** The version in a text such as {@code 7@2}, or {@code 7} without epochs; null for any other text. */
     public static @Nullable Version version(String text) {
         Matcher version = VERSION.matcher(text);
         if (!version.matches()) {
@@ -342,25 +341,25 @@ public final class JsonHistory {
     }
 
     private Command command(Line line) throws MalformedException {
-        String said = line.string("f");
-        Function function = Function.of(said);
-        if (said.equals("transaction") || function == Function.GENERATE) {
+        String written = line.string("f");
+        Function function = Function.of(written);
+        if (written.equals("transaction") || function == Function.GENERATE) {
             throw line.wrong(
                     "f",
                     (function == Function.GENERATE
                                     ? "this asks for an id"
                                     : "this is a transaction")
                             + "; expected the file history.edn beside this one");
-        } else if (ON_LOGS.contains(said)) {
+        } else if (LOG_OPERATIONS.contains(written)) {
             throw line.wrong(
                     "f",
                     "this is an operation on a log, which only a run can judge; result.json has its verdict");
         }
-        if (function == null || !OWN.contains(function)) {
+        if (function == null || !SUPPORTED.contains(function)) {
             throw line.wrong(
                     "f",
-                    "unknown operation '" + said + "'"
-                            + Nearest.expectation(said, Function.names()));
+                    "unknown operation '" + written + "'"
+                            + Nearest.expectation(written, Function.names()));
         }
         if (!type.knows(function)) {
             throw line.wrong("f", type.refusal(function));
@@ -377,7 +376,7 @@ public final class JsonHistory {
                 && function.needsArgument()
                 && !line.node().has("argument")) {
             throw line.wrong(
-                    "argument", "this has no text 'argument'; expected the value to " + said);
+                    "argument", "this has no text 'argument'; expected the value to " + written);
         }
         return switch (function) {
             case READ -> new Command.Read(key);
@@ -406,7 +405,7 @@ public final class JsonHistory {
     private Edn lateArgument(Edn nil, Line line) throws MalformedException {
         Edn argument = line.answers() ? LateValues.filled(nil, line.answerAsEdn()) : nil;
         if (!(argument instanceof Edn.Nil)) {
-            late = true;
+            hasLateArguments = true;
             ((ObjectNode) line.node()).putNull("value"); // it is no answer
         } else if (outcome(line) == Outcome.INFO) {
             neverNamed.add(line.wrong("argument", LateValues.NEVER_NAMED));

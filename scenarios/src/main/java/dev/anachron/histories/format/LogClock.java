@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the times that a logger wrote before operations, and counts them from the first one. */
 final class LogClock {
-    /** Whole seconds do not count, since they would give most operations no latency. Only before a time zone may a fraction of zero be omitted. */
+    /** An optional date and a time. The time needs a fraction or a time zone, since whole seconds would give most operations no latency. */
     private static final Pattern STAMP = Pattern.compile(
             "(?:(\\d{4}-\\d\\d-\\d\\d)[ T])?(\\d\\d:\\d\\d:\\d\\d(?:[.,]\\d{1,9}|(?=[Z+-])))");
 

@@ -15,9 +15,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Operations that Jepsen printed ({@code jepsen.print/op->str}): process, type, function, value and perhaps an
- * error, with tabs between them. In {@code history.txt} each has a line. In a log or on a terminal a logger's
- * words come first, and whatever else the log says is passed over:
+ * Reads the events that Jepsen printed ({@code jepsen.print/op->str}): process, type, function, value and perhaps an error, with tabs
+ * between them. In {@code history.txt} each has a line. In a log or on a terminal a logger's words come first, and whatever else the log
+ * says is passed over:
  *
  * <pre>
  * INFO  jepsen.util - 0 :invoke :read nil
@@ -50,16 +50,16 @@ public final class LogHistory {
     /** Whether each operation follows the text of a logger. */
     private final boolean logged;
 
-    private boolean any;
+    private boolean foundEvent;
     private final LogClock clock = new LogClock();
     private final SkippedEvents skipped = new SkippedEvents();
 
-    /** The first line with a map for an event after other text. */
-    private @Nullable MalformedException prefixed;
-    /** The text of the logger before an operation, with 0 for every digit. */
-    private String before = "";
+    /** The error for the first line that has an event as a map after other text; reported if no line is an operation. */
+    private @Nullable MalformedException prefixProblem;
+    /** The text of the logger before the last operation, with 0 for every digit, to recognise a last line that was cut off. */
+    private String loggerShape = "";
     /** Whether the last operation had an error, whose text may continue on the next line. */
-    private boolean mayGoOn;
+    private boolean errorMayContinue;
 
     public LogHistory(Characters in, boolean logged, Findings findings) {
         this.in = in;
@@ -80,8 +80,8 @@ public final class LogHistory {
     /** Whether a line has an operation, with or without the text of a logger. */
     static boolean tells(String line) {
         Matcher logger = logger(line);
-        String said = SavedLine.asWritten(logger.lookingAt() ? line.substring(logger.end()) : line);
-        return OPERATION.matcher(said.stripTrailing()).matches();
+        String afterLogger = SavedLine.asWritten(logger.lookingAt() ? line.substring(logger.end()) : line);
+        return OPERATION.matcher(afterLogger.stripTrailing()).matches();
     }
 
     /** Looks for the text of a logger. A text in quotation marks belongs to a value. */
@@ -100,20 +100,20 @@ public final class LogHistory {
             try {
                 Event event = COMMENT.matcher(line).find() ? null : event(line, number);
                 if (event != null) {
-                    any = true;
-                    mayGoOn = event.error() != null;
+                    foundEvent = true;
+                    errorMayContinue = event.error() != null;
                     events.take(event);
                 }
             } catch (MalformedException e) {
-                any = true;
+                foundEvent = true;
                 events.missed();
                 findings.add(e);
             }
         }
-        if (any) {
+        if (foundEvent) {
             skipped.end(findings);
-        } else if (prefixed != null) {
-            findings.add(prefixed);
+        } else if (prefixProblem != null) {
+            findings.add(prefixProblem);
         } else if (skipped.firstLine() > 0) {
             findings.add(
                     skipped.firstLine(),
@@ -129,31 +129,31 @@ public final class LogHistory {
         Matcher logger = logger(line);
         boolean found = logger.lookingAt();
         int start = found ? logger.end() : 0;
-        String said = line.substring(start);
-        if (OPERATION.matcher(said).matches()) {
+        String afterLogger = line.substring(start);
+        if (OPERATION.matcher(afterLogger).matches()) {
             if (found) {
-                before = shape(line.substring(0, start));
+                loggerShape = shape(line.substring(0, start));
             }
             if (found || !logged) {
-                return printed(said, number, start + 1, clock.nanos(line.substring(0, start)));
+                return parseEvent(afterLogger, number, start + 1, clock.nanos(line.substring(0, start)));
             }
         }
         boolean last = in.peek() == Characters.END;
         if (last
                 && !line.isBlank()
-                && (CUT_OFF.matcher(said).matches() || before.startsWith(shape(line.strip())))) {
+                && (CUT_OFF.matcher(afterLogger).matches() || loggerShape.startsWith(shape(line.strip())))) {
             throw cutOff(number, start + 1);
         }
-        if (!found && !logged && any && !mayGoOn && !said.isBlank() && !Noise.is(said)) {
+        if (!found && !logged && foundEvent && !errorMayContinue && !afterLogger.isBlank() && !Noise.is(afterLogger)) {
             throw new MalformedException(
                     number,
                     1,
                     "this line is no operation; expected process, :type, :f and value with tabs between"
                             + " them");
         }
-        skipped.take(said, number);
-        if (!any && prefixed == null) {
-            prefixed = Noise.prefix(line, number);
+        skipped.take(afterLogger, number);
+        if (!foundEvent && prefixProblem == null) {
+            prefixProblem = Noise.prefix(line, number);
         }
         return null;
     }
@@ -175,11 +175,11 @@ public final class LogHistory {
             throws IOException, MalformedException {
         String stamp = entry.get(":@timestamp") instanceof Edn.Str text ? text.string() : "";
         return OPERATION.matcher(message.string()).matches()
-                ? printed(message.string(), entry.line(), message.column(), clock.nanos(stamp))
+                ? parseEvent(message.string(), entry.line(), message.column(), clock.nanos(stamp))
                 : null;
     }
 
-    private static Event printed(String text, int line, int column, long nanos)
+    private static Event parseEvent(String text, int line, int column, long nanos)
             throws IOException, MalformedException {
         Characters rest = Characters.of(text, line, column);
         List<Edn> parts = new EdnReader(rest, false).next(4);

@@ -5,12 +5,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Recognises lines of a log or a terminal in a file, which have no operation. */
+/** Recognises the text that a log or a terminal left in a history file: whole lines without an operation, and text before an event in its line. */
 final class Noise {
     /** The number of characters of a line that are examined. */
     static final int ENOUGH = 400;
 
-    private static final String BEGINNING = "^\\s*(?:"
+    private static final String LOG_START = "^\\s*(?:"
             + "[^{\"]*?\\b(?:TRACE|DEBUG|INFO|WARN(?:ING)?|ERROR|FATAL|SEVERE)\\b"
             + "|[^{\"]*?(?:\\[(?:trace|debug|info|warn|warning|error)\\]|\\blevel=)"
             + "|[\\[(]?\\d{4}[-/.]\\d\\d[-/.]\\d\\d[T ]+\\d\\d:\\d\\d"
@@ -21,7 +21,7 @@ final class Noise {
             + "|Everything looks good|Analysis invalid|Errors occurred during analysis"
             + "|[$%] |[^\\s{\\[(\"]+[$%#] )";
 
-    private static final Pattern LINE = Pattern.compile(BEGINNING);
+    private static final Pattern LINE = Pattern.compile(LOG_START);
 
     /** An operation, which is never skipped. */
     private static final Pattern OPERATION = Pattern.compile(
@@ -29,7 +29,7 @@ final class Noise {
 
     /** An event in a map after the text of a logger. */
     private static final Pattern EVENT =
-            Pattern.compile(BEGINNING + "[^{\"]*?(?=(?:#[\\w.]+)?\\{\\s*[:\"]\\w+\"?[\\s:])");
+            Pattern.compile(LOG_START + "[^{\"]*?(?=(?:#[\\w.]+)?\\{\\s*[:\"]\\w+\"?[\\s:])");
 
     /** The prompt of Clojure's REPL before code. */
     private static final Pattern PROMPT = Pattern.compile("^[\\w.-]+=> +(?=[(\\[{])");
@@ -40,10 +40,7 @@ final class Noise {
 
     private Noise() {}
 
-    /**
-     * Whether a line, of which the beginning is enough, is certainly a remark of a program or a
-     * command.
-     */
+    /** Whether a line, of which the beginning is enough, is certainly a remark of a program or a command. */
     static boolean is(String line) {
         return LINE.matcher(line).region(0, Math.min(line.length(), ENOUGH)).lookingAt()
                 && !OPERATION.matcher(line).find();

@@ -33,20 +33,20 @@ public final class PlumeHistory {
 
     // by operation
     private final BitSet writes = new BitSet();
-    private final IntList key = new IntList();
-    private final IntList value = new IntList();
-    private final IntList transaction = new IntList();
+    private final IntList keyOf = new IntList();
+    private final IntList valueOf = new IntList();
+    private final IntList transactionOf = new IntList();
 
     // by transaction
-    private final IntList session = new IntList();
-    private final IntList length = new IntList();
+    private final IntList sessionOf = new IntList();
+    private final IntList lengthOf = new IntList();
     private final BitSet aborted = new BitSet();
     /** The number of each transaction in the order of the file, by the number of its name. */
-    private final IntList known = new IntList();
+    private final IntList byName = new IntList();
 
     public PlumeHistory(Characters in) {
         this.in = in;
-        known.add(0);
+        byName.add(0);
     }
 
     public Transactions read() throws IOException, MalformedException {
@@ -57,96 +57,97 @@ public final class PlumeHistory {
             if (in.peek() == Characters.END || "\n#/;`".indexOf(in.peek()) >= 0) {
                 Limits.skipLine(in); // empty, a comment, or a mark around code in Markdown
             } else {
-                operation();
+                readOperation();
             }
         }
-        int[] next = new int[length.size() + 1];
-        for (int i = 0; i < length.size(); i++) {
-            next[i + 1] = next[i] + length.get(i);
+        // A counting sort groups the operations by transaction.
+        int[] next = new int[lengthOf.size() + 1];
+        for (int i = 0; i < lengthOf.size(); i++) {
+            next[i + 1] = next[i] + lengthOf.get(i);
         }
-        int[] order = new int[key.size()];
+        int[] order = new int[keyOf.size()];
         for (int i = 0; i < order.length; i++) {
-            order[next[transaction.get(i)]++] = i;
+            order[next[transactionOf.get(i)]++] = i;
         }
-        BitSet initial = initial();
-        for (int i = 0, at = 0; i < length.size(); i++) {
+        BitSet initial = initialValues();
+        for (int i = 0, at = 0; i < lengthOf.size(); i++) {
             builder.returned(i, aborted.get(i) ? Outcome.FAIL : Outcome.OK);
-            for (int end = at + length.get(i); at < end; at++) {
+            for (int end = at + lengthOf.get(i); at < end; at++) {
                 int access = order[at];
                 boolean nothing = !writes.get(access) && initial.get(access);
                 builder.add(
                         writes.get(access) ? Kind.WRITE : Kind.READ,
-                        key.get(access),
-                        nothing ? Transactions.NOTHING : value.get(access));
+                        keyOf.get(access),
+                        nothing ? Transactions.NOTHING : valueOf.get(access));
             }
         }
         return builder.build();
     }
 
     /** The operations with a value 0 that was not written to their keys. */
-    private BitSet initial() {
+    private BitSet initialValues() {
         BitSet written = new BitSet();
         BitSet initial = new BitSet();
         int zero = builder.values().of(0);
-        for (int i = 0; i < key.size(); i++) {
-            if (value.get(i) == zero && writes.get(i)) {
-                written.set(key.get(i));
+        for (int i = 0; i < keyOf.size(); i++) {
+            if (valueOf.get(i) == zero && writes.get(i)) {
+                written.set(keyOf.get(i));
             }
         }
-        for (int i = 0; i < key.size(); i++) {
-            initial.set(i, value.get(i) == zero && !written.get(key.get(i)));
+        for (int i = 0; i < keyOf.size(); i++) {
+            initial.set(i, valueOf.get(i) == zero && !written.get(keyOf.get(i)));
         }
         return initial;
     }
 
-    private void operation() throws IOException, MalformedException {
+    private void readOperation() throws IOException, MalformedException {
         int line = in.line();
         int column = in.column();
         int kind = in.read();
         if (kind != 'r' && kind != 'w') {
             throw new MalformedException(line, column, EXPECTED);
         }
-        after('(');
-        int on = builder.keys().of(number());
-        after(',');
-        int what = builder.values().of(number());
-        after(',');
+        expect('(');
+        int keyId = builder.keys().of(number());
+        expect(',');
+        int valueId = builder.values().of(number());
+        expect(',');
         long client = number();
-        after(',');
+        expect(',');
         long name = number();
-        after(')');
+        expect(')');
         if (in.peek() != '\n' && in.peek() != Characters.END) {
             throw new MalformedException(in.line(), in.column(), "expected the end of the line");
         }
         int owner = transaction(client, name, line, column);
-        writes.set(key.size(), kind == 'w');
-        key.add(on);
-        value.add(what);
-        transaction.add(owner);
-        length.set(owner, length.get(owner) + 1);
+        writes.set(keyOf.size(), kind == 'w');
+        keyOf.add(keyId);
+        valueOf.add(valueId);
+        transactionOf.add(owner);
+        lengthOf.set(owner, lengthOf.get(owner) + 1);
     }
 
     private int transaction(long client, long name, int line, int column)
             throws MalformedException {
-        int number = name == ABORTED ? known.size() : names.of(name);
-        if (name != ABORTED && number < known.size()) {
-            int transaction = known.get(number);
-            if (session.get(transaction) != (int) client) {
+        int number = name == ABORTED ? byName.size() : names.of(name);
+        if (name != ABORTED && number < byName.size()) {
+            int transaction = byName.get(number);
+            if (sessionOf.get(transaction) != (int) client) {
                 throw new MalformedException(
                         line,
                         column,
-                        "transaction " + name + " belongs to session " + session.get(transaction)
+                        "transaction " + name + " belongs to session " + sessionOf.get(transaction)
                                 + "; expected the same session here");
             }
             return transaction;
         }
         int transaction = builder.call(client, "session " + client, line);
-        session.add((int) client);
-        length.add(0);
+        sessionOf.add((int) client);
+        lengthOf.add(0);
         if (name == ABORTED) {
             aborted.set(transaction);
         } else {
-            known.add(transaction);
+            byName.add(transaction);
         }
         return transaction;
     }
@@ -157,7 +158,7 @@ public final class PlumeHistory {
         }
     }
 
-    private void after(char expected) throws IOException, MalformedException {
+    private void expect(char expected) throws IOException, MalformedException {
         skipSpaces();
         if (in.peek() != expected) {
             throw new MalformedException(in.line(), in.column(), EXPECTED);

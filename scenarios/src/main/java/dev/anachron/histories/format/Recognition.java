@@ -9,7 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Recognises the format of a history by its beginning.
+ * Recognises the format of a history by its beginning. For a file that is no history, such as a trace or Jepsen's results, the error says
+ * what to check instead.
  *
  * @param format the format
  * @param layout the layout of its events
@@ -58,13 +59,13 @@ public record Recognition(Format format, Layout layout) {
                     + "(?::type\\s+:(?:invoke|ok|fail|info)\\b|\"(?:type|process|outcome)\"\\s*:)",
             Pattern.CASE_INSENSITIVE);
 
-    /** A map that is no event: after Jepsen's announcement of a test, or at the beginning and before a line of a log. */
-    private static final Pattern TEST = Pattern.compile(
+    /** The map of a test's options in a log: after Jepsen's announcement of the test, or at the beginning and before a line of the log. */
+    private static final Pattern TEST_MAP = Pattern.compile(
             "(?:\\b(?:Running test|Test options):\\s*(?=\\{)|^(?=\\{(?s:.*)\\bjepsen\\.(?:util|print)\\b))"
                     + "\\{\\s*:(?!(?:process|type|f|value|index|time|history)\\s)"
                     + "(?![^{}]*:type\\s+:(?:invoke|ok|fail|info)\\b)");
 
-    private static final Pattern OF_PROCESS = Pattern.compile("[:\"]process\\b");
+    private static final Pattern PROCESS_FIELD = Pattern.compile("[:\"]process\\b");
 
     /** The type of an event, which an operation of Anachron does not have. */
     private static final Pattern TYPE =
@@ -74,7 +75,7 @@ public record Recognition(Format format, Layout layout) {
             " expected one event a line, for example {\"process\": 0, \"type\": \"invoke\", \"f\":"
                     + " \"write\", \"value\": 1}";
     /** Lines before the history: comments, and the mark before code in Markdown. */
-    private static final Pattern NOTES = Pattern.compile("^(?:\\s*(?:```|//|;|# )[^\\n]*\\n)++");
+    private static final Pattern LEADING_COMMENTS = Pattern.compile("^(?:\\s*(?:```|//|;|# )[^\\n]*\\n)++");
     /** The heading of a table with events or operations, with any separator. */
     private static final Pattern TABLE = Pattern.compile(
             "(?i)^(?=.*(process|client|operation|value))[\"']?[\\w .()-]+[\"']?([,;\\t]"
@@ -83,7 +84,7 @@ public record Recognition(Format format, Layout layout) {
      * Other files with a similar beginning: those of Anachron, and those that Jepsen writes beside
      * a history.
      */
-    private static final List<OtherFile> OTHERS = List.of(
+    private static final List<OtherFile> OTHER_FILES = List.of(
             new OtherFile(
                     "^\\{\\s*\"Partitions\"",
                     "this is what Porcupine's viewer draws; check the result that it was made of"),
@@ -119,16 +120,16 @@ public record Recognition(Format format, Layout layout) {
      */
     public static Recognition of(String beginning, Format asked) throws MalformedException {
         String all =
-                NOTES.matcher(beginning.replace("\ufeff", "")).replaceFirst("").strip();
+                LEADING_COMMENTS.matcher(beginning.replace("\ufeff", "")).replaceFirst("").strip();
         if (all.isEmpty()) {
             throw new MalformedException("there is nothing in this; " + EXPECTED);
         }
-        Format written = asked == Format.AUTO ? ClassNotation.of(all) : asked;
-        if (written == Format.LINES || written == Format.LANES) {
+        Format classroom = asked == Format.AUTO ? ClassNotation.of(all) : asked;
+        if (classroom == Format.LINES || classroom == Format.LANES) {
             return new Recognition(
-                    written, written == Format.LANES ? Layout.LANES : Layout.TIMED_LINES);
+                    classroom, classroom == Format.LANES ? Layout.LANES : Layout.TIMED_LINES);
         }
-        for (OtherFile other : OTHERS) {
+        for (OtherFile other : OTHER_FILES) {
             if (Pattern.compile(other.beginning).matcher(all).find()) {
                 throw new MalformedException(other.advice);
             }
@@ -183,8 +184,8 @@ public record Recognition(Format format, Layout layout) {
 
     /** Whether the text is a log that begins with its test, whose generator may have maps that look like events. */
     private static boolean isLogOfTest(String text) {
-        Matcher test = TEST.matcher(text);
-        return test.find() && !OF_PROCESS.matcher(text).region(0, test.start()).find();
+        Matcher test = TEST_MAP.matcher(text);
+        return test.find() && !PROCESS_FIELD.matcher(text).region(0, test.start()).find();
     }
 
     private static Recognition ofEvents(Format asked, Layout layout) {

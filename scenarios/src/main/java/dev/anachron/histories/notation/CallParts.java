@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The text of an operation, cut into its parts.
  *
- * @param inner the value beside the object; empty for none
- * @param outer the value at the end; empty for none
+ * @param inner the value beside the object, as in {@code W(x, 1)}; empty for none
+ * @param outer the value at the end, as in {@code W(x)1}; empty for none
  * @param compact whether nothing separates name and object, as in {@code Wx1}
  */
 record CallParts(String name, String key, String inner, String outer, boolean compact) {

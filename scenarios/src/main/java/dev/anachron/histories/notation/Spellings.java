@@ -5,11 +5,12 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Tells words from compact operations. {@code Wab} may write b to a, but {@code Wait} does not write "it". So a text
- * that begins like a word is split only if another operation of the history has the same object.
+ * Decides whether a token in classroom notation is an operation or an English word, from the other tokens of the history. {@code Wab} may
+ * write b to a, but {@code Wait} does not write "t" to a; so a token that begins like a word counts only if another operation has the same
+ * object. It also recognises histories on one unnamed text, where {@code Ax} appends x and {@code Rxy} reads xy.
  */
 final class Spellings {
-    private static final Pattern OF_TEXT = Pattern.compile("[AR][\\p{L}\\d?]*");
+    private static final Pattern TEXT_OPERATION = Pattern.compile("[AR][\\p{L}\\d?]*");
 
     /** The beginnings of English words, and the abbreviations Wr and Rd. */
     private static final Pattern LIKE_A_WORD = Pattern.compile(
@@ -18,10 +19,10 @@ final class Spellings {
     private static final Pattern LETTERS = Pattern.compile("\\p{L}{2,}");
 
     /** Letters that may be the rest of a word with A. */
-    private static final Pattern AFTER_A = Pattern.compile("(?i)[b-w]\\p{L}+");
+    private static final Pattern REST_OF_A_WORD = Pattern.compile("(?i)[b-w]\\p{L}+");
 
     /** Words that stand in a lane among appends and reads, such as Abort and Release. */
-    private static final Pattern OF_THE_FIELD = Pattern.compile(
+    private static final Pattern TECHNICAL_WORD = Pattern.compile(
             "(?i)a(?:bort|c[ckq]|dd|gree|live|nd|nswer|pp|rriv|s[ks]|sync|wait)|r(?:[eo]\\p{L}|un|a[cf][et]|d.)");
 
     /** Wr or Rd before a number, which may also be the object r or d. */
@@ -51,7 +52,7 @@ final class Spellings {
         this.appended = lanes
                 ? texts(calls, "A").stream().filter(text -> !text.isEmpty()).toList()
                 : List.of();
-        this.onlyText = calls.stream().allMatch(call -> OF_TEXT.matcher(call).matches());
+        this.onlyText = calls.stream().allMatch(call -> TEXT_OPERATION.matcher(call).matches());
         this.readTexts = texts(calls, "R");
         this.appendsWords = appended.stream()
                 .filter(text -> LETTERS.matcher(text).matches())
@@ -60,7 +61,7 @@ final class Spellings {
 
     private static List<String> texts(List<String> calls, String letter) {
         return calls.stream()
-                .filter(call -> call.startsWith(letter) && OF_TEXT.matcher(call).matches())
+                .filter(call -> call.startsWith(letter) && TEXT_OPERATION.matcher(call).matches())
                 .map(call -> call.substring(1))
                 .toList();
     }
@@ -75,17 +76,17 @@ final class Spellings {
     }
 
     private boolean isAppended(String text) {
-        return appendsWords || !AFTER_A.matcher(text).matches() || isPlainText("A" + text);
+        return appendsWords || !REST_OF_A_WORD.matcher(text).matches() || isPlainText("A" + text);
     }
 
-    /** A lost append and a wrong read have no partner that could confirm them. */
+    /** Whether a call counts as an operation on the text without another one to confirm it, which a lost append or a wrong read would lack. */
     private boolean isPlainText(String call) {
-        return onlyText && !OF_THE_FIELD.matcher(call).lookingAt();
+        return onlyText && !TECHNICAL_WORD.matcher(call).lookingAt();
     }
 
     /** Whether a call appends to the text without a name, or reads it. {@code Abort} and {@code Read} do neither. */
     boolean isOfText(String call) {
-        if (!OF_TEXT.matcher(call).matches() || !oneText()) {
+        if (!TEXT_OPERATION.matcher(call).matches() || !oneText()) {
             return false;
         }
         String text = call.substring(1);

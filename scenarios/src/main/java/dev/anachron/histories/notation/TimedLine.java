@@ -15,7 +15,7 @@ final class TimedLine {
             "\\s*([^\\s:]+):?\\s+(\\S.*?)(?:\\s*\\((info|fail)\\))?,?\\s+(from\\s.*)");
     private static final Pattern TIMES = Pattern.compile("from\\s+" + TIME + "\\s+to\\s+" + TIME
             + "(?:;\\s*the store's number (\\d{1,9}))?\\s*");
-    private static final Map<String, Integer> DIGITS = Map.of("us", 3, "ms", 6, "s", 9);
+    private static final Map<String, Integer> NANO_EXPONENTS = Map.of("us", 3, "ms", 6, "s", 9);
 
     private TimedLine() {}
 
@@ -56,7 +56,7 @@ final class TimedLine {
 
     private static long nanos(String number, String unit) {
         return new BigDecimal(number)
-                .movePointRight(DIGITS.getOrDefault(unit, 0))
+                .movePointRight(NANO_EXPONENTS.getOrDefault(unit, 0))
                 .longValue();
     }
 }

@@ -24,14 +24,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Beginning {
     private static final NodeId CLIENT = new NodeId("initial");
-    private static final long APART_NANOS = 2;
+    private static final long GAP_NANOS = 2;
 
     private final @Nullable Edn initial;
     private final List<Operation> operations;
     private final SortedMap<String, Uses> uses = new TreeMap<>();
-    private final SortedMap<String, Value> nothing = new TreeMap<>();
+    /** By object, the initial value that is not written; reads of it become reads of nothing. */
+    private final SortedMap<String, Value> readsAsEmpty = new TreeMap<>();
 
-    /** The kinds of operations on an object. */
+    /** What the operations on one object show about it and its initial value. */
     private static final class Uses {
         ObjectType type;
         /**
@@ -42,7 +43,7 @@ public final class Beginning {
 
         boolean readAsNothing;
         boolean readAsZero;
-        boolean comesAgain;
+        boolean comesAgain; // a later write or compare-and-set names the initial value
         boolean overwritten;
 
         Uses(ObjectType type) {
@@ -51,7 +52,7 @@ public final class Beginning {
 
         void see(Operation operation, @Nullable Value initial) {
             Command command = operation.command();
-            comesAgain |= initial != null && names(command, initial);
+            comesAgain |= initial != null && mentions(command, initial);
             overwritten |= command instanceof Command.Write || command.conditional();
             type = typeBy(command, type);
             readAsNothing |= operation.ok()
@@ -101,7 +102,7 @@ public final class Beginning {
         long firstNanos = operations.isEmpty() ? 0 : operations.getFirst().invokedNanos();
         List<Operation> changes = new ArrayList<>();
         for (Command command : commands) {
-            long atNanos = firstNanos - APART_NANOS * (commands.size() - changes.size());
+            long atNanos = firstNanos - GAP_NANOS * (commands.size() - changes.size());
             changes.add(new Operation(
                     changes.size(),
                     CLIENT,
@@ -118,14 +119,14 @@ public final class Beginning {
         return changes;
     }
 
-    private List<Command> changes(String key, Uses of) throws MalformedException {
-        if (of.type == ObjectType.COUNTER) {
-            return counted(key, of, initial == null ? 0 : Values.number(initial));
+    private List<Command> changes(String key, Uses use) throws MalformedException {
+        if (use.type == ObjectType.COUNTER) {
+            return counterChanges(key, use, initial == null ? 0 : Values.number(initial));
         }
         if (initial == null || initial instanceof Edn.Nil) {
             return List.of();
         }
-        return switch (of.type) {
+        return switch (use.type) {
             case SET ->
                 Values.each(initial, "a set", item -> new Command.Insert(key, Values.of(item)));
             case LIST_APPEND ->
@@ -135,29 +136,30 @@ public final class Beginning {
                 Values.each(
                         initial, "a list", item -> new Command.Enqueue(key, Values.queued(item)));
             case LOCK -> throw Edn.expected(initial, "none: at first a lock is free");
-            default -> written(key, of, Values.of(initial));
+            default -> registerChanges(key, use, Values.of(initial));
         };
     }
 
-    private List<Command> counted(String key, Uses of, long number) {
-        if (number == 0 && !of.dependsOnTheFirst && !of.overwritten) {
-            nothing.put(key, Value.of(0));
+    private List<Command> counterChanges(String key, Uses use, long number) {
+        if (number == 0 && !use.dependsOnTheFirst && !use.overwritten) {
+            readsAsEmpty.put(key, Value.of(0));
             return List.of();
         }
-        // A history in which a new counter is read as nothing tells that from a sum of 0.
-        boolean empty = number == 0 && (of.readAsNothing || !of.readAsZero);
+        // A counter that starts at 0 needs a first addition of 0 only if it is read as 0, and never
+        // as nil.
+        boolean empty = number == 0 && (use.readAsNothing || !use.readAsZero);
         return empty ? List.of() : List.of(new Command.Add(key, number, false));
     }
 
-    private List<Command> written(String key, Uses of, Value value) {
-        if (of.comesAgain || of.readAsNothing || of.dependsOnTheFirst) {
+    private List<Command> registerChanges(String key, Uses use, Value value) {
+        if (use.comesAgain || use.readAsNothing || use.dependsOnTheFirst) {
             return List.of(new Command.Write(key, value));
         }
-        nothing.put(key, value);
+        readsAsEmpty.put(key, value);
         return List.of();
     }
 
-    private static boolean names(Command command, Value value) {
+    private static boolean mentions(Command command, Value value) {
         return (command instanceof Command.Write write && write.value().equals(value))
                 || (command instanceof Command.CompareAndSet swap
                         && (swap.expected().equals(value) || swap.value().equals(value)));
@@ -168,7 +170,7 @@ public final class Beginning {
         Value value = operation.value();
         boolean first = operation.ok()
                 && operation.isRead()
-                && value.equals(nothing.get(operation.command().key()));
+                && value.equals(readsAsEmpty.get(operation.command().key()));
         Operation seen = first
                 ? operation.part(
                         operation.command(), operation.outcome(), Value.nothing(value.text()))

@@ -16,9 +16,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the meaning of values in a history of locks. Some tests name the owner, as the model of an
- * owner-aware mutex needs. Some return a fencing token, which must grow. Others return the tag of
- * the message that delivered the lock, which restarts with every connection.
+ * Translates the acquisitions and releases of a recorded history into commands, after finding out what their values mean. Some tests name
+ * the owner, as the model of an owner-aware mutex needs. Some return a fencing token, which must grow. Others return the tag of the message
+ * that delivered the lock, which restarts with every connection.
  *
  * @param leased whether clients return tokens, so that a lease may end earlier, or the history says so; then
  *     only tokens matter
@@ -80,7 +80,7 @@ record Locks(boolean leased, boolean owned) {
     private static boolean goesBack(List<Recorded> operations, ObjectNaming naming) {
         Map<Client, Long> last = new HashMap<>();
         boolean fences = false;
-        boolean back = false;
+        boolean wentBack = false;
         boolean byConnection = true;
         Recorded before = null;
         for (Recorded operation : operations) {
@@ -89,17 +89,17 @@ record Locks(boolean leased, boolean owned) {
                 continue;
             }
             fences |= naming.unwrapped(operation.result) instanceof Edn.Fields;
-            Long own = last.put(operation.process, token);
-            byConnection &= own == null ? token == 1 : token > own;
+            Long clientsLast = last.put(operation.process, token);
+            byConnection &= clientsLast == null ? token == 1 : token > clientsLast;
             Long earlier = before == null ? null : token(before, naming);
             if (before != null
                     && earlier != null
                     && before.returnedNanos < operation.invokedNanos) {
-                back |= earlier >= token;
+                wentBack |= earlier >= token;
             }
             before = operation;
         }
-        return back && (fences || !byConnection);
+        return wentBack && (fences || !byConnection);
     }
 
     Command acquire(OperationPayload payload) {

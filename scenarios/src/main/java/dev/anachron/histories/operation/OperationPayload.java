@@ -11,7 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The argument and the result of an operation without their wrapping.
+ * The object, argument and result of a recorded operation, taken out of their wrapping, such as {@code [key value]}. Reading them also
+ * checks that the operation's end names the same object and argument as its beginning.
  *
  * @param key the object; a history of one object may have nil
  * @param result null if it did not succeed
@@ -22,7 +23,7 @@ record OperationPayload(
         Edn argument,
         @Nullable Edn result) {
     /** The name of the object in a history that names none. */
-    static final String ONLY = "x";
+    static final String DEFAULT_KEY = "x";
 
     /** Removes the wrapping. */
     static OperationPayload of(Recorded operation, ObjectNaming naming) throws MalformedException {
@@ -31,8 +32,8 @@ record OperationPayload(
         }
         Edn result = operation.outcome == Outcome.OK ? operation.result : null;
         if (operation.key != null) {
-            agree(operation, operation.key, operation.answeredKey);
-            return agreed(
+            requireSame(operation, operation.key, operation.answeredKey);
+            return checkedPayload(
                     operation,
                     naming.nameOf(operation.key),
                     operation.function,
@@ -53,7 +54,7 @@ record OperationPayload(
                             + parts.get(2) + "]]" + (naming.tupled() ? "" : ", or [expected new]"));
         }
         if (!naming.tupled()) {
-            return agreed(operation, ONLY, operation.function, operation.argument, result);
+            return checkedPayload(operation, DEFAULT_KEY, operation.function, operation.argument, result);
         }
         if (!(operation.argument instanceof Edn.Vec tuple) || tuple.size() != 2) {
             throw Edn.expected(operation.argument, "[key value], as the first operation has it");
@@ -61,9 +62,9 @@ record OperationPayload(
         Edn key = tuple.get(0);
         Edn value = naming.unversioned(tuple.get(1));
         if (result instanceof Edn.Vec pair && pair.size() == 2) {
-            agree(operation, key, pair.get(0));
+            requireSame(operation, key, pair.get(0));
             Edn answer = naming.unversioned(pair.get(1));
-            return agreed(operation, naming.nameOf(key), operation.function, value, answer);
+            return checkedPayload(operation, naming.nameOf(key), operation.function, value, answer);
         }
         if (result != null && operation.function.answers()) {
             throw Edn.expected(
@@ -73,7 +74,7 @@ record OperationPayload(
                             + Edn.shortened(key));
         }
         if (result instanceof Edn.Vec && operation.function.repeats()) {
-            agree(operation, operation.argument, result);
+            requireSame(operation, operation.argument, result);
         }
         return new OperationPayload(operation.function, naming.nameOf(key), value, null);
     }
@@ -81,9 +82,9 @@ record OperationPayload(
     /** Reads Elle's {@code [[:append key value]]}. */
     private static OperationPayload ofTransaction(Recorded operation, ObjectNaming naming)
             throws MalformedException {
-        List<Edn> asked = micro(operation.argument, true);
+        List<Edn> asked = onlyMicroOperation(operation.argument, true);
         Edn result = operation.outcome == Outcome.OK ? operation.result : null;
-        List<Edn> answered = result == null ? null : micro(result, false);
+        List<Edn> answered = result == null ? null : onlyMicroOperation(result, false);
         Function function = Function.of(asked.get(0).name());
         if (function != Function.READ
                 && function != Function.WRITE
@@ -94,16 +95,16 @@ record OperationPayload(
         if (answered == null) {
             return new OperationPayload(function, key, asked.get(2), null);
         }
-        agree(operation, asked.get(0), answered.get(0));
-        agree(operation, asked.get(1), answered.get(1));
-        return agreed(operation, key, function, asked.get(2), answered.get(2));
+        requireSame(operation, asked.get(0), answered.get(0));
+        requireSame(operation, asked.get(1), answered.get(1));
+        return checkedPayload(operation, key, function, asked.get(2), answered.get(2));
     }
 
     /**
      * Reads the end of a change, which repeats the argument, is empty, or has an answer such as
      * true or "OK".
      */
-    private static OperationPayload agreed(
+    private static OperationPayload checkedPayload(
             Recorded operation, String key, Function function, Edn argument, @Nullable Edn result)
             throws MalformedException {
         boolean answer = result != null
@@ -112,26 +113,23 @@ record OperationPayload(
                 && !(denied(result) && !function.mayBeDenied());
         boolean bothGiven = !(argument instanceof Edn.Nil) && !(result instanceof Edn.Nil);
         if (function.repeats() && bothGiven && !answer) {
-            agree(operation, argument, result, "the same, or nil");
+            requireSame(operation, argument, result, "the same, or nil");
         }
         return new OperationPayload(function, key, argument, result);
     }
 
-    /**
-     * Whether an answer is {@code false}: the operation had no effect, or its effect was already
-     * there.
-     */
+    /** Whether an answer is {@code false}: the operation had no effect, or its effect was already there. */
     static boolean denied(@Nullable Edn result) {
         return result instanceof Edn.Word word && word.word().equals("false");
     }
 
     /** Refuses an end that names another object or value than the beginning. */
-    private static void agree(Recorded operation, Edn began, @Nullable Edn ended)
+    private static void requireSame(Recorded operation, Edn began, @Nullable Edn ended)
             throws MalformedException {
-        agree(operation, began, ended, "the same");
+        requireSame(operation, began, ended, "the same");
     }
 
-    private static void agree(Recorded operation, Edn began, @Nullable Edn ended, String expected)
+    private static void requireSame(Recorded operation, Edn began, @Nullable Edn ended, String expected)
             throws MalformedException {
         if (operation.outcome == Outcome.OK
                 && ended != null
@@ -151,7 +149,7 @@ record OperationPayload(
         return Normalizer.normalize(value.text(), Normalizer.Form.NFC);
     }
 
-    private static List<Edn> micro(Edn value, boolean asked) throws MalformedException {
+    private static List<Edn> onlyMicroOperation(Edn value, boolean asked) throws MalformedException {
         if (value instanceof Edn.Vec all
                 && all.size() == 1
                 && all.get(0) instanceof Edn.Vec micro) {

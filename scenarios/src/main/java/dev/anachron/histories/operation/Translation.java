@@ -26,7 +26,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Translates recorded operations into {@link Command}s.
+ * Translates recorded operations into {@link Command}s with their results, and infers the type of their objects, such as set or counter, if
+ * the user named none.
  *
  * <p>Operations without a command of their own become equivalent ones. An id becomes an
  * object that only one client may create. A lock without a lease becomes a register that is set if
@@ -34,10 +35,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Translation {
     /** The name for an operation without an id, because it got no answer. */
-    private static final String NONE = "?";
+    private static final String UNKNOWN_ID = "?";
 
     /** An error that means that a value was not the expected one, such as Maelstrom's error 22. */
-    private static final Pattern DIFFERED = Pattern.compile(
+    private static final Pattern CONDITION_FAILED = Pattern.compile(
             "precondition.failed|key.does.not.exist|did.not.match|not.equal"
                     + "|(value|cas|compare).(mismatch|differ)",
             Pattern.CASE_INSENSITIVE);
@@ -51,17 +52,17 @@ public final class Translation {
     private final boolean addsByWriting;
     private final Set<Function> functions = EnumSet.noneOf(Function.class);
     private final ObjectType type;
-    private final boolean sets;
-    private final boolean lists;
+    private final boolean hasSets;
+    private final boolean hasLists;
     /** Whether lists have texts as items. */
-    private final boolean ofTexts;
+    private final boolean listsOfTexts;
 
     private final Locks locks;
 
     private final Map<String, Command> reads = new HashMap<>();
     private final Map<String, NodeId> parties = new HashMap<>();
     /** By counter, the sum of all additions without their signs. */
-    private final Map<String, Long> counted = new HashMap<>();
+    private final Map<String, Long> absoluteSums = new HashMap<>();
 
     private final List<Operation> operations;
     private final List<Integer> lines;
@@ -69,47 +70,47 @@ public final class Translation {
     /**
      * Prepares the translation.
      *
-     * @param asked the type of objects that the user named
+     * @param namedType the type of objects that the user named
      * @param initial the initial value that the user named; null for none
      */
     public Translation(
-            List<Recorded> recorded, ObjectType asked, @Nullable Edn initial, Findings findings) {
+            List<Recorded> recorded, ObjectType namedType, @Nullable Edn initial, Findings findings) {
         this.recorded = recorded;
         this.findings = findings;
         this.operations = new ArrayList<>(recorded.size());
         this.lines = new ArrayList<>(recorded.size());
         this.naming = ObjectNaming.in(recorded);
-        this.addsByWriting = (asked == ObjectType.AUTO || asked == ObjectType.SET) && writesAdd();
+        this.addsByWriting = (namedType == ObjectType.AUTO || namedType == ObjectType.SET) && writesAdd();
         if (addsByWriting) {
             recorded.stream()
                     .filter(operation -> operation.function == Function.WRITE)
                     .forEach(operation -> operation.function = Function.INSERT);
         }
         recorded.forEach(operation -> functions.add(operation.function));
-        this.sets = asked == ObjectType.SET
+        this.hasSets = namedType == ObjectType.SET
                 || (functions.contains(Function.INSERT)
                         && !functions.contains(Function.ADD)
                         && ObjectType.SET.functions().containsAll(functions))
-                || (asked != ObjectType.COUNTER
+                || (namedType != ObjectType.COUNTER
                         && functions.contains(Function.ADD)
                         && !functions.contains(Function.INSERT)
                         && areSets());
-        this.ofTexts = appendsTexts(asked);
-        this.lists = functions.contains(Function.APPEND)
+        this.listsOfTexts = appendsTexts(namedType);
+        this.hasLists = functions.contains(Function.APPEND)
                 || functions.contains(Function.TRANSACTION)
-                || asked == ObjectType.LIST_APPEND
+                || namedType == ObjectType.LIST_APPEND
                 || initial instanceof Edn.Vec
                 || hasArgument(Function.WRITE, Edn.Vec.class)
                 || hasArgument(Function.PUT_IF_ABSENT, Edn.Vec.class)
                 || recorded.stream().anyMatch(this::swapsLists);
         this.locks = Locks.in(recorded, naming);
-        this.type = asked == ObjectType.AUTO ? guessed() : asked;
+        this.type = namedType == ObjectType.AUTO ? guessType() : namedType;
     }
 
     /** Whether texts are appended to lists, and not to other texts. */
-    private boolean appendsTexts(ObjectType asked) {
+    private boolean appendsTexts(ObjectType namedType) {
         return hasArgument(Function.APPEND, Edn.Str.class)
-                && (asked == ObjectType.LIST_APPEND || someReadReturns(Edn.Vec.class));
+                && (namedType == ObjectType.LIST_APPEND || someReadReturns(Edn.Vec.class));
     }
 
     /** Whether some operation with this function has an argument of this kind. */
@@ -186,17 +187,17 @@ public final class Translation {
                 && pair.items().stream().anyMatch(Edn.Vec.class::isInstance);
     }
 
-    private ObjectType guessed() {
+    private ObjectType guessType() {
         if (functions.contains(Function.TRANSACTION)) {
             boolean appends = recorded.stream()
                     .anyMatch(recorded -> recorded.argument.text().startsWith("[[:append"));
             return appends ? ObjectType.LIST_APPEND : ObjectType.REGISTER;
         }
-        if (sets && ObjectType.SET.functions().containsAll(functions)) {
+        if (hasSets && ObjectType.SET.functions().containsAll(functions)) {
             return ObjectType.SET;
         }
         boolean onlyLists = functions.contains(Function.APPEND)
-                && (ofTexts || !hasArgument(Function.APPEND, Edn.Str.class));
+                && (listsOfTexts || !hasArgument(Function.APPEND, Edn.Str.class));
         return onlyLists && ObjectType.LIST_APPEND.functions().containsAll(functions)
                 ? ObjectType.LIST_APPEND
                 : ObjectType.of(functions);
@@ -220,7 +221,7 @@ public final class Translation {
             if (operation.function == Function.TRANSACTION
                     && operation.argument instanceof Edn.Vec all
                     && all.size() > 1) {
-                findings.add(all, several(all.size()));
+                findings.add(all, transactionError(all.size()));
                 return;
             }
         }
@@ -234,7 +235,7 @@ public final class Translation {
                 }
                 OperationPayload payload = OperationPayload.of(call, naming);
                 if (call.function == Function.DRAIN) {
-                    drained(call, payload);
+                    addDrain(call, payload);
                 } else {
                     add(call, command(call, payload), payload);
                 }
@@ -245,7 +246,7 @@ public final class Translation {
     }
 
     /** The message about a transaction of several operations. */
-    private String several(int number) {
+    private String transactionError(int number) {
         String expected =
                 "a transaction of " + number + " operations; expected a single operation here";
         return recorded.stream()
@@ -267,7 +268,7 @@ public final class Translation {
     }
 
     /** Adds one removal for each item that was removed together, and a last one that finds nothing. */
-    private void drained(Recorded operation, OperationPayload payload) throws MalformedException {
+    private void addDrain(Recorded operation, OperationPayload payload) throws MalformedException {
         if (type != ObjectType.UNORDERED_QUEUE) {
             throw operation.place.wrong(
                     "a :drain in a history that has other objects than queues; expected only "
@@ -355,7 +356,7 @@ public final class Translation {
                     && !OperationPayload.denied(payload.argument());
         }
         return (operation.returned != null && operation.returned.text().equals("false"))
-                || (operation.error != null && DIFFERED.matcher(operation.error).find());
+                || (operation.error != null && CONDITION_FAILED.matcher(operation.error).find());
     }
 
     private Command command(Recorded operation, OperationPayload payload)
@@ -367,19 +368,19 @@ public final class Translation {
             case WRITE ->
                 new Command.Write(
                         key,
-                        ofTexts ? Values.list(argument) : Values.of(argument),
+                        listsOfTexts ? Values.list(argument) : Values.of(argument),
                         token(operation));
             case CAS -> Values.swap(key, argument);
             case ADD ->
-                sets
+                hasSets
                         ? new Command.Insert(key, Values.of(argument))
-                        : added(key, Values.number(argument), operation);
-            case INCREMENT -> added(key, step(argument), operation);
-            case DECREMENT -> added(key, -step(argument), operation);
+                        : addition(key, Values.number(argument), operation);
+            case INCREMENT -> addition(key, step(argument), operation);
+            case DECREMENT -> addition(key, -step(argument), operation);
             case INSERT -> new Command.Insert(key, Values.of(argument));
             case REMOVE -> new Command.Remove(key, Values.of(argument));
             case APPEND ->
-                new Command.Append(key, ofTexts ? Values.element(argument) : Values.item(argument));
+                new Command.Append(key, listsOfTexts ? Values.element(argument) : Values.item(argument));
             case DELETE -> new Command.Delete(key);
             case PUT_IF_ABSENT -> new Command.PutIfAbsent(key, Values.of(argument));
             case ACQUIRE -> locks.acquire(payload);
@@ -388,21 +389,21 @@ public final class Translation {
             case DEQUEUE -> type.dequeue(key);
             case GENERATE ->
                 new Command.PutIfAbsent(
-                        payload.result() == null ? NONE : payload.result().text(),
+                        payload.result() == null ? UNKNOWN_ID : payload.result().text(),
                         operation.process.number());
             case DRAIN, TRANSACTION -> throw new AssertionError("handled before");
         };
     }
 
     /** An addition to a counter, whose sum must stay a 64-bit number, whichever additions took effect. */
-    private Command added(String key, long number, Recorded operation) throws MalformedException {
+    private Command addition(String key, long number, Recorded operation) throws MalformedException {
         long size = number == Long.MIN_VALUE ? Long.MAX_VALUE : Math.abs(number);
-        long before = counted.getOrDefault(key, 0L);
+        long before = absoluteSums.getOrDefault(key, 0L);
         if (before > Long.MAX_VALUE - size) {
             throw operation.place.wrong(
                     "with this addition a sum may leave the range of 64-bit numbers; expected smaller numbers");
         }
-        counted.put(key, before + size);
+        absoluteSums.put(key, before + size);
         return new Command.Add(key, number, operation.returned != null);
     }
 
@@ -441,12 +442,12 @@ public final class Translation {
     }
 
     private Value read(Edn result) throws MalformedException {
-        if (sets || result instanceof Edn.Members) {
+        if (hasSets || result instanceof Edn.Members) {
             return Values.items(result, functions.contains(Function.REMOVE));
         }
-        if (ofTexts) {
+        if (listsOfTexts) {
             return Values.list(result);
         }
-        return lists ? Values.of(result) : Values.siblings(result);
+        return hasLists ? Values.of(result) : Values.siblings(result);
     }
 }

@@ -13,7 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Converts the transactions of each {@link Workload} into single operations. */
+/**
+ * Turns the events of a transaction into its reads and writes, and adds these to a {@link TransactionsBuilder}. Each {@link Workload}
+ * records them in its own way: as {@code [[:r x 1]]}, as a map of balances, or as a list of rows.
+ */
 final class Actions {
     private final TransactionsBuilder builder;
     private final MicroOperations micro;
@@ -21,7 +24,7 @@ final class Actions {
     private final @Nullable Edn initial;
     private @Nullable Increments increments;
     private boolean several;
-    private int rows;
+    private int rowCount;
 
     Actions(TransactionsBuilder builder, @Nullable Edn initial, @Nullable Workload asked) {
         this.builder = builder;
@@ -30,20 +33,17 @@ final class Actions {
         this.micro = new MicroOperations(builder, initial, asked);
     }
 
-    /**
-     * The more specific workload: a history of registers in which something was appended is one of
-     * lists.
-     */
+    /** The more specific workload: a history of registers in which something was appended is one of lists. */
     Workload specific(Workload workload) {
         return workload == Workload.REGISTERS && micro.lists() ? Workload.LIST_APPEND : workload;
     }
 
-    /** Whether some transaction has several operations, or a run wrote them as transactions. */
+    /** Whether some transaction has several operations, or Anachron recorded the history as transactions. */
     boolean several() {
         return several || ids.used();
     }
 
-    /** Whether a run wrote the history, with the ids of its writes. */
+    /** Whether Anachron recorded the history, with the ids of its writes. */
     boolean ofRun() {
         return ids.used();
     }
@@ -146,7 +146,7 @@ final class Actions {
                 builder.add(Kind.READ, builder.keys().of("row" + row), row(items.get(row)));
             }
         } else if (began.value() != null) {
-            for (int row = 0; row < rows; row++) {
+            for (int row = 0; row < rowCount; row++) {
                 builder.add(
                         Kind.WRITE, builder.keys().of("row" + row), micro.valueOf(began.value()));
             }
@@ -167,8 +167,8 @@ final class Actions {
         for (int i = 0; succeeded && i < keys.length; i++) {
             builder.add(Kind.READ_BY_CONDITION, keys[i], Transactions.NOTHING);
         }
-        int own = rows.get(0) instanceof Edn.Nil ? 1 : 0;
-        builder.add(Kind.WRITE, keys[own], micro.valueOf(rows.get(own)));
+        int insertedRow = rows.get(0) instanceof Edn.Nil ? 1 : 0;
+        builder.add(Kind.WRITE, keys[insertedRow], micro.valueOf(rows.get(insertedRow)));
     }
 
     /** The value of a row. In Jepsen's tests all rows are -1 at first. */
@@ -185,6 +185,6 @@ final class Actions {
     }
 
     void setRows(int number) {
-        rows = number;
+        rowCount = number;
     }
 }

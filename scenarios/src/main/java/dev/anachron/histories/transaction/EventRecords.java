@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the records of transactions from events. There may be millions, so they are kept as numbers. */
+/** Collects the times, node and line of each transaction for reports. There may be millions, so an event is kept only as its number in {@link Moments}. */
 final class EventRecords implements TransactionRecords {
     private static final int NONE = -1;
 

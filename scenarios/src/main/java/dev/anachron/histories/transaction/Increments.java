@@ -15,19 +15,19 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values of registers to which clients only add one. A client may not know which value its
- * increment made: it got no answer, or did not read the register.
+ * Supplies the missing writes in a history of registers to which clients only add one. A client may not know which value its increment
+ * made: it got no answer, or did not read the register. If 3 is read and no answer made 3, such an increment is taken to have written it.
  */
 final class Increments {
     private final MicroOperations micro;
     private final @Nullable Edn initial;
     /** By key, how many increments may have taken effect. */
-    private final Map<Integer, Integer> tried = new HashMap<>();
+    private final Map<Integer, Integer> attempts = new HashMap<>();
     /** By key, how many increments have a known result. */
     private final Map<Integer, Integer> answered = new HashMap<>();
 
-    private final Map<Integer, SortedSet<Long>> read = new TreeMap<>();
-    private final Map<Integer, SortedSet<Long>> made = new TreeMap<>();
+    private final Map<Integer, SortedSet<Long>> valuesRead = new TreeMap<>();
+    private final Map<Integer, SortedSet<Long>> valuesMade = new TreeMap<>();
     /** Whether registers begin without a value, so that the first increment makes a zero. */
     private boolean beginEmpty;
 
@@ -41,12 +41,12 @@ final class Increments {
         Edn value = event.value();
         boolean reads = event.functionName().equals("read");
         switch (event.typeKeyword()) {
-            case ":invoke" -> tries(reads ? null : value, 1);
-            case ":fail" -> tries(reads ? null : value, -1);
+            case ":invoke" -> countAttempts(reads ? null : value, 1);
+            case ":fail" -> countAttempts(reads ? null : value, -1);
             case ":ok" ->
                 each(value, (key, number) -> {
-                    (reads ? read : made)
-                            .computeIfAbsent(key, own -> new TreeSet<>())
+                    (reads ? valuesRead : valuesMade)
+                            .computeIfAbsent(key, newKey -> new TreeSet<>())
                             .add(number);
                     answered.merge(key, reads ? 0 : 1, Integer::sum);
                     beginEmpty |= number < 0 || (number == 0 && !reads);
@@ -55,11 +55,11 @@ final class Increments {
         }
     }
 
-    private void tries(@Nullable Edn key, int number) {
+    private void countAttempts(@Nullable Edn key, int number) {
         if (key instanceof Edn.Fields) { // a result without an invocation
-            each(key, (counter, _) -> tried.merge(counter, number, Integer::sum));
+            each(key, (counter, _) -> attempts.merge(counter, number, Integer::sum));
         } else if (key != null) {
-            tried.merge(micro.keyOf(key), number, Integer::sum);
+            attempts.merge(micro.keyOf(key), number, Integer::sum);
         }
     }
 
@@ -82,8 +82,8 @@ final class Increments {
     }
 
     /**
-     * Adds the writes of increments with an unknown result, before all others: one for each value
-     * that was read, if there were enough of these increments. Nothing wrote the other values.
+     * Adds a write for each value that was read but not made by an answered increment, as far as there are increments with an unknown
+     * result. Any further value stays unwritten, which checkers report.
      */
     void addUnknown(TransactionsBuilder builder) {
         if (initial == null) {
@@ -91,11 +91,11 @@ final class Increments {
         }
         long first = initial instanceof Edn.Num number ? number.number() : 0;
         long process = -1;
-        for (int key : read.keySet()) {
-            int all = tried.getOrDefault(key, 0);
-            SortedSet<Long> left = new TreeSet<>(read.get(key));
-            left.removeAll(made.getOrDefault(key, new TreeSet<>()));
-            List<Long> possible = left.stream()
+        for (int key : valuesRead.keySet()) {
+            int all = attempts.getOrDefault(key, 0);
+            SortedSet<Long> unexplained = new TreeSet<>(valuesRead.get(key));
+            unexplained.removeAll(valuesMade.getOrDefault(key, new TreeSet<>()));
+            List<Long> possible = unexplained.stream()
                     .filter(value -> value <= first + all)
                     .filter(value -> value >= first + (beginEmpty ? 0 : 1))
                     .limit(Math.max(0, all - answered.getOrDefault(key, 0)))

@@ -10,7 +10,7 @@ import dev.anachron.text.MalformedException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the operations within a transaction: {@code [[:r x nil] [:append y 1]]}. */
+/** Reads a transaction's operations, such as {@code [[:r x nil] [:append y 1]]}, into a builder, and checks that its end repeats its beginning. */
 final class MicroOperations {
     static final String EXPECTED = "[:r key value], [:w key value] or [:append key element]";
 
@@ -24,8 +24,8 @@ final class MicroOperations {
 
     private final Shapes shapes = new Shapes();
 
-    private boolean lists;
-    private int[] list = new int[16];
+    private boolean hasLists;
+    private int[] listBuffer = new int[16];
 
     /**
      * Prepares the reader.
@@ -36,19 +36,17 @@ final class MicroOperations {
         this.builder = builder;
         this.asked = asked;
         this.registers = asked == Workload.REGISTERS;
-        this.lists = asked == Workload.LIST_APPEND;
+        this.hasLists = asked == Workload.LIST_APPEND;
         this.initial = initial == null ? "nil" : initial.canonical();
         builder.values().callNothing(this.initial);
     }
 
     /** Whether an item was appended or a list was read. */
     boolean lists() {
-        return lists;
+        return hasLists;
     }
 
-    /**
-     * Notes which keys a transaction writes, when it begins. Others may read them before it ends.
-     */
+    /** Notes which keys a transaction writes, when it begins. Others may read them before it ends. */
     void begins(@Nullable Edn value) throws MalformedException {
         if (!TransactionSyntax.matches(value) || !(value instanceof Edn.Vec all)) {
             return; // named when it ends
@@ -79,7 +77,7 @@ final class MicroOperations {
      * Adds the operations of a transaction.
      *
      * @param ended the value of its end; null if there is none, and then no read has a result
-     * @param ids the writes behind its values; null unless a run wrote the history
+     * @param ids the id of the write behind each value; null unless Anachron recorded the history
      */
     void add(Edn began, @Nullable Edn ended, WriteIdKeys.@Nullable OfEvent ids)
             throws MalformedException {
@@ -91,24 +89,24 @@ final class MicroOperations {
                     "the " + asked.size() + " operations of the begin in line " + began.line());
         }
         for (int i = 0; i < asked.size(); i++) {
-            List<Edn> begun = items(asked.get(i));
+            List<Edn> invoked = items(asked.get(i));
             List<Edn> parts = items(answered.get(i));
             Kind kind =
-                    begun.isEmpty() ? null : TransactionSyntax.kind(begun.get(0).name());
-            if (kind == null || begun.size() < (kind.writes() ? 3 : 2) || begun.size() > 3) {
+                    invoked.isEmpty() ? null : TransactionSyntax.kind(invoked.get(0).name());
+            if (kind == null || invoked.size() < (kind.writes() ? 3 : 2) || invoked.size() > 3) {
                 throw Edn.expected(asked.get(i), EXPECTED);
             }
             if (parts.size() > 3) {
                 throw Edn.expected(answered.get(i), EXPECTED);
             }
-            agree(begun, parts, answered.get(i));
+            requireSame(invoked, parts, answered.get(i));
             if (parts.size() < 3 && ended != null) {
                 throw Edn.expected(
                         answered.get(i), "[:r key value] with the value that was read, or nil");
             }
             Edn value = parts.size() < 3 ? null : parts.get(2);
             if (ids != null && value != null && (kind.writes() || ended != null)) {
-                lists |= kind == Kind.APPEND;
+                hasLists |= kind == Kind.APPEND;
                 ids.add(i, kind, keyOf(parts.get(1)), value);
             } else {
                 add(kind, parts.get(1), value, ended != null);
@@ -124,7 +122,7 @@ final class MicroOperations {
     }
 
     @SuppressWarnings("ReferenceEquality") // the very same object is meant
-    private static void agree(List<Edn> asked, List<Edn> answered, Edn place)
+    private static void requireSame(List<Edn> asked, List<Edn> answered, Edn place)
             throws MalformedException {
         int repeated = asked.getFirst().name().startsWith("r") ? 2 : 3;
         for (int i = 0; i < repeated && asked != answered; i++) {
@@ -147,12 +145,12 @@ final class MicroOperations {
             throws MalformedException {
         int key = keyOf(name);
         if (kind.writes()) {
-            lists |= kind == Kind.APPEND;
+            hasLists |= kind == Kind.APPEND;
             builder.add(kind, key, written(value));
         } else if (!answered) {
             builder.add(kind, key, Transactions.UNKNOWN);
         } else if (value instanceof Edn.Vec all && !registers && !shapes.register(key)) {
-            lists = true;
+            hasLists = true;
             addList(key, all.items());
         } else if (shapes.list(key) && value != null && !(value instanceof Edn.Nil)) {
             throw shapes.notList(key, name, value);
@@ -162,13 +160,13 @@ final class MicroOperations {
     }
 
     private void addList(int key, List<Edn> items) {
-        if (items.size() > list.length) {
-            list = new int[2 * items.size()];
+        if (items.size() > listBuffer.length) {
+            listBuffer = new int[2 * items.size()];
         }
         for (int i = 0; i < items.size(); i++) {
-            list[i] = valueOf(items.get(i));
+            listBuffer[i] = valueOf(items.get(i));
         }
-        builder.addList(key, list, items.size());
+        builder.addList(key, listBuffer, items.size());
     }
 
     private int written(@Nullable Edn value) throws MalformedException {

@@ -4,7 +4,7 @@ import dev.anachron.check.order.IntList;
 import dev.anachron.histories.edn.Edn;
 import dev.anachron.text.MalformedException;
 
-/** Tells which keys hold lists and which hold registers, by the first transaction that writes them. */
+/** Tells which keys hold lists and which hold registers, by the first transaction that writes them, and refuses a key that is used as both. */
 final class Shapes {
     /** By key, the line that first writes its whole value; 0 for none. */
     private final IntList written = new IntList();
@@ -13,7 +13,7 @@ final class Shapes {
 
     /** Notes a write of the whole value. */
     void writes(int key, Edn name, Edn place) throws MalformedException {
-        if (first(written, key, place) && list(key)) {
+        if (noteIfFirst(written, key, place) && list(key)) {
             throw Edn.expected(
                     place,
                     ":append, since line " + appended.get(key) + " appends to " + name.text());
@@ -22,7 +22,7 @@ final class Shapes {
 
     /** Notes an append. */
     void appends(int key, Edn name, Edn place) throws MalformedException {
-        if (first(appended, key, place) && register(key)) {
+        if (noteIfFirst(appended, key, place) && register(key)) {
             throw Edn.expected(
                     place,
                     ":w, since line " + written.get(key) + " writes " + name.text()
@@ -30,7 +30,7 @@ final class Shapes {
         }
     }
 
-    private static boolean first(IntList lines, int key, Edn place) {
+    private static boolean noteIfFirst(IntList lines, int key, Edn place) {
         while (lines.size() <= key) {
             lines.add(0);
         }

@@ -28,13 +28,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Combines the events of a history into transactions. Only events of unfinished
- * transactions are kept, so a long history fits into memory. The first event that shows the subject of the
- * history decides whether it has transactions.
+ * Pairs the events of a history into transactions. Only events of unfinished transactions are kept, so a long history fits into memory. The
+ * first events are held back until one shows the {@link Workload}, or shows that the history has no transactions.
  */
 public final class TransactionEvents implements Events {
-    /** The greatest number of events kept before one of them decides. */
-    private static final int DOUBTFUL = 100_000;
+    /** If this many events show no workload, the history has no transactions. */
+    private static final int MAX_HELD_BACK = 100_000;
 
     private final Findings findings;
     private final ClientNames clientNames;
@@ -42,38 +41,38 @@ public final class TransactionEvents implements Events {
     private final Processes processes = new Processes();
     private final Workloads workloads = new Workloads();
     private final Actions actions;
-    private final List<Event> doubtful = new ArrayList<>();
+    private final List<Event> heldBack = new ArrayList<>();
     private final Map<Integer, Open> open = new HashMap<>();
 
-    private final @Nullable Workload asked;
+    private final @Nullable Workload requested;
     private @Nullable Workload workload;
-    private boolean others;
+    private boolean noTransactions;
     /** Whether an event could not be read. That event may be the one that another event lacks. */
     private boolean missed;
 
     private final Moments moments;
     private final boolean timed;
-    private boolean named;
+    private boolean hasFunctions;
     private final EventRecords records;
 
     /** The times of faults decide no verdict, so their problems are not reported. */
     private final Times faultTimes;
 
     /** The number of the event that is being accepted, among those of clients. */
-    private int place = -1;
+    private int eventNumber = -1;
 
     /** Without an order of real time, all transactions return after the last call. */
-    private final List<Runnable> returns = new ArrayList<>();
+    private final List<Runnable> deferredReturns = new ArrayList<>();
 
     private record Open(int transaction, Event began) {}
 
     /**
      * Prepares the reader.
      *
-     * @param asked the workload that the user named; null to recognise it
+     * @param requested the workload that the user named; null to recognise it
      */
     public TransactionEvents(
-            @Nullable Workload asked,
+            @Nullable Workload requested,
             @Nullable Edn initial,
             @Nullable TimeUnit unit,
             KnownOrder order,
@@ -82,25 +81,25 @@ public final class TransactionEvents implements Events {
         this.records = new EventRecords(moments);
         this.faultTimes = new Times(unit, new Findings(""));
         this.timed = order.realTime();
-        this.asked = asked;
+        this.requested = requested;
         // single operations on lists have the same name, so the events decide
-        this.workload = asked == Workload.LIST_APPEND ? null : asked;
-        this.actions = new Actions(builder, initial, asked);
+        this.workload = requested == Workload.LIST_APPEND ? null : requested;
+        this.actions = new Actions(builder, initial, requested);
         this.findings = findings;
         this.clientNames = new ClientNames(findings);
     }
 
     @Override
     public boolean enough() {
-        return others;
+        return noTransactions;
     }
 
     /** The workload of the history; null if it has no transactions. */
     public @Nullable Workload workload() {
-        if (workload == null && asked == null) {
+        if (workload == null && requested == null) {
             workload = workloads.remaining();
         }
-        return workload == null || others ? null : actions.specific(workload);
+        return workload == null || noTransactions ? null : actions.specific(workload);
     }
 
     /** Complete after {@link #transactions}. */
@@ -110,7 +109,7 @@ public final class TransactionEvents implements Events {
 
     /** Whether no event has {@code :f}. */
     public boolean unnamed() {
-        return !named;
+        return !hasFunctions;
     }
 
     /** Whether a transaction has several operations. */
@@ -122,17 +121,17 @@ public final class TransactionEvents implements Events {
     public Transactions transactions() {
         if (workload == Workload.MONOTONIC) {
             builder.growing();
-            actions.examineIncrements(doubtful);
+            actions.examineIncrements(heldBack);
         }
         acceptAll();
         moments.settle();
         if (!timed) {
             builder.untimed();
-            returns.forEach(Runnable::run);
+            deferredReturns.forEach(Runnable::run);
         }
-        List<Open> left = new ArrayList<>(open.values());
-        left.sort(Comparator.comparingInt(running -> running.transaction));
-        for (Open running : left) {
+        List<Open> unfinished = new ArrayList<>(open.values());
+        unfinished.sort(Comparator.comparingInt(running -> running.transaction));
+        for (Open running : unfinished) {
             builder.operationsOf(running.transaction);
             add(running.began, null);
         }
@@ -146,18 +145,18 @@ public final class TransactionEvents implements Events {
             return;
         }
         moments.take(event);
-        named |= event.function() != null;
+        hasFunctions |= event.function() != null;
         if (!waiting()) {
             accept(event);
             return;
         }
-        doubtful.add(event);
+        heldBack.add(event);
         Workload shown = workloads.shownBy(event);
         if (workload == null) {
             workload = shown;
-            others = shown == null
-                    ? !workloads.mayBeAny(event) || doubtful.size() > DOUBTFUL
-                    : asked != null && shown != Workload.REGISTERS;
+            noTransactions = shown == null
+                    ? !workloads.mayBeAny(event) || heldBack.size() > MAX_HELD_BACK
+                    : requested != null && shown != Workload.REGISTERS;
         }
         if (!waiting()) {
             acceptAll();
@@ -173,8 +172,8 @@ public final class TransactionEvents implements Events {
 
     private void acceptAll() {
         actions.setRows(workloads.rows());
-        doubtful.forEach(this::accept);
-        doubtful.clear();
+        heldBack.forEach(this::accept);
+        heldBack.clear();
     }
 
     @Override
@@ -183,7 +182,7 @@ public final class TransactionEvents implements Events {
     }
 
     private void accept(Event event) {
-        place++;
+        eventNumber++;
         MalformedException problem = event.withoutProcess();
         Edn process = event.process();
         if (problem != null || process == null) {
@@ -219,7 +218,7 @@ public final class TransactionEvents implements Events {
         int transaction = actions.ofRun() || named != null
                 ? builder.call(named == null ? client.text() : named.name(), line)
                 : builder.call(client.number(), client.text(), line);
-        records.began(transaction, event, place);
+        records.began(transaction, event, eventNumber);
         if (!TransactionSyntax.matches(event.value())
                 && !List.of("read", "txn").contains(event.functionName())) {
             records.keepWords(transaction, event);
@@ -236,16 +235,16 @@ public final class TransactionEvents implements Events {
             findings.add(event.place(), client.endsNothing(event));
             return;
         }
-        String begun = running.began.functionName();
-        if (event.function() != null && !event.functionName().equals(begun)) {
+        String invokedName = running.began.functionName();
+        if (event.function() != null && !event.functionName().equals(invokedName)) {
             int line = running.began.place().line();
-            findings.add(event.function(), client.endsAnother(event.functionName(), begun, line));
+            findings.add(event.function(), client.endsAnother(event.functionName(), invokedName, line));
         }
-        records.ended(running.transaction, outcome, event, place);
+        records.ended(running.transaction, outcome, event, eventNumber);
         if (timed) {
             returned(running, outcome, event);
         } else {
-            returns.add(() -> returned(running, outcome, event));
+            deferredReturns.add(() -> returned(running, outcome, event));
         }
     }
 
@@ -255,12 +254,12 @@ public final class TransactionEvents implements Events {
     }
 
     private Event withLateValues(Event began, Event ended) {
-        Edn asked = Objects.requireNonNullElse(began.value(), began.place().nilHere());
-        if (ended.value() == null || actions.ofRun() || !LateValues.lacksValue(asked)) {
+        Edn argument = Objects.requireNonNullElse(began.value(), began.place().nilHere());
+        if (ended.value() == null || actions.ofRun() || !LateValues.lacksValue(argument)) {
             return began;
         }
-        Event whole = began.withValue(LateValues.filled(asked, ended.value()));
-        if (asked instanceof Edn.Nil && TransactionSyntax.matches(whole.value())) {
+        Event whole = began.withValue(LateValues.filled(argument, ended.value()));
+        if (argument instanceof Edn.Nil && TransactionSyntax.matches(whole.value())) {
             announce(whole);
         }
         return whole;

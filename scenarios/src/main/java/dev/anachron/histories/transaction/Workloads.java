@@ -8,13 +8,13 @@ import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Recognises the workload of a history by single events, and whether it has transactions. */
+/** Recognises from single events whether a history has transactions, and of which {@link Workload}: a {@code :transfer} shows a bank, for example. */
 final class Workloads {
-    private boolean maps;
-    private boolean increments;
-    private boolean writes;
+    private boolean sawMapRead;
+    private boolean sawIncrement;
+    private boolean sawWrite;
     /** Whether a read returned a value several times: balances, or rows written together. */
-    private boolean repeats;
+    private boolean sawRepeatedValue;
 
     private int rows;
 
@@ -32,13 +32,13 @@ final class Workloads {
         if (function.equals("insert") && isPair(value)) {
             return Workload.PAIRS;
         }
-        increments |= function.startsWith("inc");
-        writes |= function.equals("write");
+        sawIncrement |= function.startsWith("inc");
+        sawWrite |= function.equals("write");
         if (function.equals("read") && value instanceof Edn.Vec all && rows == 0) {
-            repeats |= repeats(all);
+            sawRepeatedValue |= hasDuplicate(all);
             rows = all.size();
         }
-        if (writes && repeats) {
+        if (sawWrite && sawRepeatedValue) {
             return Workload.DIRTY_READS;
         }
         if (!isOk(event)) {
@@ -47,8 +47,8 @@ final class Workloads {
         if (value instanceof Edn.Fields && function.startsWith("inc")) {
             return Workload.MONOTONIC;
         }
-        if (value instanceof Edn.Fields map && numbers(map)) {
-            maps |= function.equals("read");
+        if (value instanceof Edn.Fields map && hasOnlyNumbers(map)) {
+            sawMapRead |= function.equals("read");
         }
         return null;
     }
@@ -71,7 +71,7 @@ final class Workloads {
             case "read" ->
                 nothing
                         || value instanceof Edn.Fields
-                        || (!writes
+                        || (!sawWrite
                                 && value instanceof Edn.Vec all
                                 && all.items().stream().allMatch(Edn.Num.class::isInstance));
             case "write" -> nothing || value instanceof Edn.Num;
@@ -86,10 +86,10 @@ final class Workloads {
      */
     @Nullable
     Workload remaining() {
-        if (repeats) {
+        if (sawRepeatedValue) {
             return Workload.DIRTY_READS;
         }
-        return !maps ? null : increments ? Workload.MONOTONIC : Workload.BANK;
+        return !sawMapRead ? null : sawIncrement ? Workload.MONOTONIC : Workload.BANK;
     }
 
     /** The number of rows in the first read that found any. */
@@ -101,7 +101,7 @@ final class Workloads {
         return event.typeKeyword().equals(":ok");
     }
 
-    private static boolean numbers(Edn.Fields map) {
+    private static boolean hasOnlyNumbers(Edn.Fields map) {
         for (int i = 0; i < map.size(); i++) {
             if (!isWhole(map.value(i))) {
                 return false;
@@ -117,7 +117,7 @@ final class Workloads {
     }
 
     /** Whether a value occurs twice, which is impossible in a set or in registers. */
-    private static boolean repeats(Edn.Vec all) {
+    private static boolean hasDuplicate(Edn.Vec all) {
         Set<String> seen = new HashSet<>();
         return all.items().stream()
                 .anyMatch(item -> item instanceof Edn.Num && !seen.add(item.text()));

@@ -16,16 +16,17 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the keys that a run adds to Elle's format: {@code :write-ids}, which tells equal values
- * apart, {@code :by-condition}, {@code :implied-reads} and {@code :ids-in-order}. An id never replaces a value.
+ * Reads the fields that Anachron adds to the events of Elle's format, and adds the reads and writes that they describe to the builder.
+ * {@code :write-ids} names the write behind each value, so that two writes of 5 differ; a write is known by its id and its value together.
+ * The others are {@code :by-condition}, {@code :implied-reads} and {@code :ids-in-order}.
  */
 final class WriteIdKeys {
     private static final String IDS = ":write-ids";
 
     private final TransactionsBuilder builder;
     private final Map<Integer, String> initialByKey = new HashMap<>();
-    private boolean begun;
-    private boolean used;
+    private boolean sawFirstCall;
+    private boolean hasIds;
 
     WriteIdKeys(TransactionsBuilder builder) {
         this.builder = builder;
@@ -33,21 +34,21 @@ final class WriteIdKeys {
 
     /** Notes a call. The first one decides whether the history has ids. */
     void begins(Event event) {
-        if (!begun && event.more(IDS) != null) {
-            used = true;
+        if (!sawFirstCall && event.more(IDS) != null) {
+            hasIds = true;
             Edn ordered = event.more(":ids-in-order");
             builder.ofRun(ordered != null && ordered.text().equals("true"));
         }
-        begun = true;
+        sawFirstCall = true;
     }
 
     boolean used() {
-        return used;
+        return hasIds;
     }
 
     /** Adds the reads of a transaction without an answer that follow from its writes. */
     void addImplied(Event began, ToIntFunction<Edn> keys) throws MalformedException {
-        Edn implied = used ? began.more(":implied-reads") : null;
+        Edn implied = hasIds ? began.more(":implied-reads") : null;
         if (implied == null) {
             return;
         }
@@ -64,7 +65,7 @@ final class WriteIdKeys {
     /** The ids of an event; null if the history has none. */
     @Nullable
     OfEvent of(Event event) throws MalformedException {
-        if (!used) {
+        if (!hasIds) {
             return null;
         }
         Edn ids = event.more(IDS);
@@ -75,10 +76,10 @@ final class WriteIdKeys {
                     ids == null ? event.place() : ids,
                     IDS + " with an entry for each operation, as in the first transaction");
         }
-        Edn places = event.more(":by-condition");
-        List<Long> byCondition = places == null
+        Edn indexes = event.more(":by-condition");
+        List<Long> byCondition = indexes == null
                 ? List.of()
-                : Values.each(places, "the places of operations", Values::number);
+                : Values.each(indexes, "the places of operations", Values::number);
         return new OfEvent(all.items(), new HashSet<>(byCondition));
     }
 
@@ -92,41 +93,41 @@ final class WriteIdKeys {
             this.byCondition = byCondition;
         }
 
-        /** Adds the operation at a place of its transaction. */
-        void add(int place, Kind kind, int key, Edn value) throws MalformedException {
-            Edn id = ids.get(place);
-            Kind how = !kind.writes() && byCondition.contains((long) place)
+        /** Adds the operation with this index in its transaction. A read with id 0 found the initial value. */
+        void add(int index, Kind kind, int key, Edn value) throws MalformedException {
+            Edn id = ids.get(index);
+            Kind accessKind = !kind.writes() && byCondition.contains((long) index)
                     ? Kind.READ_BY_CONDITION
                     : kind;
             if (!kind.writes() && value instanceof Edn.Vec list) {
-                addList(how, key, list.items(), id);
+                addList(accessKind, key, list.items(), id);
             } else if (!kind.writes() && value instanceof Edn.Nil) {
-                builder.add(how, key, Transactions.NOTHING);
-            } else if (how == Kind.READ && Values.number(id) == 0) {
-                builder.add(how, key, initial(key, value.canonical()));
+                builder.add(accessKind, key, Transactions.NOTHING);
+            } else if (accessKind == Kind.READ && Values.number(id) == 0) {
+                builder.add(accessKind, key, initialValue(key, value.canonical()));
             } else {
-                builder.add(how, key, written(id, value));
+                builder.add(accessKind, key, writtenValue(id, value));
             }
         }
     }
 
-    private void addList(Kind how, int key, List<Edn> items, Edn id) throws MalformedException {
+    private void addList(Kind accessKind, int key, List<Edn> items, Edn id) throws MalformedException {
         if (!(id instanceof Edn.Vec ids) || ids.size() != items.size()) {
             throw Edn.expected(id, "an id for each item of the list that was read");
         }
         int[] list = new int[items.size()];
         for (int i = 0; i < list.length; i++) {
-            list[i] = written(ids.get(i), items.get(i));
+            list[i] = writtenValue(ids.get(i), items.get(i));
         }
-        builder.addList(how, key, list, list.length);
+        builder.addList(accessKind, key, list, list.length);
     }
 
-    private int written(Edn id, Edn value) throws MalformedException {
+    private int writtenValue(Edn id, Edn value) throws MalformedException {
         return builder.values().ofWrite(Values.number(id), value.canonical());
     }
 
-    /** An object has one initial value; nothing wrote a second one. */
-    private int initial(int key, String value) {
+    /** The number of a value that was read as initial. An object has only one; a second one becomes a value that nothing wrote. */
+    private int initialValue(int key, String value) {
         if (!initialByKey.computeIfAbsent(key, _ -> value).equals(value)) {
             return builder.values().of(value);
         }
