@@ -86,7 +86,7 @@ final class FieldCopy {
         return type.isRecord() ? record(object, type) : fields(object, type);
     }
 
-    /** An object of Java is shared, unless it holds one of the library. */
+    /** Copies an object of the JDK, such as a collection, only if it holds objects of the library; otherwise both releases share it. */
     private Object container(Object object) throws ReflectiveOperationException {
         return switch (object) {
             case Optional<?> optional -> Optional.ofNullable(copy(optional.orElse(null)));
@@ -169,7 +169,7 @@ final class FieldCopy {
         return items.stream().allMatch(item -> item == copy.next());
     }
 
-    /** Views and immutable collections have no public constructor, and no field has their type. */
+    /** An empty container of the same class, or the fallback for views and immutable collections, which have no public constructor. */
     private static Object emptyLike(Object container, Object otherwise)
             throws ReflectiveOperationException {
         try {
@@ -219,7 +219,7 @@ final class FieldCopy {
         return copy;
     }
 
-    /** Runs no constructor of the library. Java keeps this factory for serializers (JEP 260), but javac hides it. */
+    /** Creates an object without running its constructors. Java keeps this factory for serializers (JEP 260), but javac hides it. */
     private static Object blank(Class<?> type) throws ReflectiveOperationException {
         Class<?> factory = Class.forName("sun.reflect.ReflectionFactory");
         Object constructor = factory.getMethod(
@@ -238,7 +238,7 @@ final class FieldCopy {
                 ancestor = ancestor.getSuperclass()) {
             for (Field field : ancestor.getDeclaredFields()) {
                 if (!Modifier.isStatic(field.getModifiers()) && field.trySetAccessible()) {
-                    // A hidden field keeps apart from the one that hides it.
+                    // A superclass's field that a subclass hides gets its class's name as a prefix.
                     fields.put(
                             fields.containsKey(field.getName())
                                     ? ancestor.getName() + "." + field.getName()

@@ -37,12 +37,12 @@ public final class FieldText {
     public static final FieldText PLAIN = new FieldText(name -> name, Set.of());
 
     /** Deeper objects, and further items of a collection, are shown as a checksum of their text. */
-    private static final int DEPTH = 4;
+    private static final int SHOWN_DEPTH = 4;
 
     /** Still deeper ones are left out, which ends cycles. */
     private static final int HASHED_DEPTH = 8;
 
-    private static final int ITEMS = 8;
+    private static final int SHOWN_ITEMS = 8;
 
     private final UnaryOperator<String> typeNames;
     private final Set<String> omitted;
@@ -92,9 +92,9 @@ public final class FieldText {
 
     /** The text without the type. */
     String content(Object object) {
-        if (object instanceof Message own) {
-            String text = StoredText.of(own);
-            return (text.startsWith(own.type()) ? text.substring(own.type().length()) : text)
+        if (object instanceof Message message) {
+            String text = StoredText.of(message);
+            return (text.startsWith(message.type()) ? text.substring(message.type().length()) : text)
                     .strip();
         }
         return hasOwnFields(object) ? fields(object, 1) : text(object, 1);
@@ -136,7 +136,7 @@ public final class FieldText {
     private String contents(Object object, int depth) {
         if (hasOwnFields(object)) {
             String inner = fields(object, depth + 1);
-            return type(object) + "{" + (depth > DEPTH ? checksum(inner) : inner) + "}";
+            return type(object) + "{" + (depth > SHOWN_DEPTH ? checksum(inner) : inner) + "}";
         }
         return switch (object) {
             case Set<?> set ->
@@ -200,11 +200,11 @@ public final class FieldText {
 
     private static String list(Stream<String> texts) {
         List<String> items = texts.toList();
-        if (items.size() <= ITEMS) {
+        if (items.size() <= SHOWN_ITEMS) {
             return items.toString();
         }
-        List<String> more = items.subList(ITEMS, items.size());
-        return "[" + String.join(", ", items.subList(0, ITEMS)) + " and " + more.size() + " more "
+        List<String> more = items.subList(SHOWN_ITEMS, items.size());
+        return "[" + String.join(", ", items.subList(0, SHOWN_ITEMS)) + " and " + more.size() + " more "
                 + checksum(more.toString()) + "]";
     }
 

@@ -6,7 +6,7 @@ import dev.anachron.spi.Message;
 
 import org.jspecify.annotations.Nullable;
 
-/** An object of a library as a message, or on the disk. Its text is made when it is first needed, which in a hunt is never. */
+/** Wraps an object of a hosted library, so that the simulator can send it or save it on a disk. Its text for the trace is made when first needed. */
 final class Foreign implements Message, Durable {
     private final FieldText text;
     private final Object object;

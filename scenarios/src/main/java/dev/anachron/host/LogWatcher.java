@@ -10,7 +10,10 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Notes the facts of a library's replicated log. With them, checkers judge logs and elections, and hunts strike at them. */
+/**
+ * Turns what a hosted library does with its replicated log into facts: appended and removed entries, roles and commits. An adapter calls
+ * it. With these facts, checkers judge logs and elections, and hunts aim their faults.
+ */
 public final class LogWatcher {
     private final Outbox out;
     private final Supplier<@Nullable Status> library;

@@ -15,8 +15,9 @@ import java.util.Deque;
 import java.util.function.Consumer;
 
 /**
- * Keeps effects in the order in which a library caused them. The engine saves before it sends, which would hide a message that
- * a library sends before its flush. So such a flush, and all after it, waits for a later event.
+ * Buffers the sends, saves and facts of a hosted library, and passes them to the engine in the order in which the library caused them.
+ * Within one step the engine saves before it sends, which would hide the bug of a message that is sent before its flush. So a save after a
+ * send, and all that follows it, waits for a later step.
  */
 final class OrderedOutbox implements Outbox {
     private static final Timer FLUSH_DUE = new FlushDue();
@@ -42,27 +43,28 @@ final class OrderedOutbox implements Outbox {
 
     void passTo(Outbox out) {
         boolean sent = false;
-        // Checkers take a truncation for durable, so it and the facts after it wait with its flush.
-        Deque<Effect> unsaved = new ArrayDeque<>();
+        // Checkers take a noted truncation for durable, so it and later facts wait for the next
+        // save.
+        Deque<Effect> heldFacts = new ArrayDeque<>();
         while (!effects.isEmpty()) {
             Kind kind = effects.element().kind();
             if (sent && kind == Kind.SAVE) {
-                unsaved.descendingIterator().forEachRemaining(effects::push);
+                heldFacts.descendingIterator().forEachRemaining(effects::push);
                 out.setTimer(FLUSH_DUE, SimTime.MICRO);
                 return;
             }
             sent |= kind == Kind.SEND;
-            if (kind == Kind.TRUNCATION || (kind == Kind.FACT && !unsaved.isEmpty())) {
-                unsaved.add(effects.remove());
+            if (kind == Kind.TRUNCATION || (kind == Kind.FACT && !heldFacts.isEmpty())) {
+                heldFacts.add(effects.remove());
                 continue;
             }
             if (kind == Kind.SAVE) {
-                unsaved.forEach(fact -> fact.action().accept(out));
-                unsaved.clear();
+                heldFacts.forEach(fact -> fact.action().accept(out));
+                heldFacts.clear();
             }
             effects.remove().action().accept(out);
         }
-        unsaved.forEach(fact -> fact.action().accept(out));
+        heldFacts.forEach(fact -> fact.action().accept(out));
     }
 
     @Override

@@ -89,7 +89,7 @@ public final class Registers {
         Version version =
                 entry == null ? new Version(store.applied().epoch(), index) : entry.version();
         boolean logged = entry != null && entry.content().equals(operation);
-        take(version, operation, logged ? operation : new NotInLog(operation, node));
+        applyAndNote(version, operation, logged ? operation : new NotInLog(operation, node));
     }
 
     /** Like {@link #apply} at the index of the next change, for a library that names no index. */
@@ -108,11 +108,11 @@ public final class Registers {
             if (entry.content() instanceof Change && !copiesChanges) {
                 return;
             }
-            take(entry.version(), entry.content(), entry.content());
+            applyAndNote(entry.version(), entry.content(), entry.content());
         }
     }
 
-    private void take(Version entry, Described operation, Described noted) {
+    private void applyAndNote(Version entry, Described operation, Described noted) {
         if (operation instanceof Change change) {
             latest = new Applied(entry, change, latest);
             out.note(new Fact.Apply(entry, noted, change.command(), execute(latest)));

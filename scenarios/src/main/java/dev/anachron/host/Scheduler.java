@@ -26,8 +26,8 @@ import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An executor with one thread, made of a node's timers. An exception of a task is one of the node, since hardly anybody looks
- * into the future of a {@link Runnable}. Only that of a {@link Callable} stays in its future.
+ * The executor of a hosted library: one thread in virtual time, made of a node's timers. An exception of a {@link Runnable} counts as a
+ * failure of the node, since libraries rarely look into its future. That of a {@link Callable} stays in its future.
  */
 final class Scheduler extends AbstractExecutorService implements ScheduledExecutorService {
     private static final Timer NEXT_TASK = new Due("NextTask", 0);
@@ -39,7 +39,7 @@ final class Scheduler extends AbstractExecutorService implements ScheduledExecut
     private final LocalClock clock;
     private final Deque<Runnable> ready = new ArrayDeque<>();
     private final Map<Timer, Task<?>> waiting = new LinkedHashMap<>();
-    private long tasks;
+    private long taskCount;
     private boolean shutDown;
 
     private record Due(String name, long number) implements Timer {
@@ -74,19 +74,19 @@ final class Scheduler extends AbstractExecutorService implements ScheduledExecut
     private final class Task<V> extends FutureTask<V> implements ScheduledFuture<V> {
         private final Timer timer;
 
-        /** From the moment at which it was due to the next one; null if it runs once. */
-        private final @Nullable LongUnaryOperator next;
+        /** Computes the next due time of a periodic task from the last one; null if the task runs once. */
+        private final @Nullable LongUnaryOperator nextDue;
 
         private final boolean hasResult;
         private long dueNanos;
 
-        Task(Object code, Callable<V> callable, @Nullable LongUnaryOperator next) {
+        Task(Object code, Callable<V> callable, @Nullable LongUnaryOperator nextDue) {
             super(callable);
             // The name of a lambda's class differs between processes.
             Class<?> type = code.getClass();
             boolean named = !type.isSynthetic() && !type.isAnonymousClass();
-            this.timer = new Due(named ? type.getSimpleName() : "Task", ++tasks);
-            this.next = next;
+            this.timer = new Due(named ? type.getSimpleName() : "Task", ++taskCount);
+            this.nextDue = nextDue;
             this.hasResult = code.equals(callable);
         }
 
@@ -103,10 +103,10 @@ final class Scheduler extends AbstractExecutorService implements ScheduledExecut
 
         @Override
         public void run() {
-            if (next == null) {
+            if (nextDue == null) {
                 super.run();
             } else if (runAndReset() && !shutDown) {
-                waitUntil(next.applyAsLong(dueNanos));
+                waitUntil(nextDue.applyAsLong(dueNanos));
             }
         }
 
@@ -159,8 +159,8 @@ final class Scheduler extends AbstractExecutorService implements ScheduledExecut
                 "it waits for a task that can only run on the same thread");
     }
 
-    private long after(long delay, TimeUnit unit) {
-        accept();
+    private long dueAfter(long delay, TimeUnit unit) {
+        rejectIfShutDown();
         return clock.nowNanos() + nanos(Math.max(0, delay), unit);
     }
 
@@ -176,7 +176,7 @@ final class Scheduler extends AbstractExecutorService implements ScheduledExecut
         return nanos(period, unit);
     }
 
-    private void accept() {
+    private void rejectIfShutDown() {
         if (shutDown) {
             throw new RejectedExecutionException("the executor was shut down");
         }
@@ -184,7 +184,7 @@ final class Scheduler extends AbstractExecutorService implements ScheduledExecut
 
     @Override
     public void execute(Runnable task) {
-        accept();
+        rejectIfShutDown();
         ready.add(task);
     }
 
@@ -200,12 +200,12 @@ final class Scheduler extends AbstractExecutorService implements ScheduledExecut
 
     @Override
     public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
-        return new Task<>(task, Executors.callable(task), null).at(after(delay, unit));
+        return new Task<>(task, Executors.callable(task), null).at(dueAfter(delay, unit));
     }
 
     @Override
     public <V> ScheduledFuture<V> schedule(Callable<V> task, long delay, TimeUnit unit) {
-        return new Task<>(task, task, null).at(after(delay, unit));
+        return new Task<>(task, task, null).at(dueAfter(delay, unit));
     }
 
     @Override
@@ -213,7 +213,7 @@ final class Scheduler extends AbstractExecutorService implements ScheduledExecut
             Runnable task, long first, long period, TimeUnit unit) {
         long periodNanos = periodNanos(period, unit);
         return new Task<>(task, Executors.callable(task), due -> due + periodNanos)
-                .at(after(first, unit));
+                .at(dueAfter(first, unit));
     }
 
     @Override
@@ -221,7 +221,7 @@ final class Scheduler extends AbstractExecutorService implements ScheduledExecut
             Runnable task, long first, long delay, TimeUnit unit) {
         long delayNanos = periodNanos(delay, unit);
         return new Task<>(task, Executors.callable(task), due -> clock.nowNanos() + delayNanos)
-                .at(after(first, unit));
+                .at(dueAfter(first, unit));
     }
 
     @Override
@@ -238,7 +238,7 @@ final class Scheduler extends AbstractExecutorService implements ScheduledExecut
     public void shutdown() {
         shutDown = true;
         waiting.values().stream()
-                .filter(task -> task.next != null)
+                .filter(task -> task.nextDue != null)
                 .toList()
                 .forEach(task -> task.cancel(false));
     }
@@ -248,10 +248,10 @@ final class Scheduler extends AbstractExecutorService implements ScheduledExecut
         shutDown = true;
         waiting.keySet().forEach(out::cancelTimer);
         ready.addAll(waiting.values());
-        List<Runnable> left = List.copyOf(ready);
+        List<Runnable> unstarted = List.copyOf(ready);
         ready.clear();
         waiting.clear();
-        return left;
+        return unstarted;
     }
 
     @Override

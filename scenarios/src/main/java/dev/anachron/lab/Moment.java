@@ -4,7 +4,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A moment at which a fault begins. */
+/** A step in building a {@link Trial}: the moment at which a fault begins. Each method that names the fault adds it, and returns the trial. */
 public final class Moment {
     private final Trial trial;
     private final String at;

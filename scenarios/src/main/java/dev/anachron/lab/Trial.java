@@ -17,11 +17,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A cluster with its clients and faults, to be run from many seeds. Each method adds to it and returns it. */
+/** Builds a test of a cluster with its clients and faults, and asserts promises in runs from many seeds. See {@link Anachron} for an example. */
 public final class Trial {
     private static final int LAST_SEED = 20;
 
-    private final @Nullable Protocol own;
+    private final @Nullable Protocol userProtocol;
     private final String protocol;
     private final int nodes;
     private final List<String> clients = new ArrayList<>();
@@ -30,8 +30,8 @@ public final class Trial {
     private long firstSeed = 1;
     private long lastSeed = LAST_SEED;
 
-    Trial(@Nullable Protocol own, String protocol, int nodes) {
-        this.own = own;
+    Trial(@Nullable Protocol userProtocol, String protocol, int nodes) {
+        this.userProtocol = userProtocol;
         this.protocol = protocol;
         this.nodes = nodes;
     }
@@ -86,18 +86,18 @@ public final class Trial {
      * fails if no run tested a promise.
      */
     public void assertHolds(String... promises) {
-        TrialRunner court = new TrialRunner(promises);
+        TrialRunner runner = new TrialRunner(promises);
         for (long seed = firstSeed; seed <= lastSeed; seed++) {
-            court.judge(load(seed));
+            runner.judge(load(seed));
         }
-        court.allTested();
+        runner.allTested();
     }
 
     /** Fails if no seed breaks the promise: for a test that finds a known mistake. */
     public void assertBreaks(String promise) {
-        TrialRunner court = new TrialRunner(promise);
+        TrialRunner runner = new TrialRunner(promise);
         for (long seed = firstSeed; seed <= lastSeed; seed++) {
-            if (court.isBroken(load(seed))) {
+            if (runner.isBroken(load(seed))) {
                 return;
             }
         }
@@ -115,7 +115,7 @@ public final class Trial {
         Loaded loaded = load(firstSeed);
         EditableScenario draft = EditableScenario.of(
                 loaded.variantYaml(loaded.scenario().variants().getFirst().name()),
-                own == null ? Catalogues.standard() : Catalogues.with(own));
+                userProtocol == null ? Catalogues.standard() : Catalogues.with(userProtocol));
         new TrialHunt(draft, List.of(promises)).assertNoFinding(firstSeed, runs);
     }
 
@@ -124,9 +124,9 @@ public final class Trial {
         Source source = new Source(protocol, yaml);
         Overrides overrides = new Overrides(sets, seed, List.of());
         try {
-            return own == null
+            return userProtocol == null
                     ? ScenarioLoader.load(source, overrides)
-                    : ScenarioLoader.load(source, overrides, own);
+                    : ScenarioLoader.load(source, overrides, userProtocol);
         } catch (InvalidScenarioException e) {
             String problems =
                     e.problems().stream().map(Problem::toString).collect(Collectors.joining("\n"));
@@ -134,7 +134,7 @@ public final class Trial {
         }
     }
 
-    /** The scenario that is run, without what was set, ready for {@code anachron run}. */
+    /** The scenario that is run, without the changes of {@link #set} and {@link #change}, ready for {@code anachron run}. */
     public String yaml() {
         String clientList = clients.isEmpty() ? "" : "clients:\n" + String.join("", clients);
         String faultList = faults.isEmpty() ? "" : "faults:\n" + String.join("", faults);
@@ -150,7 +150,7 @@ public final class Trial {
     }
 
     private boolean isSystem() {
-        return own == null
+        return userProtocol == null
                 && SystemProfile.NAMES.contains(protocol)
                 && Protocols.ALL.stream().noneMatch(builtIn -> builtIn.name().equals(protocol));
     }

@@ -37,7 +37,7 @@ record TrialHunt(EditableScenario draft, List<String> promises) {
                     null,
                     new Hunt.Watcher() {});
             if (result.outcome() == SearchOutcome.NOT_MET) {
-                throw new AssertionError(told(hunt, result.failedRuns().getFirst(), seed));
+                throw new AssertionError(failureMessage(hunt, result.failedRuns().getFirst(), seed));
             }
             if (result.outcome() == SearchOutcome.UNDECIDED) {
                 throw new AssertionError("The hunt of " + runs + " runs is undecided: "
@@ -51,7 +51,7 @@ record TrialHunt(EditableScenario draft, List<String> promises) {
         }
     }
 
-    private static String told(Hunt hunt, FailedRun failedRun, long seed) {
+    private static String failureMessage(Hunt hunt, FailedRun failedRun, long seed) {
         EditableScenario smallest = hunt.smallest(
                 failedRun, Runtime.getRuntime().availableProcessors(), (runs, yaml) -> {});
         String found = failedRun.symptom().title() + " in run " + failedRun.run()

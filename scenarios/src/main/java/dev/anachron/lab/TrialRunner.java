@@ -40,7 +40,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/** Checks promises in runs, and describes violations in messages for failed tests. */
+/** Runs the scenarios of a {@link Trial}, and fails the test if a promise is violated or was never tested. The message has the run's story and page. */
 final class TrialRunner {
     private static final RunLimits LIMITS = RunLimits.ofEvents(RunLimits.USUAL_EVENTS);
 
@@ -51,7 +51,7 @@ final class TrialRunner {
     TrialRunner(String... promises) {
         needOne(promises);
         this.promises = List.of(promises);
-        this.promises.forEach(TrialRunner::need);
+        this.promises.forEach(TrialRunner::requireKnown);
         this.promises.forEach(promise -> untested.put(promise, "there was no run"));
     }
 
@@ -63,7 +63,7 @@ final class TrialRunner {
         }
     }
 
-    private static void need(String promise) {
+    private static void requireKnown(String promise) {
         List<String> known =
                 NoStorms.withAllCheckers().stream().map(Checker::name).toList();
         if (!known.contains(promise)) {
@@ -79,7 +79,7 @@ final class TrialRunner {
                 assessed.run(), loaded.scenario().variants().getFirst().setup());
         assessed.verdicts().forEach((promise, verdict) -> {
             if (verdict.status() != Status.VALID) {
-                throw new AssertionError(told(loaded, promise));
+                throw new AssertionError(failureMessage(loaded, promise));
             }
             if (verdict.tested() && !faults.areAll()) {
                 untested.remove(promise);
@@ -133,7 +133,7 @@ final class TrialRunner {
                             failed.thrown());
                 } else if (failed.symptom().kind() == FailureSignature.Kind.STORM
                         && !promises.equals(List.of(Storm.PROMISE))) {
-                    throw new AssertionError(told(loaded, Storm.PROMISE));
+                    throw new AssertionError(failureMessage(loaded, Storm.PROMISE));
                 }
             }
             return Objects.requireNonNull(result.assessment());
@@ -143,7 +143,7 @@ final class TrialRunner {
     }
 
     /** The story of the broken promise, with the path of the run's page. */
-    private static String told(Loaded loaded, String promise) {
+    private static String failureMessage(Loaded loaded, String promise) {
         long seed = loaded.scenario().seed();
         try (TraceStores stores = TraceStores.temporary()) {
             Report report = Runs.shown(Runs.report(

@@ -20,7 +20,7 @@ public final class CatalogueSearch {
             "(?<=.{4})(ability|able|ations?|ions?|ness|ing|ency|ent|ity|ies|ed|es|ly|y|e)$|(?<=.{2}[^s])s$");
 
     /** The list is filled up to this length with scenarios that lack a word, or have it only in their story. */
-    private static final int FILLED_TO = 8;
+    private static final int MIN_RESULTS = 8;
 
     private static final double IN_NAME = 3;
     private static final double IN_QUESTION_OR_TAGS = 2;
@@ -70,7 +70,7 @@ public final class CatalogueSearch {
                 .toList();
         return IntStream.range(0, ranked.size())
                 .filter(i -> ranked.get(i).whole
-                        || (i < FILLED_TO
+                        || (i < MIN_RESULTS
                                 && ranked.get(i).score >= LEAST_SHARE * ranked.getFirst().score))
                 .mapToObj(i -> ranked.get(i).scenario)
                 .toList();
@@ -85,7 +85,7 @@ public final class CatalogueSearch {
                 .toList();
     }
 
-    /** Only another ending may replace an ending, so "lease" does not find "least". */
+    /** A pattern for the forms of a word. After its stem, only what may begin another ending is allowed, so "lease" does not find "least". */
     private static Pattern stem(String word) {
         String stem = ENDING.matcher(word).replaceFirst("");
         String next = word.equals(stem) || word.equals(stem + "s")
@@ -96,8 +96,8 @@ public final class CatalogueSearch {
     }
 
     private static double rarity(Pattern stem, List<Words> all) {
-        long having = all.stream().filter(words -> words.weight(stem) > 0).count();
-        return StrictMath.log((all.size() + 1.0) / Math.max(1, having));
+        long scenariosWithIt = all.stream().filter(words -> words.weight(stem) > 0).count();
+        return StrictMath.log((all.size() + 1.0) / Math.max(1, scenariosWithIt));
     }
 
     private static Match match(

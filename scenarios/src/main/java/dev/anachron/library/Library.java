@@ -22,7 +22,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The scenarios of the catalogue, by name, and those in files. */
+/** Finds the text of a scenario: by name in the built-in catalogue, in a file or result folder, or on standard input. It also lists the catalogue. */
 public final class Library {
     private static final String FOLDER = "catalogue";
     private static final String SUFFIX = ".yaml";
@@ -74,9 +74,9 @@ public final class Library {
         if (nameOrPath.equals(STANDARD_INPUT)) {
             return fromStandardInput();
         }
-        File ofResult = new File(nameOrPath, ResultFiles.SCENARIO);
-        if (!nameOrPath.isEmpty() && !catalogue.containsKey(nameOrPath) && ofResult.isFile()) {
-            return find(ofResult.getPath());
+        File inResult = new File(nameOrPath, ResultFiles.SCENARIO);
+        if (!nameOrPath.isEmpty() && !catalogue.containsKey(nameOrPath) && inResult.isFile()) {
+            return find(inResult.getPath());
         }
         boolean path = nameOrPath.contains("/")
                 || nameOrPath.contains("\\")
@@ -109,7 +109,7 @@ public final class Library {
                 FOLDER.length() + 1, Math.max(FOLDER.length() + 1, path.lastIndexOf('/')));
     }
 
-    /** CSV files of the scenario are in the current folder. */
+    /** Reads a scenario from standard input. Its CSV files are looked for in the current folder. */
     private static Source fromStandardInput() throws UnknownScenarioException {
         String name = "standard input";
         try {

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Difference {
     /** Sections that describe a run without changing it. */
-    private static final List<String> WORDS = List.of(
+    private static final List<String> IGNORED_SECTIONS = List.of(
             "base",
             "question",
             "title",
@@ -61,7 +61,7 @@ public final class Difference {
         Tree tree = TreeParser.parse(source, problems);
         InvalidScenarioException.throwIfAny(problems);
         Mapping root = Tree.mappingOf(tree, new SourcePosition(source.name(), 1, 1));
-        return OmittedFaults.unnoted(root).without(WORDS);
+        return OmittedFaults.unnoted(root).without(IGNORED_SECTIONS);
     }
 
     private void compare(String path, @Nullable Tree first, @Nullable Tree second) {
@@ -69,7 +69,7 @@ public final class Difference {
             return;
         }
         if (first instanceof Mapping firstMap && second instanceof Mapping secondMap) {
-            mappings(path, firstMap, secondMap);
+            compareMappings(path, firstMap, secondMap);
         } else if (first instanceof Items firstList && second instanceof Items secondList) {
             items(path, firstList.items(), secondList.items());
         } else {
@@ -81,13 +81,13 @@ public final class Difference {
         return tree == null ? MISSING : TreeWriter.flow(tree);
     }
 
-    private void mappings(String path, Mapping first, Mapping second) {
+    private void compareMappings(String path, Mapping first, Mapping second) {
         for (Entry entry : first.entries()) {
-            compare(below(path, entry.key()), entry.value(), second.value(entry.key()));
+            compare(childPath(path, entry.key()), entry.value(), second.value(entry.key()));
         }
         for (Entry entry : second.entries()) {
             if (first.find(entry.key()) == null) {
-                compare(below(path, entry.key()), null, entry.value());
+                compare(childPath(path, entry.key()), null, entry.value());
             }
         }
     }
@@ -103,28 +103,28 @@ public final class Difference {
         while (from < shorter && text(first.get(from)).equals(text(second.get(from)))) {
             from++;
         }
-        int after = 0;
-        while (after < shorter - from
-                && text(last(first, after)).equals(text(last(second, after)))) {
-            after++;
+        int commonSuffix = 0;
+        while (commonSuffix < shorter - from
+                && text(fromEnd(first, commonSuffix)).equals(text(fromEnd(second, commonSuffix)))) {
+            commonSuffix++;
         }
-        int until = Math.max(first.size(), second.size()) - after;
+        int until = Math.max(first.size(), second.size()) - commonSuffix;
         for (int i = from; i < until; i++) {
-            Tree firstItem = i < first.size() - after ? first.get(i) : null;
-            Tree secondItem = i < second.size() - after ? second.get(i) : null;
-            different(path, i, firstItem, secondItem);
+            Tree firstItem = i < first.size() - commonSuffix ? first.get(i) : null;
+            Tree secondItem = i < second.size() - commonSuffix ? second.get(i) : null;
+            compareItem(path, i, firstItem, secondItem);
         }
     }
 
-    private void different(String path, int index, @Nullable Tree first, @Nullable Tree second) {
+    private void compareItem(String path, int index, @Nullable Tree first, @Nullable Tree second) {
         String number = Integer.toString(index + 1);
         String firstName = name(first, number);
         String secondName = name(second, number);
         if (first == null || second == null || firstName.equals(secondName)) {
-            compare(below(path, first == null ? secondName : firstName), first, second);
+            compare(childPath(path, first == null ? secondName : firstName), first, second);
         } else {
-            compare(below(path, firstName), first, null);
-            compare(below(path, secondName), null, second);
+            compare(childPath(path, firstName), first, null);
+            compare(childPath(path, secondName), null, second);
         }
     }
 
@@ -134,7 +134,7 @@ public final class Difference {
                 : number;
     }
 
-    private static Tree last(List<Tree> items, int before) {
+    private static Tree fromEnd(List<Tree> items, int before) {
         return items.get(items.size() - 1 - before);
     }
 
@@ -142,7 +142,7 @@ public final class Difference {
         return TreeWriter.flow(new Items(SourcePosition.option(""), items));
     }
 
-    private static String below(String path, String key) {
+    private static String childPath(String path, String key) {
         return path.isEmpty() ? key : path + "." + key;
     }
 }

@@ -28,11 +28,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable scenario that a search can change by paths. Each change returns another draft. Whether
- * the result is a valid scenario is checked only when it is read.
+ * A scenario as an immutable YAML tree, called a <i>draft</i>, that searches such as shrinking edit by paths like {@code faults.2.for}.
+ * Each change returns another draft. Whether it is a valid scenario is checked only when it is read.
  */
 public final class EditableScenario {
-    private static final int WIDTH = 96;
+    private static final int STORY_WIDTH = 96;
     private static final SourcePosition HERE = SourcePosition.option("a draft");
     /** The separators in the name of a link. */
     private static final Pattern LINK = Pattern.compile("->|→|-");
@@ -123,14 +123,14 @@ public final class EditableScenario {
 
     /** The draft with this story. */
     public EditableScenario withStory(String story) {
-        return withText("story", lines(Unicode.escaped(story)));
+        return withText("story", wrapped(Unicode.escaped(story)));
     }
 
-    private static String lines(String text) {
+    private static String wrapped(String text) {
         StringBuilder lines = new StringBuilder();
         int length = 0;
         for (String word : text.split(" ")) {
-            boolean full = length + word.length() > WIDTH;
+            boolean full = length + word.length() > STORY_WIDTH;
             lines.append(length == 0 ? "" : full ? "\n" : " ").append(word);
             length = (full ? 0 : length) + word.length() + 1;
         }
@@ -161,12 +161,12 @@ public final class EditableScenario {
                     : mapping.with(key, without(entry.value(), path, index + 1));
         }
         if (tree instanceof Items items) {
-            int place = Integer.parseInt(key) - 1;
+            int position = Integer.parseInt(key) - 1;
             if (!last) {
-                return items.with(place, without(items.items().get(place), path, index + 1));
+                return items.with(position, without(items.items().get(position), path, index + 1));
             }
             List<Tree> fewer = new ArrayList<>(items.items());
-            fewer.remove(place);
+            fewer.remove(position);
             return new Items(items.place(), fewer);
         }
         return tree;
@@ -193,9 +193,7 @@ public final class EditableScenario {
         return Changes.valueAt(tree, List.of(path.split("\\.")));
     }
 
-    /**
-     * The draft without a node or client, its links, and the faults that concern only this party.
-     */
+    /** The draft without a node or client, its links, and the faults that concern only this party. */
     public EditableScenario withoutParty(String name) {
         Tree without = without(tree, name);
         return without instanceof Mapping mapping
@@ -208,10 +206,10 @@ public final class EditableScenario {
         return switch (tree) {
             case Scalar scalar -> name.equals(scalar.text()) ? null : tree;
             case Items list -> {
-                List<Tree> left = Fields.readEach(list.items(), item -> without(item, name));
-                yield left.isEmpty() && !list.items().isEmpty()
+                List<Tree> remaining = Fields.readEach(list.items(), item -> without(item, name));
+                yield remaining.isEmpty() && !list.items().isEmpty()
                         ? null
-                        : new Items(list.place(), left);
+                        : new Items(list.place(), remaining);
             }
             case Mapping mapping -> without(mapping, name);
         };
@@ -221,20 +219,20 @@ public final class EditableScenario {
         if (mapping.text("name").equals(name)) {
             return null;
         }
-        List<Entry> left = new ArrayList<>();
+        List<Entry> remaining = new ArrayList<>();
         for (Entry entry : mapping.entries()) {
             boolean link = Arrays.asList(LINK.split(entry.key())).contains(name);
             Tree rest = link ? null : without(entry.value(), name);
             if (rest != null) {
-                left.add(entry.withValue(rest));
+                remaining.add(entry.withValue(rest));
             }
         }
-        boolean struckNobody = (mapping.find("at") != null || mapping.find("when") != null)
-                && left.stream().allMatch(entry -> FaultsReader.TIMES.contains(entry.key()));
-        return struckNobody ? null : new Mapping(mapping.place(), left);
+        boolean faultLostTarget = (mapping.find("at") != null || mapping.find("when") != null)
+                && remaining.stream().allMatch(entry -> FaultsReader.TIMES.contains(entry.key()));
+        return faultLostTarget ? null : new Mapping(mapping.place(), remaining);
     }
 
-    /** The scenario up to a moment. */
+    /** The draft cut off just after this moment, without later faults and script steps. */
     public EditableScenario until(Setup setup, long endNanos) {
         EditableScenario draft = withText(
                 "duration", Quantities.durationText(Math.max(SimTime.MICRO, endNanos + 1)));

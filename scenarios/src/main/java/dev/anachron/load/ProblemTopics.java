@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds what the problems of a scenario are about. */
+/** Finds the path of keys and the value at the place of each problem of a scenario, so that the error can show fitting example lines. */
 final class ProblemTopics {
     private ProblemTopics() {}
 
@@ -33,15 +33,15 @@ final class ProblemTopics {
                         .orElse(""),
                 problems.stream()
                         .filter(problem -> problem.line() > 0)
-                        .flatMap(problem -> inside(root, List.of(), problem.place()).stream())
+                        .flatMap(problem -> topicAt(root, List.of(), problem.place()).stream())
                         .toList());
     }
 
     /** Finds the innermost key at this place, since a map begins where its first key does. */
-    private static Optional<Topic> inside(Tree tree, List<String> path, SourcePosition place) {
+    private static Optional<Topic> topicAt(Tree tree, List<String> path, SourcePosition place) {
         if (tree instanceof Tree.Items list) {
             for (Tree item : list.items()) {
-                Optional<Topic> deeper = inside(item, path, place);
+                Optional<Topic> deeper = topicAt(item, path, place);
                 if (deeper.isPresent()) {
                     return deeper;
                 }
@@ -54,7 +54,7 @@ final class ProblemTopics {
             List<String> below = Stream.concat(
                             path.stream(), Stream.of(entry.key().split("[.]", -1)))
                     .toList();
-            Optional<Topic> deeper = inside(entry.value(), below, place);
+            Optional<Topic> deeper = topicAt(entry.value(), below, place);
             if (deeper.isPresent()) {
                 return deeper;
             }

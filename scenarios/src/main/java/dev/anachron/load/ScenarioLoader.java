@@ -56,9 +56,9 @@ public final class ScenarioLoader {
      *
      * @throws InvalidScenarioException with all problems
      */
-    public static Loaded load(Source source, Overrides overrides, Protocol own)
+    public static Loaded load(Source source, Overrides overrides, Protocol userProtocol)
             throws InvalidScenarioException {
-        return load(source, overrides, Catalogues.with(own));
+        return load(source, overrides, Catalogues.with(userProtocol));
     }
 
     /** Loads a scenario that is a part of another file, whose lines its problems name. */
@@ -75,7 +75,7 @@ public final class ScenarioLoader {
         return new ScenarioLoader(source, overrides, catalogues).read().loaded();
     }
 
-    /** A scenario with its notices as values, which a sweep combines. */
+    /** A loaded scenario with its notices as objects, so that a sweep can merge those of its combinations. */
     record Reading(
             Loaded loaded,
             List<Plan> selected,
@@ -102,19 +102,19 @@ public final class ScenarioLoader {
         long seed = head.seed();
         String question = head.question();
         String story = head.text("story");
-        ToldReader told = new ToldReader(
+        ToldReader textReader = new ToldReader(
                 top,
                 plans.stream().map(Plan::name).toList(),
                 selected.stream().map(Plan::name).toList(),
                 catalogues);
-        Told toReaders = told.read();
+        Told authorsText = textReader.read();
         WrittenFor.check(top);
         SweepSection.read(root, problems);
-        WrittenFor known = writtenFor(top);
+        WrittenFor writtenFor = writtenFor(top);
 
         VariantsReader.Variants variants =
-                new VariantsReader(root, head, told, known, catalogues).read(selected, problems);
-        told.checkSlides(variants.all(), variants.changed(), source.file());
+                new VariantsReader(root, head, textReader, writtenFor, catalogues).read(selected, problems);
+        textReader.checkSlides(variants.all(), variants.changed(), source.file());
         InvalidScenarioException.throwIfAny(problems);
         // A key may be meant for a variant that does not run this time.
         for (Plan plan : plans) {
@@ -135,13 +135,14 @@ public final class ScenarioLoader {
                 tags,
                 seed,
                 variants.all(),
-                toReaders
+                authorsText
                         .after(variants.changed(), variants.unanswered())
                         .withOutdated(variants.outdatedStories()));
-        Mapping kept = told.within(root);
-        // A result must not pass a changed set-up off as the author's.
+        Mapping kept = textReader.within(root);
+        // With a changed set-up, the stored YAML keeps these fingerprints, so that the author's
+        // text is not taken to describe it.
         String resolved = ResolvedYaml.write(ResolvedYaml.scenario(
-                known == null || variants.changed().isEmpty() ? kept : known.in(kept),
+                writtenFor == null || variants.changed().isEmpty() ? kept : writtenFor.in(kept),
                 plans,
                 selected));
         if (resolved.length() > TreeParser.LARGEST) {
@@ -167,7 +168,7 @@ public final class ScenarioLoader {
                 undone);
     }
 
-    /** The set-ups that the text is about; null if these are the ones that run. */
+    /** The fingerprints of the set-ups that the author's story and answer describe; null if these are the ones that run. */
     private @Nullable WrittenFor writtenFor(Fields top) throws InvalidScenarioException {
         if (top.has(ScenarioReader.WRITTEN_FOR)) {
             return WrittenFor.read(top);
@@ -176,7 +177,7 @@ public final class ScenarioLoader {
                 || !ScenarioTree.hasText(top.mapping())) {
             return null;
         }
-        // The choices of parameters are the author's own.
+        // Choosing a value of 'parameters' is no change, since the author offers it.
         Problems ignored = new Problems();
         Mapping file = ScenarioTree.parsed(source, ignored);
         Parameters parameters = Parameters.of(file, ignored);
@@ -189,7 +190,7 @@ public final class ScenarioLoader {
                 new MeasuredFiles(source, ignored).inline(parameters.chosen(file, choices)));
     }
 
-    /** The tree with only these changes; null if they need others. */
+    /** The tree with only these changes; null if it is invalid without the others. */
     private @Nullable Mapping withOnly(List<String> sets) {
         Overrides some = new Overrides(sets, overrides.seed(), overrides.variants());
         try {

@@ -53,8 +53,8 @@ public final class ScenarioText {
                 || !ScenarioTree.hasText(root)) {
             return text;
         }
-        WrittenFor known = WrittenFor.of(root);
-        return withLine(copy, known.line(), known.in(root));
+        WrittenFor writtenFor = WrittenFor.of(root);
+        return withLine(copy, writtenFor.line(), writtenFor.in(root));
     }
 
     /**

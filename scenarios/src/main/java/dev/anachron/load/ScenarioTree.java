@@ -28,7 +28,7 @@ import java.util.Map;
 /** Builds the tree of a scenario: its parsed text with the changes of the command line. */
 public final class ScenarioTree {
     /** The keys under which an author writes about what happens in a run. */
-    private static final List<String> TEXTS = List.of(
+    private static final List<String> NARRATIVE_KEYS = List.of(
             ToldReader.ANSWER,
             ToldReader.QUESTIONS,
             ToldReader.SLIDES,
@@ -135,7 +135,7 @@ public final class ScenarioTree {
             return list.items().stream().anyMatch(ScenarioTree::hasText);
         }
         return Tree.entriesOf(tree).stream()
-                .anyMatch(entry -> TEXTS.contains(entry.key())
+                .anyMatch(entry -> NARRATIVE_KEYS.contains(entry.key())
                         || entry.key().endsWith(".note")
                         || hasText(entry.value()));
     }

@@ -13,7 +13,10 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Writes the clients of groups out one by one, so that a search can remove one and leave the others at their nodes. */
+/**
+ * Edits the clients of a draft scenario for searches. It writes groups ({@code count: 3}) out as single clients, so that a search can
+ * remove one and leave the others at their nodes, and it adds copies of a client.
+ */
 public final class SingleClients {
     private static final Trees TREES = new Trees(SourcePosition.option("a draft"));
 
@@ -90,20 +93,20 @@ public final class SingleClients {
             String path = "clients." + i;
             Tree.Mapping entry = (Tree.Mapping) Objects.requireNonNull(draft.at(path));
             int count = count(draft.text(path + ".count"), setup);
-            boolean spread = draft.text(path + ".sees").equals(ClientsReader.ROUND_ROBIN);
-            if (spread || (all && entry.find("count") != null)) {
+            boolean roundRobin = draft.text(path + ".sees").equals(ClientsReader.ROUND_ROBIN);
+            if (roundRobin || (all && entry.find("count") != null)) {
                 changed = true;
                 List<Setup.ClientPlan> members = setup.clients().subList(next, next + count);
                 List<String> names = new ArrayList<>();
                 for (Setup.ClientPlan member : members) {
                     String name = member.settings().id().name();
                     names.add(name);
-                    Tree.Mapping own = entry.without("count").with(TREES.entry("name", name));
-                    if (spread) {
-                        own = own.with(TREES.entry(
+                    Tree.Mapping alone = entry.without("count").with(TREES.entry("name", name));
+                    if (roundRobin) {
+                        alone = alone.with(TREES.entry(
                                 "sees", member.settings().sees().getFirst().name()));
                     }
-                    clients.add(own);
+                    clients.add(alone);
                 }
                 rest = replaced(rest, draft.text(path + ".name"), names);
             } else {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param name the name for messages, usually the file's path
  * @param text the YAML
  * @param file whether the name is a path, so that other files may be beside it
- * @param rewritten null if the text is as it was written
+ * @param rewritten set if the text was migrated from an older format; otherwise null
  */
 public record Source(
         String name, String text, boolean file, @Nullable Rewritten rewritten) implements YamlText {

@@ -21,8 +21,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Loads the combinations of a sweep as one experiment. A varied setting also reaches the variants that replace its whole
- * section, and a key has no effect only if it has none in any combination.
+ * Loads a scenario once for each combination of a sweep's values, and merges the notices of all. If a variant replaces a whole section,
+ * such as {@code network}, it would lose a varied {@code network.latency}; so that value is set again within the variant. A key is reported
+ * as unused only if no combination uses it.
  */
 public final class SweepLoader {
     private static final long FURTHER_NOTICES = 5;
@@ -32,12 +33,12 @@ public final class SweepLoader {
     /** For each varied path, its place in the file or on the command line. */
     private final Map<String, SourcePosition> varied;
 
-    /** The places for messages about options that the user never typed. */
-    private final Map<SourcePosition, SourcePosition> written;
+    /** Maps the place of each generated {@code --set}, which the user never typed, to the place that messages show. */
+    private final Map<SourcePosition, SourcePosition> shownPlaces;
 
     private final List<Repeated> repeated = new ArrayList<>();
     private final Problems found = new Problems();
-    private final Set<String> aboutVariants = new LinkedHashSet<>();
+    private final Set<String> variantNotices = new LinkedHashSet<>();
     private int mostNotices;
 
     /** A varied path that is set once more within a variant, for a single client if the variant replaces only that. */
@@ -50,10 +51,10 @@ public final class SweepLoader {
     public SweepLoader(
             Source source,
             Map<String, SourcePosition> varied,
-            Map<SourcePosition, SourcePosition> written) {
+            Map<SourcePosition, SourcePosition> shownPlaces) {
         this.source = source;
         this.varied = varied;
-        this.written = new HashMap<>(written);
+        this.shownPlaces = new HashMap<>(shownPlaces);
     }
 
     /**
@@ -72,12 +73,12 @@ public final class SweepLoader {
                 for (Tree.Entry section : plan.changes()) {
                     String target = AllClients.narrowed(path, section.key());
                     Repeated repetition = new Repeated(plan.name(), path, target);
-                    boolean own =
+                    boolean setByVariant =
                             plan.changes().stream().anyMatch(change -> isIn(change.key(), target))
                                     || combinations.getFirst().stream()
                                             .anyMatch(set ->
                                                     isIn(SetOption.path(set), repetition.within()));
-                    if (!own && isIn(target, section.key()) && !repeated.contains(repetition)) {
+                    if (!setByVariant && isIn(target, section.key()) && !repeated.contains(repetition)) {
                         repeatIfValid(repetition, place, combinations);
                     }
                 }
@@ -97,7 +98,7 @@ public final class SweepLoader {
             for (List<String> sets : combinations) {
                 read(sets, List.of(repetition.variant()));
             }
-            aboutVariants.add(place + ": notice: variant '" + repetition.variant()
+            variantNotices.add(place + ": notice: variant '" + repetition.variant()
                     + (repetition.target().startsWith("clients.+.")
                             ? "' adds a client; the sweep varies " + repetition.path()
                             : "' replaces the section of " + repetition.path()
@@ -146,15 +147,15 @@ public final class SweepLoader {
         mostNotices = Math.max(mostNotices, reading.problems().notices().size());
         for (UndoneChanges.Undone undone : reading.undone()) {
             String path = undone.change().key();
-            if (written.containsKey(undone.change().place())) {
+            if (shownPlaces.containsKey(undone.change().place())) {
                 for (String variant : undone.variants()) {
-                    aboutVariants.add(
+                    variantNotices.add(
                             varied.get(path) + ": notice: 'vary' does not change " + path
                                     + " in variant '" + variant
                                     + "', which replaces it; that variant's results do not show its effect");
                 }
             } else {
-                aboutVariants.add(undone.notice());
+                variantNotices.add(undone.notice());
             }
         }
         return reading.loaded();
@@ -165,7 +166,7 @@ public final class SweepLoader {
         for (String set : combination) {
             repetitions(set, only)
                     .forEach(again ->
-                            written.put(SetOption.place(again), shown(SetOption.place(set))));
+                            shownPlaces.put(SetOption.place(again), shown(SetOption.place(set))));
         }
         try {
             return ScenarioLoader.read(source, new Overrides(sets(combination, only), null, only));
@@ -173,14 +174,14 @@ public final class SweepLoader {
             List<String> values = combination.stream()
                     .filter(set -> varied.containsKey(SetOption.path(set)))
                     .toList();
-            List<Problem> anyway = problems(
+            List<Problem> withoutSweep = problems(
                     combination.stream().filter(set -> !values.contains(set)).toList(), only);
-            String with = " (when the sweep sets " + String.join(", ", values) + ")";
+            String suffix = " (when the sweep sets " + String.join(", ", values) + ")";
             List<Problem> reworded = new ArrayList<>();
             for (Problem problem : e.problems()) {
                 SourcePosition place = shown(problem.place());
-                boolean plain = anyway.contains(problem) || place.line() == 0;
-                reworded.add(new Problem(place, problem.text() + (plain ? "" : with)));
+                boolean notDueToSweep = withoutSweep.contains(problem) || place.line() == 0;
+                reworded.add(new Problem(place, problem.text() + (notDueToSweep ? "" : suffix)));
             }
             throw new InvalidScenarioException(reworded);
         }
@@ -196,17 +197,17 @@ public final class SweepLoader {
     }
 
     private SourcePosition shown(SourcePosition place) {
-        return written.getOrDefault(place, place);
+        return shownPlaces.getOrDefault(place, place);
     }
 
     /** The notices of all loaded combinations; a few, if they are many. */
     public List<String> notices() {
         return Stream.of(
                         source.notices().stream(),
-                        found.notices(written).stream()
+                        found.notices(shownPlaces).stream()
                                 .distinct()
                                 .limit(mostNotices + FURTHER_NOTICES),
-                        aboutVariants.stream())
+                        variantNotices.stream())
                 .flatMap(notices -> notices)
                 .toList();
     }

@@ -31,7 +31,10 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the selected variants of a scenario, and notes which of them the author's text no longer fits. */
+/**
+ * Reads the selected variants of a scenario into set-ups, expectations and YAML. It also notes which of them were changed, for example by
+ * {@code --set}, so that the author's story and answer no longer fit.
+ */
 final class VariantsReader {
     /** Keys of a variant that do not change the set-up. */
     private static final List<String> EXPLAINED_ELSEWHERE = List.of("expect", "published", "story");
@@ -57,8 +60,8 @@ final class VariantsReader {
 
     private final Mapping root;
     private final ScenarioReader head;
-    private final ToldReader told;
-    private final @Nullable WrittenFor known;
+    private final ToldReader textReader;
+    private final @Nullable WrittenFor writtenFor;
     private final Catalogues catalogues;
     private final Variants variants = new Variants(
             new ArrayList<>(),
@@ -68,17 +71,17 @@ final class VariantsReader {
             new ArrayList<>(),
             new TreeMap<>());
 
-    /** @param known the set-ups that the text was written for; null if they are the ones that run */
+    /** @param writtenFor the set-ups that the text was written for; null if they are the ones that run */
     VariantsReader(
             Mapping root,
             ScenarioReader head,
-            ToldReader told,
-            @Nullable WrittenFor known,
+            ToldReader textReader,
+            @Nullable WrittenFor writtenFor,
             Catalogues catalogues) {
         this.root = root;
         this.head = head;
-        this.told = told;
-        this.known = known;
+        this.textReader = textReader;
+        this.writtenFor = writtenFor;
         this.catalogues = catalogues;
     }
 
@@ -93,18 +96,18 @@ final class VariantsReader {
         long seed = head.seed();
         String baseStory = head.text(ScenarioReader.BASE_STORY);
         for (Plan plan : selected) {
-            Problems own = new Problems();
-            Mapping tree = ResolvedYaml.variant(root, plan, own);
-            VariantContent content = VariantContent.of(tree, seed, catalogues, own);
+            Problems variantProblems = new Problems();
+            Mapping tree = ResolvedYaml.variant(root, plan, variantProblems);
+            VariantContent content = VariantContent.of(tree, seed, catalogues, variantProblems);
             Setup setup = content.setup();
-            boolean changed = setup != null && known != null && !known.fits(tree);
+            boolean changed = setup != null && writtenFor != null && !writtenFor.fits(tree);
             if (setup != null && !changed) {
-                told.checkMoments(plan.name(), setup.durationNanos(), own);
+                textReader.checkMoments(plan.name(), setup.durationNanos(), variantProblems);
             }
-            DroppedSettings.notice(root, plan, own);
-            KeyAdvice.give(tree, plan.changes(), catalogues, own);
-            found.add(plan, own);
-            problems.addNoticesOf(own);
+            DroppedSettings.notice(root, plan, variantProblems);
+            KeyAdvice.give(tree, plan.changes(), catalogues, variantProblems);
+            found.add(plan, variantProblems);
+            problems.addNoticesOf(variantProblems);
             if (setup == null) {
                 continue;
             }
@@ -113,7 +116,7 @@ final class VariantsReader {
                 noteChanged(plan, tree, story);
             }
             ResolvedNemesis resolved = content.resolved();
-            List<SetupValue> values = own.isEmpty()
+            List<SetupValue> values = variantProblems.isEmpty()
                     ? SetupValues.of(SystemInPlace.withoutIgnored(tree), resolved.tree(), setup)
                     : List.of();
             List<Expectation> expected = content.expectations();
@@ -144,7 +147,7 @@ final class VariantsReader {
     private void noteChanged(Plan plan, Mapping tree, String story) {
         String name = plan.isBase() ? "" : plan.name();
         variants.changed().add(name);
-        if (known != null && !known.fitsAnswer(root, tree)) {
+        if (writtenFor != null && !writtenFor.fitsAnswer(root, tree)) {
             variants.unanswered().add(name);
         }
         if (!story.isEmpty()) {
@@ -185,7 +188,7 @@ final class VariantsReader {
                 : written.substring(0, LONGEST_CHANGE) + "…";
     }
 
-    /** A note says what happens, which may be false after a change of the set-up. */
+    /** The value without the author's notes, which may be false after a change of the set-up. */
     private static Tree withoutNotes(Tree tree) {
         if (tree instanceof Tree.Items list) {
             return list.withEach(VariantsReader::withoutNotes);

@@ -18,7 +18,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * A setting that an exercise allows readers to change.
+ * A setting that an exercise allows readers to change. The static methods list them from the protocol's settings and the clients' options
+ * for reads.
  *
  * @param path as in {@code --set}
  * @param values the possible values in words: {@code none, async, blocking}, {@code a whole number}
@@ -43,7 +44,7 @@ public record AllowedSetting(String path, String values, String meaning) {
                 .protocol()
                 .settings()
                 .forEach(setting -> all.put("cluster.settings." + setting.name(), setting));
-        List<Setting> reading = reading(setup.cluster());
+        List<Setting> reading = readSettings(setup.cluster());
         for (ClientPlan client : setup.clients()) {
             reading.forEach(setting ->
                     all.put("clients." + client.settings().id() + "." + setting.name(), setting));
@@ -51,7 +52,7 @@ public record AllowedSetting(String path, String values, String meaning) {
         return all;
     }
 
-    private static List<Setting> reading(Cluster cluster) {
+    private static List<Setting> readSettings(Cluster cluster) {
         Service service = cluster.service(cluster.shards().all().getFirst());
         List<Setting> settings = new ArrayList<>();
         settings.add(choice(

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param settings by path, the values among which readers choose afterwards
  * @param words what the page shows for the reached {@code goal}, and for paths, values and types of messages
  * @param solution actions that reach the goal, each as {@code path=value}
- * @param beaten the numbers of those {@link #combinations} against which some attack wins
+ * @param beaten the indexes of those {@link #combinations} against which some attack wins
  */
 public record Challenge(
         String scenario,

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Reads one exercise of {@code break-it:} in a syllabus. */
+/** Reads one "Break it" exercise of a syllabus ({@code break-it:}), and writes the parts that its page needs back as YAML. */
 public final class ChallengeReader {
     static final String WHAT = "a 'Break it' exercise";
     static final List<String> KEYS = List.of(
@@ -52,7 +52,7 @@ public final class ChallengeReader {
         return challenge;
     }
 
-    /** The parts that decide whether a challenge is solved. */
+    /** The YAML of the parts that decide whether a challenge is solved. */
     public static String text(Challenge challenge) {
         Trees trees = new Trees(SourcePosition.option(""));
         List<Tree.Entry> settings = new ArrayList<>();

@@ -23,8 +23,8 @@ public final class LabReader {
     private static final List<String> TASK_KEYS =
             List.of("title", "scenario", "points", "seeds", "hunt");
     private static final List<String> HUNT_KEYS = List.of("runs", "faults", "nodes");
-    private static final long POINTS = 10;
-    private static final long SEEDS = 5;
+    private static final long DEFAULT_POINTS = 10;
+    private static final long DEFAULT_SEEDS = 5;
     private static final long AT_MOST = 1_000_000;
 
     private final Source source;
@@ -67,8 +67,8 @@ public final class LabReader {
     private Lab.@Nullable Task task(Fields fields) {
         String title = fields.require("title", "It answers", text -> text, "");
         String scenario = fields.require("scenario", "answers.yaml", text -> text, "");
-        long points = fields.read("points", text -> atLeast(0, text), POINTS);
-        long seeds = fields.read("seeds", text -> atLeast(1, text), SEEDS);
+        long points = fields.read("points", text -> atLeast(0, text), DEFAULT_POINTS);
+        long seeds = fields.read("seeds", text -> atLeast(1, text), DEFAULT_SEEDS);
         if (scenario.isEmpty()) {
             return null;
         }
@@ -77,7 +77,7 @@ public final class LabReader {
                     title,
                     points,
                     (int) seeds,
-                    StoredScenario.ifHeaded(source.beside(direct(scenario), "a scenario")),
+                    StoredScenario.ifHeaded(source.beside(relativeToLab(scenario), "a scenario")),
                     fields.has("hunt") ? hunt(fields.section("hunt", HUNT_KEYS)) : null);
         } catch (UnreadableFileException e) {
             fields.refuse("scenario", String.valueOf(e.getMessage()));
@@ -106,7 +106,7 @@ public final class LabReader {
     }
 
     /** The path from the lab's folder, if an absolute one or one with {@code ..} leads into it. */
-    private String direct(String scenario) {
+    private String relativeToLab(String scenario) {
         try {
             Path folder =
                     Path.of(source.name()).toAbsolutePath().resolveSibling("").normalize();

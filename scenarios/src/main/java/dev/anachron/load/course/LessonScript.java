@@ -21,7 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** A lesson that plays a small scenario step by step. */
+/** A lesson that plays a small scenario step by step, each step with a text or a question, and the reader of its YAML file. */
 public record LessonScript(
         String title, Scenario scenario, List<LessonStep> steps, List<String> notices) {
     private static final String WHAT = "a lesson's steps";
@@ -54,7 +54,7 @@ public record LessonScript(
      * @param pointsNanos when each operation takes effect, in the order of their beginnings
      * @param ladder lines that take the place of the cluster, the highest first
      * @param timeSpent whether "Where the time went" takes the place of the cluster
-     * @param experiment the scenario whose curve does so; empty for none
+     * @param experiment the scenario whose sweep's curve takes the place of the cluster; empty for none
      * @param curves the names in the legend to keep; empty for all
      */
     public record LessonStep(

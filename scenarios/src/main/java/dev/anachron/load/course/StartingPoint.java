@@ -13,12 +13,9 @@ import dev.anachron.load.yaml.Trees;
 
 import java.util.List;
 
-/**
- * The scenario with which exercises begin: one variant, without the author's expectations and
- * explanations.
- */
+/** Makes the YAML with which an exercise begins: one variant of a scenario, without the author's expectations and explanations. */
 public final class StartingPoint {
-    private static final List<String> TOLD = List.of("base", "expect", "published", "tags");
+    private static final List<String> AUTHOR_KEYS = List.of("base", "expect", "published", "tags");
 
     private StartingPoint() {}
 
@@ -34,7 +31,7 @@ public final class StartingPoint {
         String name = loaded.scenario().variants().getFirst().name();
         Tree.Mapping plain = new Source(source.name(), loaded.variantYaml(name))
                 .keys("a scenario", new Problems());
-        return TreeWriter.write(plain.without(TOLD));
+        return TreeWriter.write(plain.without(AUTHOR_KEYS));
     }
 
     /**
@@ -47,7 +44,7 @@ public final class StartingPoint {
             throws InvalidScenarioException {
         String drawn = ScenarioLoader.load(source, overrides).drawnYaml();
         Tree.Mapping plain = new Source(source.name(), drawn).keys("a scenario", new Problems());
-        plain = plain.without(TOLD).without(List.of("question", "story", "about", "written-for"));
+        plain = plain.without(AUTHOR_KEYS).without(List.of("question", "story", "about", "written-for"));
         for (String key : List.of("script", "faults")) {
             List<Tree.Mapping> lines =
                     Fields.itemsOnly(plain.value(key), key, new Problems()).stream()

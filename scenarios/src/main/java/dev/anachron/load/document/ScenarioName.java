@@ -11,7 +11,7 @@ import java.util.List;
 /** Makes a name for folders, links and commands from any name of a scenario. */
 public final class ScenarioName {
     /** Leaves room for a hash, and for the endings that searches add. */
-    private static final int LONGEST = 60;
+    private static final int MAX_LENGTH = 60;
 
     /** Letters and their spellings in ASCII; a table, since the engine for browsers must give the same name. */
     private static final List<String> SPELLINGS =
@@ -46,13 +46,13 @@ public final class ScenarioName {
             spelt.append(spelling);
         }
         String name = trimmed(spelt.toString().replaceAll("[^A-Za-z0-9._]+", "-"));
-        if (!lostLetters && !name.isEmpty() && name.length() <= LONGEST) {
+        if (!lostLetters && !name.isEmpty() && name.length() <= MAX_LENGTH) {
             return name;
         }
         // The hash keeps the results of scenarios apart whose names differ only in the lost part.
         return (name.isEmpty()
                         ? "scenario"
-                        : trimmed(name.substring(0, Math.min(name.length(), LONGEST))))
+                        : trimmed(name.substring(0, Math.min(name.length(), MAX_LENGTH))))
                 + "-"
                 + Integer.toString(written.hashCode() & Integer.MAX_VALUE, Character.MAX_RADIX);
     }

@@ -33,7 +33,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the head of a scenario: its name, its question and its variants. */
+/** Declares all top-level keys of a scenario, and reads its head: the name, question, tags and seed, and the list of variants with their changes. */
 public final class ScenarioReader {
     /** The key for the story of the scenario as written, beside those of its variants. */
     public static final String BASE_STORY = "base-story";
@@ -86,7 +86,7 @@ public final class ScenarioReader {
             "seed");
 
     /** The names of files in a result beside the folders of its variants. */
-    private static final List<String> FILES =
+    private static final List<String> RESULT_FILES =
             List.of("charts", "report.html", "report.json", "result.json", "scenario.yaml");
 
     /** The keys that variants can change. */
@@ -224,7 +224,7 @@ public final class ScenarioReader {
         return top.text(key);
     }
 
-    /** The question is a title, which pictures, pages and the terminal break where their room ends. */
+    /** The question on one line, since pictures, pages and the terminal wrap it themselves. */
     public String questionInOneLine() {
         return text("question").replaceAll("\\s+", " ");
     }
@@ -282,7 +282,7 @@ public final class ScenarioReader {
         if (Fields.key(entry, NameFormats::title, problems) == null) {
             return false;
         }
-        if (FILES.contains(entry.key().toLowerCase(Locale.ROOT))) {
+        if (RESULT_FILES.contains(entry.key().toLowerCase(Locale.ROOT))) {
             problems.add(
                     entry.place(),
                     "a variant cannot be called '" + entry.key()

@@ -47,15 +47,15 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the set-up of a variant, so everything except the scenario's head. */
+/** Reads the set-up of a variant by calling the reader of each section, such as cluster or faults, and then its expectations and published numbers. */
 public final class SetupReader {
     private final Catalogues catalogues;
     private final Problems problems;
     private final CaptionsReader captions = new CaptionsReader();
     /** The checkers that apply to clients of this cluster. */
-    private List<Checker> fitting;
+    private List<Checker> fittingCheckers;
 
-    private boolean logs;
+    private boolean usesLogs;
 
     private BiFunction<Tree, Problems, List<PlannedFault>> faultsReader =
             (some, found) -> List.of();
@@ -63,7 +63,7 @@ public final class SetupReader {
     public SetupReader(Catalogues catalogues, Problems problems) {
         this.catalogues = catalogues;
         this.problems = problems;
-        this.fitting = catalogues.checkers();
+        this.fittingCheckers = catalogues.checkers();
     }
 
     /** The set-up; null if there is a problem. There may also be problems if it is not null. */
@@ -93,7 +93,7 @@ public final class SetupReader {
                 : clusterReader.read(parties, moments, catalogues.protocols());
         if (cluster != null) {
             boolean transactions = cluster.transactions();
-            fitting = catalogues.checkers().stream()
+            fittingCheckers = catalogues.checkers().stream()
                     .filter(checker -> fitsAnyClients(checker)
                             || Checkers.OF_TRANSACTIONS.contains(checker) == transactions)
                     .toList();
@@ -133,7 +133,7 @@ public final class SetupReader {
         Cluster fitted = timeouts.fitted(tree.section("cluster"));
         Setup setup = new Setup(
                 duration, fitted, network, clients, script, faults, finalReads, measuring);
-        logs = setup.usesLogs();
+        usesLogs = setup.usesLogs();
         return setup;
     }
 
@@ -182,7 +182,7 @@ public final class SetupReader {
         Tree expect = tree.value("expect");
         return expect == null
                 ? List.of()
-                : new ExpectReader(problems, catalogues.checkers(), fitting, logs, measures(expect))
+                : new ExpectReader(problems, catalogues.checkers(), fittingCheckers, usesLogs, measures(expect))
                         .read(expect);
     }
 

@@ -28,7 +28,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a scenario says under {@code sweep:}.
+ * Declares and reads a scenario's {@code sweep:}: the seeds, the settings to vary with their values, further measures to show
+ * ({@code also}), and labels.
  *
  * @param place null if the scenario has no such section
  * @param about the scenario's subject; empty for none

@@ -30,7 +30,7 @@ public final class DerivedKnobs {
     private static final long MILLI = 1_000_000;
 
     /** The labels of the settings that decide on the result of reads, by protocol, since one name can mean several things. */
-    private static final Map<String, String> READING = Map.of(
+    private static final Map<String, String> READ_SETTING_LABELS = Map.of(
             STRONG_READS,
             "How strong reads are answered",
             "multi-primary/conflicts",
@@ -54,14 +54,14 @@ public final class DerivedKnobs {
     /** The scenario with such knobs added. Some of them may not fit, and are removed later. */
     public static Mapping in(Mapping root, List<Protocol> protocols, List<Setup> setups) {
         DerivedKnobs derived = new DerivedKnobs(root);
-        derived.fault();
-        derived.reading(protocols, setups);
-        derived.latency();
+        derived.addFaultLength();
+        derived.addReadSetting(protocols, setups);
+        derived.addLatency();
         return derived.root.with(TREES.entry(KnobsReader.KEY, derived.knobs));
     }
 
     /** Adds the length of the first fault that has one. */
-    private void fault() {
+    private void addFaultLength() {
         List<Tree> faults = root.value("faults") instanceof Items items ? items.items() : List.of();
         for (int i = 0; i < faults.size(); i++) {
             Long length = nanos(faults.get(i), "for");
@@ -89,7 +89,7 @@ public final class DerivedKnobs {
     }
 
     /** Adds the way of reading, unless the variants differ in it or no read uses it. */
-    private void reading(List<Protocol> protocols, List<Setup> setups) {
+    private void addReadSetting(List<Protocol> protocols, List<Setup> setups) {
         String name = Tree.textOf(at("cluster.protocol"));
         List<Setting> settings = protocols.stream()
                 .filter(protocol -> protocol.name().equals(name))
@@ -99,7 +99,7 @@ public final class DerivedKnobs {
         for (Setting setting : settings) {
             String path = "cluster.settings." + setting.name();
             String key = name + "/" + setting.name();
-            String label = READING.get(key);
+            String label = READ_SETTING_LABELS.get(key);
             boolean used = !key.equals(STRONG_READS)
                     || setups.stream().anyMatch(DerivedKnobs::mayReadStrongly);
             if (label != null && used && !isVaried(path)) {
@@ -131,7 +131,7 @@ public final class DerivedKnobs {
                 .anyMatch(path::startsWith);
     }
 
-    private void latency() {
+    private void addLatency() {
         for (String form : List.of("", ".constant", ".lognormal.median", ".exponential.mean")) {
             Long usual = nanos(at(LATENCY + form));
             if (usual != null) {

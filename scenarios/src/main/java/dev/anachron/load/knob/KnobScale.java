@@ -13,15 +13,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * Round values in a range such as {@code 250ms..8s}: few enough that a reader can try each of them.
- */
+/** Chooses the values of a slider on a page: round ones in a range such as {@code 250ms..8s}, and few enough that a reader can try each of them. */
 record KnobScale(Quantity low, Quantity high) {
     private static final int STEPS_AT_MOST = 32;
     /** Ranges whose ends differ by at least this factor have steps with equal ratios. */
     private static final BigDecimal WIDE = BigDecimal.valueOf(100);
 
-    private static final List<BigDecimal> ROUND = decimals("1", "2", "2.5", "5", "10");
+    private static final List<BigDecimal> ROUND_STEPS = decimals("1", "2", "2.5", "5", "10");
     private static final List<BigDecimal> RATIOS = decimals("1", "1.5", "2", "3", "5", "7");
     private static final Pattern QUANTITY =
             Pattern.compile("(-?\\d{1,18}(?:\\.\\d{1,9})?)\\s*(\\D*)");
@@ -79,17 +77,17 @@ record KnobScale(Quantity low, Quantity high) {
     }
 
     /** Lists both ends, the scenario's own value, and round values between them. */
-    List<String> values(String own) throws Malformed {
-        Quantity value = Quantity.of(own);
+    List<String> values(String current) throws Malformed {
+        Quantity value = Quantity.of(current);
         if (!value.unit().equals(low.unit())) {
-            throw new Malformed("the scenario has " + Text.quoted(own)
+            throw new Malformed("the scenario has " + Text.quoted(current)
                     + " here, which has another unit than the range");
         }
-        if (!contains(own)) {
-            throw new Malformed("the scenario has " + Text.quoted(own)
+        if (!contains(current)) {
+            throw new Malformed("the scenario has " + Text.quoted(current)
                     + " here, which is outside the range; expected one that holds it");
         }
-        TreeSet<BigDecimal> values = new TreeSet<>(inner());
+        TreeSet<BigDecimal> values = new TreeSet<>(innerValues());
         values.add(low.number());
         values.add(high.number());
         values.add(value.number());
@@ -107,7 +105,7 @@ record KnobScale(Quantity low, Quantity high) {
         return text;
     }
 
-    private List<BigDecimal> inner() {
+    private List<BigDecimal> innerValues() {
         boolean wide = low.number().signum() > 0
                 && high.number().compareTo(low.number().multiply(WIDE)) >= 0;
         return wide ? byRatio() : byStep();
@@ -140,12 +138,12 @@ record KnobScale(Quantity low, Quantity high) {
     /** Adds a value within the range. Numbers without a unit stay whole. */
     private void addInside(List<BigDecimal> values, BigDecimal value) {
         boolean inside = value.compareTo(low.number()) > 0 && value.compareTo(high.number()) < 0;
-        if (inside && (isWhole(value) || !ofWholes())) {
+        if (inside && (isWhole(value) || !onlyWholeNumbers())) {
             values.add(value);
         }
     }
 
-    private boolean ofWholes() {
+    private boolean onlyWholeNumbers() {
         return isWhole(low.number()) && isWhole(high.number()) && !low.unit().equals("%");
     }
 
@@ -154,9 +152,9 @@ record KnobScale(Quantity low, Quantity high) {
                 .subtract(low.number())
                 .divide(BigDecimal.valueOf(STEPS_AT_MOST), 12, RoundingMode.CEILING);
         BigDecimal power = powerBelow(least);
-        for (BigDecimal round : ROUND) {
+        for (BigDecimal round : ROUND_STEPS) {
             BigDecimal step = power.multiply(round);
-            if (step.compareTo(least) >= 0 && (!ofWholes() || isWhole(step))) {
+            if (step.compareTo(least) >= 0 && (!onlyWholeNumbers() || isWhole(step))) {
                 return step;
             }
         }

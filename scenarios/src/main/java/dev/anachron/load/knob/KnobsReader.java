@@ -24,7 +24,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads {@code knobs:}, and checks that the scenario can be loaded with their values.
+ * Reads {@code knobs:}, the settings that readers can change on a page, and checks that the scenario can be loaded with their values.
  *
  * @param root the whole scenario
  * @param trial returns the problems of a scenario
@@ -112,11 +112,11 @@ public record KnobsReader(Mapping root, Function<Mapping, Problems> trial, Probl
         if (written == null) {
             return null;
         }
-        String own = TreeWriter.flow(written);
+        String current = TreeWriter.flow(written);
         Knob knob = range != null
-                ? scale(new Knob(path, label, unit, own, List.of(), true), range, fields)
-                : alternatives(new Knob(path, label, unit, own, List.of(), false), choices);
-        return knob != null && isTaken(knob, range != null ? range : choices) ? knob : null;
+                ? scale(new Knob(path, label, unit, current, List.of(), true), range, fields)
+                : alternatives(new Knob(path, label, unit, current, List.of(), false), choices);
+        return knob != null && loadsWithValues(knob, range != null ? range : choices) ? knob : null;
     }
 
     private @Nullable Knob scale(Knob knob, Tree range, Fields fields) {
@@ -131,8 +131,8 @@ public record KnobsReader(Mapping root, Function<Mapping, Problems> trial, Probl
         }
         try {
             List<String> values = scale.values(knob.value());
-            String own = KnobScale.same(knob.value(), values);
-            return new Knob(knob.path(), knob.label(), knob.unit(), own, values, true);
+            String current = KnobScale.same(knob.value(), values);
+            return new Knob(knob.path(), knob.label(), knob.unit(), current, values, true);
         } catch (Malformed e) {
             leaveOut(range.place(), e.text());
             return null;
@@ -142,7 +142,7 @@ public record KnobsReader(Mapping root, Function<Mapping, Problems> trial, Probl
     private @Nullable Knob alternatives(Knob knob, @Nullable Tree choices) {
         List<String> values = new ArrayList<>();
         for (Tree item : Fields.itemsOnly(choices, "'choices'", problems)) {
-            // Only the path tells whether a choice is a text, so it is read again.
+            // Each choice is parsed again, since only the path tells whether it is a text.
             String written = TreeWriter.flow(item);
             Tree value = TreeParser.parseTyped(knob.path(), written, item.place(), new Problems());
             values.add(value == null ? written : TreeWriter.flow(value));
@@ -161,7 +161,7 @@ public record KnobsReader(Mapping root, Function<Mapping, Problems> trial, Probl
     }
 
     /** Whether the scenario can be loaded with both ends of a scale, or with every alternative. */
-    private boolean isTaken(Knob knob, @Nullable Tree offer) {
+    private boolean loadsWithValues(Knob knob, @Nullable Tree offer) {
         SourcePosition place = offer == null ? root.place() : offer.place();
         List<String> tried = knob.scale()
                 ? List.of(knob.values().getFirst(), knob.values().getLast())
@@ -206,14 +206,14 @@ public record KnobsReader(Mapping root, Function<Mapping, Problems> trial, Probl
         Tree found = root;
         StringBuilder walked = new StringBuilder();
         for (String key : Changes.split(path)) {
-            List<String> there = keys(found);
+            List<String> available = keys(found);
             Tree next = Changes.child(found, key);
             if (next == null || next.isNothing()) {
                 leaveOut(
                         place,
                         (walked.isEmpty() ? "the scenario" : "'" + walked + "'") + " has no "
                                 + Text.quoted(key)
-                                + (there.contains(key) ? "" : Nearest.hint(key, there)));
+                                + (available.contains(key) ? "" : Nearest.hint(key, available)));
                 return null;
             }
             walked.append(walked.isEmpty() ? "" : ".").append(key);
@@ -222,7 +222,7 @@ public record KnobsReader(Mapping root, Function<Mapping, Problems> trial, Probl
         return found;
     }
 
-    /** A user who edits the set-up should not have to mend the knobs, too. */
+    /** Drops a knob with a notice and no error, so that a user who edits the set-up need not mend the knobs, too. */
     private void leaveOut(SourcePosition place, String reason) {
         problems.notice(place, "this knob is left out: " + reason);
     }

@@ -13,9 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Writes the scenario for a test of Maelstrom. Files that comments name are in Maelstrom's src/maelstrom. */
+/** Writes the YAML of a scenario that does what {@code maelstrom test} does with the same options. Files that comments name are in its src/maelstrom. */
 public final class MaelstromScenario {
-    /** Before the final reads (core.clj). */
+    /** The pause before the final reads (core.clj). */
     private static final long WAIT_NANOS = 10 * SimTime.SECOND;
 
     /** How long a client waits for an answer (client.clj). */
@@ -105,7 +105,7 @@ public final class MaelstromScenario {
         return all;
     }
 
-    /** A service answers after two latencies. */
+    /** The settings of the protocol. Maelstrom's services, such as lin-kv, answer after two latencies. */
     private String settings() {
         return "workload: " + test.workload().text
                 + (test.workload() == MaelstromWorkload.BROADCAST
@@ -120,7 +120,7 @@ public final class MaelstromScenario {
         return test.distribution().equals("constant") || test.latencyMillis() == 0;
     }
 
-    /** Without any latency no two operations would overlap, as they do on a real machine. */
+    /** The latency in YAML. Zero becomes a short one, so that operations overlap, as they do on a real machine. */
     private String latency() {
         long millis = test.latencyMillis();
         if (millis == 0) {

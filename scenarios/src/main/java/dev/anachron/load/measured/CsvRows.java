@@ -21,7 +21,7 @@ import tools.jackson.dataformat.csv.CsvFactory;
 import tools.jackson.dataformat.csv.CsvReadFeature;
 import tools.jackson.dataformat.csv.CsvSchema;
 
-/** Chooses the separator of a CSV file, and lets Jackson find the rows and cells. */
+/** Splits a CSV file into rows and cells. It guesses the separator (tab, semicolon, comma or spaces), repairs quotation marks, and lets Jackson parse. */
 final class CsvRows {
     private static final CsvFactory FACTORY =
             CsvFactory.builder().enable(CsvReadFeature.TRIM_SPACES).build();
@@ -47,7 +47,7 @@ final class CsvRows {
             Pattern.compile("(?<! ) ++(?![(\\[]|(?:ns|us|µs|ms|s)(?: |$))");
 
     /** The separator of a single column, which no text has. */
-    private static final char NONE = 0;
+    private static final char NO_SEPARATOR = 0;
 
     /** The separator is found in this many lines. */
     private static final int SAMPLED_LINES = 20_000;
@@ -60,7 +60,7 @@ final class CsvRows {
         char separator = separator(text);
         List<Row> rows = new ArrayList<>();
         JsonParser parser =
-                FACTORY.createParser(context(separator == ' ' ? NONE : separator), standard(text));
+                FACTORY.createParser(context(separator == ' ' ? NO_SEPARATOR : separator), standard(text));
         try (parser) {
             int begin = 0;
             while (parser.nextToken() == JsonToken.START_ARRAY) {
@@ -140,9 +140,9 @@ final class CsvRows {
             }
         }
         // A comma may be a decimal one. Then it is between digits in every row.
-        boolean between =
+        boolean commaSeparates =
                 lines.stream().anyMatch(line -> line.replaceAll("\\d,\\d", "").contains(","));
-        return between ? ',' : hasColumnsBetweenSpaces(lines) ? ' ' : NONE;
+        return commaSeparates ? ',' : hasColumnsBetweenSpaces(lines) ? ' ' : NO_SEPARATOR;
     }
 
     /** All lines must have the same number of columns, since a space may also group thousands. */
@@ -158,7 +158,7 @@ final class CsvRows {
                 && Quantities.unitOf(betweenSpaces(rows.getLast()).get(1)).isEmpty();
     }
 
-    /** A sign is part of a note if another separator is in all lines that have it, and in more. */
+    /** Whether this sign separates cells. It is only part of a cell's text if another separator is in all lines that have it, and in more. */
     private static boolean separates(String sign, List<String> lines) {
         List<String> with = linesWith(sign, lines);
         List<String> withoutDecimals =

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 record LargeFile(Version version, int count, List<Long> nanos, Problems notices) {
     /** A command loads its scenario many times, and reading a million values takes seconds. */
-    private static final Map<Version, LargeFile> KNOWN = new ConcurrentHashMap<>();
+    private static final Map<Version, LargeFile> CACHE = new ConcurrentHashMap<>();
 
     /** A file as it is now, and how it is read. */
     record Version(String path, long bytes, long modifiedMillis, MeasuredColumn.Choice choice) {
@@ -34,7 +34,7 @@ record LargeFile(Version version, int count, List<Long> nanos, Problems notices)
     }
 
     static @Nullable LargeFile known(Version version) {
-        return KNOWN.get(version);
+        return CACHE.get(version);
     }
 
     /** Null if a value cannot be read, which is reported. */
@@ -52,8 +52,8 @@ record LargeFile(Version version, int count, List<Long> nanos, Problems notices)
         int slices = MeasuredFiles.VALUES_AT_MOST;
         List<Long> means = new ArrayList<>();
         for (long slice = 0; slice < slices; slice++) {
-            // In these units a value is as wide as there are slices, and a slice as there are
-            // values.
+            // Positions are scaled to whole numbers: each value is 'slices' wide, and each slice
+            // 'sorted.length'. A value counts by its overlap with the slice.
             long from = slice * sorted.length;
             long to = from + sorted.length;
             double sum = 0;
@@ -64,7 +64,7 @@ record LargeFile(Version version, int count, List<Long> nanos, Problems notices)
             means.add(Math.round(sum / sorted.length));
         }
         LargeFile file = new LargeFile(version, sorted.length, means, problems);
-        KNOWN.put(version, file);
+        CACHE.put(version, file);
         return file;
     }
 

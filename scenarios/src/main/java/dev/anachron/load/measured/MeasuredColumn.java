@@ -20,15 +20,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the durations in a CSV file from a measuring tool or a spreadsheet. The file may have a
- * heading, which may name the unit, other columns, quoted cells and decimal commas.
+ * Finds the durations in a CSV file from a measuring tool or a spreadsheet: it chooses the column, takes the unit from its heading, and
+ * skips empty cells and summary rows with a notice. The file may have other columns, quoted cells and decimal commas.
  */
 final class MeasuredColumn {
     private static final Pattern NUMBER = Pattern.compile("[-+]?[\\d.,]*\\d(?:[eE][-+]?\\d{1,2})?");
-    /**
-     * The form of values, and of marks for missing ones. A first row in any other form is a
-     * heading.
-     */
+    /** The form of values, and of marks for missing ones. A first row in any other form is a heading. */
     private static final Pattern VALUE = Pattern.compile(
             "(?is)[-+<>~≈]?\\d.*|.*[.,]\\d.*"
                     + "|.*\\d\\s*(?:ns|us|µs|ms|s)\\b.*|\\W*|(?:time[ds]?[ -]?out|lost|loss|failed|failure|error"
@@ -36,7 +33,7 @@ final class MeasuredColumn {
 
     private static final Pattern DATE = Pattern.compile(
             "\\d{1,2}[-. ]+\\p{L}{3,}.*|\\p{L}{3,}[-. ]+\\d{1,4}|\\d{1,4}[./-]\\d{1,2}[./-]\\d{1,4}.*");
-    private static final Pattern OURS =
+    private static final Pattern LATENCY_HEADING =
             Pattern.compile("(?i).*(latenc|latenz|rtt|round.?trip|delay|duration|ping|elapsed).*");
 
     private static final Pattern EXPONENT = Pattern.compile("[-+]?\\d*+\\.?\\d*+[eE].*");
@@ -60,7 +57,7 @@ final class MeasuredColumn {
         this.path = path;
         this.problems = problems;
         for (Row row : CsvRows.of(path, text, problems)) {
-            if (filled(row) > 0) {
+            if (filledCells(row) > 0) {
                 rows.add(row);
             } else if (!row.written().startsWith("#")) {
                 emptyRows.add(row);
@@ -81,7 +78,7 @@ final class MeasuredColumn {
             return List.of();
         }
         Row sample = completeRow(first);
-        first = withRowsThatLackValues(first);
+        first = firstDataRow(first);
         Row heading = first == 0 ? null : rows.get(first - 1).unwrapped();
         int column = column(heading, sample);
         if (column < 0) {
@@ -89,12 +86,12 @@ final class MeasuredColumn {
         }
         List<Row> data = withoutEmptyCells(
                 withoutSummaries(rows.subList(first, rows.size()), column), column);
-        String headed = heading == null ? "" : unit(heading.cell(column));
-        String unit = choice.unit.isEmpty() ? headed : choice.unit;
-        if (heading != null && !headed.isEmpty() && !headed.equals(unit)) {
+        String headingUnit = heading == null ? "" : unit(heading.cell(column));
+        String unit = choice.unit.isEmpty() ? headingUnit : choice.unit;
+        if (heading != null && !headingUnit.isEmpty() && !headingUnit.equals(unit)) {
             problems.add(
                     heading.place(path, column),
-                    "this heading has the unit " + headed + ", and the scenario has " + unit
+                    "this heading has the unit " + headingUnit + ", and the scenario has " + unit
                             + "; expected one unit");
             return List.of();
         }
@@ -164,16 +161,16 @@ final class MeasuredColumn {
                 .orElse(top);
     }
 
-    /** Rows that lack their values are no heading, if a complete row is above them. */
-    private int withRowsThatLackValues(int first) {
-        Row valued = rows.get(first);
+    /** The index of the first row of data. Incomplete rows just above the first value are data, too, if a complete row (the heading) is above them. */
+    private int firstDataRow(int first) {
+        Row firstWithValue = rows.get(first);
         int above = first - 1;
         while (above >= 0
-                && filled(rows.get(above)) < filled(valued)
-                && rows.get(above).cells().size() == valued.cells().size()) {
+                && filledCells(rows.get(above)) < filledCells(firstWithValue)
+                && rows.get(above).cells().size() == firstWithValue.cells().size()) {
             above--;
         }
-        return above >= 0 && filled(rows.get(above)) >= filled(valued) ? above + 1 : first;
+        return above >= 0 && filledCells(rows.get(above)) >= filledCells(firstWithValue) ? above + 1 : first;
     }
 
     private List<Row> withoutEmptyCells(List<Row> data, int column) {
@@ -246,7 +243,7 @@ final class MeasuredColumn {
         return count == 1 ? " is" : " and " + (count - 1) + " more like it are";
     }
 
-    private static long filled(Row row) {
+    private static long filledCells(Row row) {
         return row.cells().stream().filter(cell -> !cell.isEmpty()).count();
     }
 
@@ -274,18 +271,18 @@ final class MeasuredColumn {
         List<Integer> named = heading == null
                 ? List.of()
                 : IntStream.range(0, heading.cells().size())
-                        .filter(i -> OURS.matcher(heading.cell(i)).matches())
+                        .filter(i -> LATENCY_HEADING.matcher(heading.cell(i)).matches())
                         .boxed()
                         .toList();
-        List<Integer> ours = all.stream().filter(named::contains).toList();
+        List<Integer> latencyColumns = all.stream().filter(named::contains).toList();
         // The first measurement may be missing, and then its row shows only the other columns.
         if (named.size() == 1
                 && first.cell(named.getFirst()).isEmpty()
                 && rows.stream().anyMatch(row -> isValue(row.cell(named.getFirst())))) {
             return named.getFirst();
         }
-        if (all.size() == 1 || ours.size() == 1) {
-            return (all.size() == 1 ? all : ours).getFirst();
+        if (all.size() == 1 || latencyColumns.size() == 1) {
+            return (all.size() == 1 ? all : latencyColumns).getFirst();
         }
         problems.add(
                 first.place(path, all.getFirst()),

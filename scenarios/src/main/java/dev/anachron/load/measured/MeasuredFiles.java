@@ -23,9 +23,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Replaces the file name in {@code empirical: disk.csv} by the values of the file, each one way. So all later
- * steps, and the scenario beside a result, have plain lists. Each value keeps its place in the CSV
- * file for messages.
+ * Replaces the file name in {@code empirical: disk.csv} by the durations in that file; round trips are halved. So all later steps, and the
+ * scenario beside a result, have plain lists. Each value keeps its place in the CSV file for messages.
  */
 public final class MeasuredFiles {
     public static final String KEY = "empirical";
@@ -40,8 +39,8 @@ public final class MeasuredFiles {
 
     private static final String ROUND_TRIPS = "round-trips";
 
-    /** The keys below which a duration is the way of a message. */
-    private static final List<String> OF_MESSAGES = List.of("network", "delay");
+    /** The keys below which a duration is the one-way latency of a message. */
+    private static final List<String> MESSAGE_SECTIONS = List.of("network", "delay");
 
     private static final List<String> UNITS = List.of("ns", "us", "ms", "s");
 
@@ -68,26 +67,26 @@ public final class MeasuredFiles {
         return inline(mapping, false);
     }
 
-    private Mapping inline(Mapping mapping, boolean ofMessages) {
-        return mapping.withEach(entry -> inline(entry, ofMessages));
+    private Mapping inline(Mapping mapping, boolean forMessages) {
+        return mapping.withEach(entry -> inline(entry, forMessages));
     }
 
     private Entry inline(Entry entry, boolean belowMessages) {
         List<String> path = Changes.split(entry.key());
-        boolean ofMessages = belowMessages || path.stream().anyMatch(OF_MESSAGES::contains);
+        boolean forMessages = belowMessages || path.stream().anyMatch(MESSAGE_SECTIONS::contains);
         Tree value = entry.value();
         Tree options =
                 isName(Tree.textOf(value)) ? new Trees(value.place()).map("file", value) : value;
         return entry.withValue(
                 path.getLast().equals(KEY) && options instanceof Mapping keys
-                        ? values(keys, ofMessages)
-                        : inline(value, ofMessages));
+                        ? values(keys, forMessages)
+                        : inline(value, forMessages));
     }
 
-    private Tree inline(Tree tree, boolean ofMessages) {
+    private Tree inline(Tree tree, boolean forMessages) {
         return switch (tree) {
-            case Mapping mapping -> inline(mapping, ofMessages);
-            case Items list -> list.withEach(item -> inline(item, ofMessages));
+            case Mapping mapping -> inline(mapping, forMessages);
+            case Items list -> list.withEach(item -> inline(item, forMessages));
             case Scalar _ -> tree;
         };
     }
@@ -96,14 +95,14 @@ public final class MeasuredFiles {
         return text.toLowerCase(Locale.ROOT).endsWith(SUFFIX);
     }
 
-    private Tree values(Mapping options, boolean ofMessages) {
+    private Tree values(Mapping options, boolean forMessages) {
         Fields fields = Fields.checked(options, Key.names(DECLARED), problems);
         if (!(fields.need("file", "rtt.csv") instanceof Scalar name)) {
             return options;
         }
         Tree values =
                 values(name, fields.read("unit", Format.oneOf(UNITS), ""), fields.text("column"));
-        if (ofMessages && values instanceof Items && !fields.has(ROUND_TRIPS)) {
+        if (forMessages && values instanceof Items && !fields.has(ROUND_TRIPS)) {
             problems.add(
                     options.place(),
                     "a message travels one way, and this file may hold round trips; expected a map with 'file', and with"

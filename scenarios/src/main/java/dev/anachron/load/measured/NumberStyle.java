@@ -3,7 +3,7 @@ package dev.anachron.load.measured;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** How a column writes decimals and thousands, which one number alone may not show. */
+/** Finds from all cells of a CSV column whether it has decimal commas or points, and normalises its numbers. A single {@code 1,200} would not show that. */
 final class NumberStyle {
     private static final Pattern DECIMAL_COMMA =
             Pattern.compile("[-+]?\\d+,(?:\\d{1,2}|\\d{4,})\\D*");
@@ -18,15 +18,15 @@ final class NumberStyle {
     /** In a file without separators, {@code 1,200.5} or {@code 1 200} may be meant as two cells. */
     private final boolean oneColumn;
 
-    private final boolean commas;
-    private final boolean points;
+    private final boolean decimalCommas;
+    private final boolean decimalPoints;
     private final boolean wholeNumbers;
 
     NumberStyle(List<String> cells, boolean oneColumn) {
         this.oneColumn = oneColumn;
         List<String> plain = cells.stream().map(this::ungrouped).toList();
-        commas = plain.stream().anyMatch(cell -> DECIMAL_COMMA.matcher(cell).matches());
-        points = plain.stream()
+        decimalCommas = plain.stream().anyMatch(cell -> DECIMAL_COMMA.matcher(cell).matches());
+        decimalPoints = plain.stream()
                 .anyMatch(cell -> DECIMAL_POINT.matcher(cell).matches()
                         && !DECIMAL_OR_THOUSANDS.matcher(cell).matches());
         wholeNumbers = plain.stream().anyMatch(cell -> WHOLE.matcher(cell).matches());
@@ -34,13 +34,13 @@ final class NumberStyle {
 
     /** The cell with a decimal point, and without separators of thousands. */
     String plain(String cell) {
-        return commas ? ungrouped(cell).replace(',', '.') : ungrouped(cell);
+        return decimalCommas ? ungrouped(cell).replace(',', '.') : ungrouped(cell);
     }
 
     /** Whether a cell is read as a decimal, although the other cells suggest thousands. */
     boolean isAmbiguous(String cell) {
         return DECIMAL_OR_THOUSANDS.matcher(cell).matches()
-                && (cell.contains(",") ? commas && points : commas || (wholeNumbers && !points));
+                && (cell.contains(",") ? decimalCommas && decimalPoints : decimalCommas || (wholeNumbers && !decimalPoints));
     }
 
     private String ungrouped(String cell) {

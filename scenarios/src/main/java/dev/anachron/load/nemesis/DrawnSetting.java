@@ -33,7 +33,7 @@ public record DrawnSetting(String name, Unit unit, Span usual) {
         Span read(String text) throws Malformed {
             return switch (this) {
                 case DURATION -> Quantities.span(text, Quantities::positiveDuration, "duration");
-                case SHARE -> Quantities.span(text, Unit::someUnits, "share");
+                case SHARE -> Quantities.span(text, Unit::positiveUnits, "share");
                 case TIMES -> Quantities.span(text, Unit::times, "number");
             };
         }
@@ -51,10 +51,7 @@ public record DrawnSetting(String name, Unit unit, Span usual) {
             };
         }
 
-        /**
-         * Reads a share. 100% is refused, since then no party would be connected, or a clock would
-         * stop.
-         */
+        /** Reads a share. 100% is refused, since then no party would be connected, or a clock would stop. */
         private static long units(String text) throws Malformed {
             double share = Quantities.probability(text);
             if (share >= 1) {
@@ -63,7 +60,7 @@ public record DrawnSetting(String name, Unit unit, Span usual) {
             return (long) StrictMath.rint(share * SHARE_UNITS);
         }
 
-        private static long someUnits(String text) throws Malformed {
+        private static long positiveUnits(String text) throws Malformed {
             long units = units(text);
             if (units == 0) {
                 throw new Malformed(text, "is too small; expected at least " + SHARE.text(1));

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * A source of random faults during some time, as described under {@code nemesis:}. {@link NemesisFaults}
  * draws its faults from the seed before the run begins; then they are like any others.
  *
- * @param fromNanos the beginning of the havoc
+ * @param fromNanos the beginning of the <i>havoc</i>, the time in which faults (<i>strikes</i>) are drawn
  * @param havocNanos the duration of the havoc
  * @param kinds the permitted kinds by name, each with the ranges of its settings
  * @param every the time from one strike to the next

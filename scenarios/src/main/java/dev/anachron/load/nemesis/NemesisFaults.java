@@ -21,11 +21,10 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Draws the faults of a nemesis. Every strike, and every kind within it, has a random stream of its
- * own. For each strike, all enabled kinds draw a number, and the greatest one wins. So another kind
- * takes some of the strikes, and the times, targets and durations of all others stay as they were.
- * A strike that would exceed a limit (too many at once, too few survivors) is omitted, not
- * postponed.
+ * Draws the faults of a {@link Nemesis}, called strikes, from the seed. Every strike, and every kind within it, has a random stream of its
+ * own. For each strike, all enabled kinds draw a number, and the greatest one wins. So enabling another kind replaces some strikes, and the
+ * times, targets and durations of all others stay as they were. A strike that would exceed a limit (too many at once, too few survivors) is
+ * omitted, not postponed.
  */
 public final class NemesisFaults {
     static final int STRIKES_AT_MOST = Limit.STRIKES.most();
@@ -94,21 +93,18 @@ public final class NemesisFaults {
         return havoc.strikes;
     }
 
-    /**
-     * The nodes that are healed if the others stay broken: a majority of each shard, and the
-     * routers.
-     */
+    /** The nodes that are healed if the others stay broken: a majority of each shard, and the routers. */
     public static List<String> core(Shards shards, RandomStream random) {
-        RandomStream own = random.child("core");
+        RandomStream stream = random.child("core");
         Stream<String> majorities = shards.all().stream()
-                .flatMap(shard -> core(shard, shards.divided() ? own.child(shard.name()) : own));
+                .flatMap(shard -> core(shard, shards.divided() ? stream.child(shard.name()) : stream));
         return Stream.concat(majorities, Parties.names(shards.routers()).stream())
                 .toList();
     }
 
     private static Stream<String> core(Shard shard, RandomStream random) {
         List<String> nodes = Parties.names(shard.nodes());
-        random.shuffled(nodes); // stored runs healed the second draw
+        random.shuffled(nodes); // discarded; stored runs depend on the second draw
         return random.shuffled(nodes).subList(0, nodes.size() / 2 + 1).stream();
     }
 
@@ -120,29 +116,29 @@ public final class NemesisFaults {
             if (at >= nemesis.endNanos()) {
                 return;
             }
-            strike(whole(at), random.child("strike").child(Integer.toString(i)));
+            strike(wholeMillis(at), random.child("strike").child(Integer.toString(i)));
         }
         throw new IllegalArgumentException("this nemesis strikes more than " + STRIKES_AT_MOST
                 + " times; expected a shorter havoc or a longer time between strikes");
     }
 
     /** Rounds times so that they are readable. */
-    private static long whole(long nanos) {
+    private static long wholeMillis(long nanos) {
         return nanos - nanos % SimTime.MILLI;
     }
 
     private void strike(long at, RandomStream chance) {
         RandomFaultKind kind = winner(kinds, chance);
-        RandomStream own = chance.child(kind.text());
+        RandomStream stream = chance.child(kind.text());
         Span lasts = Objects.requireNonNull(ranges(kind).get(Nemesis.LASTS));
         long length = Math.max(
-                SimTime.MILLI, whole(own.child(Nemesis.LASTS).between(lasts.low(), lasts.high())));
+                SimTime.MILLI, wholeMillis(stream.child(Nemesis.LASTS).between(lasts.low(), lasts.high())));
         List<DrawnFault> lasting =
                 strikes.stream().filter(strike -> strike.lastsAt(at)).toList();
-        List<String> victims = victims(kind, lasting, own);
+        List<String> victims = victims(kind, lasting, stream);
         if (lasting.size() < nemesis.atOnce() && !victims.isEmpty()) {
             long until = Math.min(SimTime.plus(at, length), nemesis.endNanos());
-            strikes.add(made(kind, at, until, victims, own));
+            strikes.add(drawFault(kind, at, until, victims, stream));
         }
     }
 
@@ -160,24 +156,24 @@ public final class NemesisFaults {
         return winner;
     }
 
-    /** The first of the drawn nodes, as many as the limit permits. */
-    private List<String> victims(RandomFaultKind kind, List<DrawnFault> lasting, RandomStream own) {
+    /** Draws the nodes that a strike hits: a random number of them, as far as enough survivors remain. */
+    private List<String> victims(RandomFaultKind kind, List<DrawnFault> lasting, RandomStream stream) {
         int room = shards.all().stream().mapToInt(this::room).sum();
         int most = kind.takesOut() ? room : nodes.size();
-        int wanted = 1 + own.child("how-many").nextInt(Math.max(1, most));
-        List<String> order = own.child("victims").shuffled(nodes);
-        SortedSet<String> out = new TreeSet<>();
+        int wanted = 1 + stream.child("how-many").nextInt(Math.max(1, most));
+        List<String> order = stream.child("victims").shuffled(nodes);
+        SortedSet<String> down = new TreeSet<>();
         SortedSet<String> struck = new TreeSet<>();
         for (DrawnFault strike : lasting) {
-            out.addAll(strike.kind().takesOut() ? strike.victims() : List.of());
+            down.addAll(strike.kind().takesOut() ? strike.victims() : List.of());
             struck.addAll(strike.kind().equals(kind) ? strike.victims() : List.of());
         }
         List<String> victims = new ArrayList<>();
         for (String node : order) {
-            boolean fits = !kind.takesOut() || out.contains(node) || hasRoom(node, out);
+            boolean fits = !kind.takesOut() || down.contains(node) || hasRoom(node, down);
             if (victims.size() < wanted && !struck.contains(node) && fits) {
                 victims.add(node);
-                out.add(node);
+                down.add(node);
             }
         }
         return victims.stream().sorted(Comparator.comparingInt(nodes::indexOf)).toList();
@@ -189,32 +185,32 @@ public final class NemesisFaults {
     }
 
     /** Whether the shard of a node can lose it while these are out. */
-    private boolean hasRoom(String node, Set<String> out) {
+    private boolean hasRoom(String node, Set<String> down) {
         Shard shard = shards.of(new NodeId(node));
-        long gone = Parties.names(shard.nodes()).stream().filter(out::contains).count();
+        long gone = Parties.names(shard.nodes()).stream().filter(down::contains).count();
         return gone < room(shard);
     }
 
     /** Breaks each node outside the core permanently, in one of the permitted ways. */
     private void leaveBroken(List<String> core) {
-        List<RandomFaultKind> ways =
+        List<RandomFaultKind> permanentKinds =
                 kinds.stream().filter(RandomFaultKind::forGood).toList();
         for (String node : nodes) {
             if (!core.contains(node)) {
                 RandomStream chance = random.child("broken").child(node);
-                RandomFaultKind way = winner(ways, chance);
-                RandomStream own = chance.child(way.text());
-                strikes.add(made(way, nemesis.endNanos(), SimTime.NEVER, List.of(node), own));
+                RandomFaultKind kindForNode = winner(permanentKinds, chance);
+                RandomStream stream = chance.child(kindForNode.text());
+                strikes.add(drawFault(kindForNode, nemesis.endNanos(), SimTime.NEVER, List.of(node), stream));
             }
         }
     }
 
-    private DrawnFault made(
-            RandomFaultKind kind, long at, long until, List<String> victims, RandomStream own) {
+    private DrawnFault drawFault(
+            RandomFaultKind kind, long at, long until, List<String> victims, RandomStream stream) {
         List<String> others =
                 nodes.stream().filter(node -> !victims.contains(node)).toList();
         StrikeArgument argument =
-                new StrikeArgument(victims, others, until == SimTime.NEVER, ranges(kind), own);
+                new StrikeArgument(victims, others, until == SimTime.NEVER, ranges(kind), stream);
         return new DrawnFault(at, until, kind, victims, argument.of(kind));
     }
 

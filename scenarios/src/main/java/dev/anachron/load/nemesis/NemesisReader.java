@@ -24,7 +24,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Reads {@code nemesis:}. */
+/** Declares and reads a scenario's {@code nemesis:}, the source of random faults, and checks that it fits the run's duration and the cluster's size. */
 public final class NemesisReader {
     public static final List<String> KINDS =
             RandomFaultKind.OF_NEMESIS.stream().map(RandomFaultKind::text).toList();
@@ -78,9 +78,9 @@ public final class NemesisReader {
 
     public static final List<String> KEYS = Key.names(DECLARED);
 
-    private static final Latency EVERY = Latency.exponential(500 * SimTime.MILLI, 0);
+    private static final Latency DEFAULT_EVERY = Latency.exponential(500 * SimTime.MILLI, 0);
     private static final Span LASTS = new Span(100 * SimTime.MILLI, 2 * SimTime.SECOND);
-    private static final int AT_ONCE = 2;
+    private static final int DEFAULT_AT_ONCE = 2;
 
     private final Fields fields;
     private final Problems problems;
@@ -115,8 +115,8 @@ public final class NemesisReader {
                 from,
                 havoc,
                 kinds(fields.read("lasts", Unit.DURATION::read, LASTS)),
-                LatencyReader.read(fields.find("every"), EVERY, problems),
-                fields.read("at-once", text -> between(text, 1, Limit.AT_ONCE.most()), AT_ONCE),
+                LatencyReader.read(fields.find("every"), DEFAULT_EVERY, problems),
+                fields.read("at-once", text -> between(text, 1, Limit.AT_ONCE.most()), DEFAULT_AT_ONCE),
                 fields.read("survivors", NemesisReader::survivors, Nemesis.MAJORITY),
                 fields.read("heal", Format.oneOf(HEALED), "all").equals("core"),
                 fields.has("converge-within")
@@ -161,14 +161,14 @@ public final class NemesisReader {
         SortedMap<String, Span> ranges = new TreeMap<>();
         List<String> keys = Key.names(keys(kind));
         String what = "'" + kind.text() + "'";
-        Fields own = tree.isNothing()
+        Fields kindFields = tree.isNothing()
                 ? Fields.none(problems)
                 : Fields.ofMap(tree, what, keys, example(kind, lasts), problems);
-        if (own != null) {
-            ranges.put(Nemesis.LASTS, own.read(Nemesis.LASTS, Unit.DURATION::read, lasts));
+        if (kindFields != null) {
+            ranges.put(Nemesis.LASTS, kindFields.read(Nemesis.LASTS, Unit.DURATION::read, lasts));
             for (DrawnSetting setting : kind.settings()) {
                 String name = setting.name();
-                ranges.put(name, own.read(name, setting.unit()::read, setting.usual()));
+                ranges.put(name, kindFields.read(name, setting.unit()::read, setting.usual()));
             }
         }
         return ranges;
@@ -202,7 +202,7 @@ public final class NemesisReader {
                 + unit.text(usual.high()) + " }";
     }
 
-    private void refuseNothing(@Nullable Tree choices, String what) {
+    private void refuseEmptyList(@Nullable Tree choices, String what) {
         if (choices instanceof Tree.Items items && items.items().isEmpty()) {
             problems.add(
                     choices.place(),
@@ -256,15 +256,15 @@ public final class NemesisReader {
     }
 
     private void checkCore(Nemesis nemesis) {
-        List<String> ways = RandomFaultKind.OF_NEMESIS.stream()
+        List<String> permanentKinds = RandomFaultKind.OF_NEMESIS.stream()
                 .filter(RandomFaultKind::forGood)
                 .map(RandomFaultKind::text)
                 .toList();
-        if (nemesis.core() && ways.stream().noneMatch(way -> nemesis.kinds().containsKey(way))) {
+        if (nemesis.core() && permanentKinds.stream().noneMatch(kindName -> nemesis.kinds().containsKey(kindName))) {
             fields.refuse(
                     "heal",
                     "who is not in the core stays broken, and none of these kinds breaks a node for"
-                            + " good; expected one of " + String.join(", ", ways) + " among them");
+                            + " good; expected one of " + String.join(", ", permanentKinds) + " among them");
         }
     }
 
@@ -272,8 +272,8 @@ public final class NemesisReader {
         Fields swarm = fields.section("swarm", Key.names(SWARM));
         List<Integer> nodes =
                 swarm.list("nodes", text -> between(text, 1, ClusterReader.NODES_AT_MOST));
-        refuseNothing(swarm.find("nodes"), "size");
-        refuseNothing(swarm.find("latency"), "latency");
+        refuseEmptyList(swarm.find("nodes"), "size");
+        refuseEmptyList(swarm.find("latency"), "latency");
         return new Nemesis.Swarm(
                 swarm.flag("kinds", false),
                 List.copyOf(nodes),

@@ -29,15 +29,17 @@ public enum RandomFaultKind {
     JAM(0, InNemesis.TAKES_OUT),
     SLOW(0, InNemesis.DISTURBS, DrawnSetting.TIMES);
 
+    /** The kinds that a hunt draws. */
     public static final List<RandomFaultKind> OF_HUNT =
             Stream.of(values()).filter(kind -> kind.weight > 0).toList();
 
-    /** In alphabetical order. */
+    /** The kinds that a nemesis draws, in alphabetical order. */
     public static final List<RandomFaultKind> OF_NEMESIS = Stream.of(values())
             .filter(kind -> kind.inNemesis != InNemesis.UNUSED)
             .sorted(Comparator.comparing(RandomFaultKind::text))
             .toList();
 
+    /** How a nemesis uses a kind: never, as a disturbance, to take nodes out for a while, or also for ever. */
     private enum InNemesis {
         UNUSED,
         DISTURBS,

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Draws the form and the settings of one strike of a nemesis.
+ * Draws the details of one random fault of a nemesis, such as the shape of a partition, as the YAML value under the fault's key.
  *
  * @param others the nodes that are not victims, in the scenario's order
  * @param forGood whether the strike lasts for ever
@@ -52,6 +52,7 @@ record StrikeArgument(
     }
 
     private Tree partition() {
+        // Forms: 0 both ways, 1 from the victims, 2 to the victims, 3 with a bridge.
         int form = random.child("form").nextInt(4);
         boolean bridged = form == 3 && others.size() > 1;
         if (forGood || form == 0 || (form == 3 && !bridged)) {

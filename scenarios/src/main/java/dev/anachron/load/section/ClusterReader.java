@@ -38,7 +38,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads {@code cluster:}. */
+/**
+ * Declares and reads a scenario's {@code cluster:}: first the names of nodes and the shards, which other sections need, then the protocol
+ * with its settings, clocks, disks and versions. It also reports the protocol's objections to that cluster.
+ */
 public final class ClusterReader {
     public static final String ON_EXCEPTION = "on-exception";
     private static final List<String> AFTER_EXCEPTION = List.of("stop", "crash");
@@ -110,7 +113,7 @@ public final class ClusterReader {
 
     public static final List<String> KEYS = Key.names(DECLARED);
 
-    private static final String OWN_PROTOCOL = "; a protocol of your own needs --with and its jar";
+    private static final String OWN_PROTOCOL_HINT = "; a protocol of your own needs --with and its jar";
 
     /** The key of a clock that every node has. */
     private static final String EVERY_NODE = "all";
@@ -143,19 +146,19 @@ public final class ClusterReader {
 
     /** The names of the nodes, with routers last. Names that cannot be read are missing. */
     public List<String> nodes() {
-        List<String> keepers = keepers();
+        List<String> dataNodes = dataNodes();
         routers.stream()
-                .filter(keepers::contains)
+                .filter(dataNodes::contains)
                 .forEach(router -> fields.refuse(
                         "routers",
                         "the name " + router + " is taken by another node; expected routers beside"
                                 + " those of 'nodes'"));
-        routers.removeAll(keepers);
-        return Stream.concat(keepers.stream(), routers.stream()).toList();
+        routers.removeAll(dataNodes);
+        return Stream.concat(dataNodes.stream(), routers.stream()).toList();
     }
 
     /** The nodes that keep objects, so all except routers. */
-    private List<String> keepers() {
+    private List<String> dataNodes() {
         Tree tree = fields.need("nodes", "[n1, n2, n3]");
         if (tree == null) {
             return List.of();
@@ -190,19 +193,19 @@ public final class ClusterReader {
     /** The shards; a single one if the section has none or cannot be read. */
     public Shards shards(List<String> nodes) {
         Tree tree = fields.find("shards");
-        List<String> keepers =
+        List<String> dataNodes =
                 nodes.stream().filter(node -> !routers.contains(node)).toList();
         int before = problems.count();
-        Shards shards = tree == null || keepers.isEmpty()
-                ? Shards.undivided(Parties.ids(keepers))
-                : new ShardsReader(problems, keepers).read(tree);
+        Shards shards = tree == null || dataNodes.isEmpty()
+                ? Shards.undivided(Parties.ids(dataNodes))
+                : new ShardsReader(problems, dataNodes).read(tree);
         if (!routers.isEmpty() && !shards.divided() && problems.count() == before) {
             fields.refuse(
                     "routers",
                     "a router has nothing to find where there is one group of nodes; expected"
                             + " 'shards' beside it, for example shards: 2");
         }
-        // Only databases with transactions let the names of objects tell their shards.
+        // Only the protocol 'transactions' chooses an object's shard by the prefix of its name.
         boolean placesByName = Tree.textOf(fields.find("protocol")).equals("transactions");
         return (placesByName ? shards.prefixed() : shards).behind(Parties.ids(routers));
     }
@@ -316,7 +319,7 @@ public final class ClusterReader {
                     tree.place(),
                     "'" + name + "' is a system, not a protocol; expected system: " + name);
         } else {
-            problems.unknown(tree.place(), "protocol", name, names, OWN_PROTOCOL);
+            problems.unknown(tree.place(), "protocol", name, names, OWN_PROTOCOL_HINT);
         }
         return null;
     }
@@ -377,9 +380,9 @@ public final class ClusterReader {
         }
         for (Tree.Entry entry : byNode.mapping().entries()) {
             if (!entry.key().equals(EVERY_NODE)) {
-                boolean ofNode = parties.nodes().contains(entry.key());
-                ClockError own = clock(entry, ofNode ? common : ClockError.NONE, moments);
-                Parties.ids(parties.members(entry.key())).forEach(party -> clocks.put(party, own));
+                boolean isNode = parties.nodes().contains(entry.key());
+                ClockError partyClock = clock(entry, isNode ? common : ClockError.NONE, moments);
+                Parties.ids(parties.members(entry.key())).forEach(party -> clocks.put(party, partyClock));
             }
         }
         return Collections.unmodifiableMap(clocks);

@@ -18,10 +18,7 @@ import dev.anachron.spi.Service;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads {@code consistency:}. Which levels there are depends on the cluster and on the nodes that a
- * client uses.
- */
+/** Reads {@code consistency:} of a client or a script's step, and refuses a level that the protocol does not offer at the nodes that the client uses. */
 public final class Consistency {
 
     private final Cluster cluster;

@@ -24,7 +24,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** Lengthens the default timeouts, which suit one room, so that no node counts as failed because it is far away. */
+/**
+ * Lengthens the default timeouts of nodes and clients to fit the scenario's round trips. The defaults suit one data centre, and would make
+ * a distant node count as failed. Timeouts that the scenario sets stay as they are.
+ */
 public final class DefaultTimeouts {
     /** The timeout of a client that is near its nodes. */
     public static final long CLIENT_NANOS = SimTime.SECOND;
@@ -32,7 +35,7 @@ public final class DefaultTimeouts {
     static final String REPLICA_TIMEOUT = "replica-timeout";
 
     /** The timeouts of protocols within which a round trip among the nodes must fit. */
-    private static final List<String> OF_NODES = List.of(
+    private static final List<String> NODE_TIMEOUTS = List.of(
             "back-off",
             "election-timeout",
             "failover-after",
@@ -45,7 +48,7 @@ public final class DefaultTimeouts {
             "timeout");
 
     /** The types of messages for which no timeout waits. */
-    private static final Set<String> IN_BACKGROUND = Set.of(
+    private static final Set<String> BACKGROUND_MESSAGES = Set.of(
             "Chosen",
             "Gossip",
             "Handoff",
@@ -65,18 +68,18 @@ public final class DefaultTimeouts {
         this.amongNodesNanos = amongNanos(cluster.nodes());
     }
 
-    /** The timeouts that are not as in one room, because they have grown or the scenario sets them. */
+    /** The timeouts that differ from their defaults, because they were lengthened or the scenario sets them. */
     public static List<Setting> changed(Cluster cluster) {
         return cluster.protocol().settings().stream()
-                .filter(setting -> grows(setting)
+                .filter(setting -> isScalable(setting)
                         && !new SettingsReader(List.of(setting), 1)
                                 .read(Fields.none(new Problems()))
                                 .agree(cluster.settings(), setting.name()))
                 .toList();
     }
 
-    private static boolean grows(Setting setting) {
-        return OF_NODES.contains(setting.name())
+    private static boolean isScalable(Setting setting) {
+        return NODE_TIMEOUTS.contains(setting.name())
                 && !setting.fallback().isEmpty()
                 && (setting.kind() == Setting.Kind.DURATION
                         || setting.kind() == Setting.Kind.DURATION_RANGE);
@@ -84,7 +87,7 @@ public final class DefaultTimeouts {
 
     /** The value of a setting that the scenario leaves out, as in YAML. */
     public static String text(Setting setting, Settings settings) {
-        if (!grows(setting)) {
+        if (!isScalable(setting)) {
             return setting.fallback();
         }
         if (setting.kind() == Setting.Kind.DURATION) {
@@ -106,7 +109,7 @@ public final class DefaultTimeouts {
 
     /** The longest round trip that a timeout may wait for; 0 if messages never arrive. */
     private long tripNanos(List<NodeId> from, List<NodeId> to) {
-        long nanos = topology.roundTripNanos(between(from, to), IN_BACKGROUND);
+        long nanos = topology.roundTripNanos(between(from, to), BACKGROUND_MESSAGES);
         return nanos == SimTime.NEVER ? 0 : nanos;
     }
 
@@ -116,11 +119,11 @@ public final class DefaultTimeouts {
         return link -> senders.contains(link.from()) && receivers.contains(link.to());
     }
 
-    /** A request may be redirected once, and its node may then need several rounds with the others. */
+    /** The default timeout of these clients. A request may be redirected once, and its node may then need several rounds with the others. */
     long ofClients(List<NodeId> group, List<NodeId> asked) {
-        boolean alone = cluster.protocol() instanceof GossipProtocol
+        boolean answersAlone = cluster.protocol() instanceof GossipProtocol
                 || cluster.protocol() instanceof MultiPrimaryProtocol;
-        int rounds = cluster.transactions() ? 8 : alone ? 0 : 4;
+        int rounds = cluster.transactions() ? 8 : answersAlone ? 0 : 4;
         return atLeast(
                 CLIENT_NANOS, 2.0 * tripNanos(group, asked) + (double) rounds * amongNodesNanos);
     }
@@ -129,9 +132,9 @@ public final class DefaultTimeouts {
     public Cluster fitted(Tree.Mapping written) {
         SortedMap<String, Version> versions = new TreeMap<>();
         cluster.versions().forEach((name, version) -> {
-            Tree.Mapping own = written.section("versions").section(name);
+            Tree.Mapping versionKeys = written.section("versions").section(name);
             Settings settings =
-                    fitted(cluster.as(version), key -> isSet(key, written) || isSet(key, own));
+                    fitted(cluster.as(version), key -> isSet(key, written) || isSet(key, versionKeys));
             versions.put(name, new Version(version.protocol(), settings, version.nodes()));
         });
         return new Cluster(
@@ -149,7 +152,7 @@ public final class DefaultTimeouts {
         Settings settings = version.settings();
         for (Setting setting : version.protocol().settings()) {
             String name = setting.name();
-            if (grows(setting) && !isSet.test(name)) {
+            if (isScalable(setting) && !isSet.test(name)) {
                 double millis = neededNanos(version, name) / SimTime.MILLI;
                 settings = settings.with(
                         name, fitted(setting, settings, Math.ceil(millis) * SimTime.MILLI));
@@ -166,7 +169,7 @@ public final class DefaultTimeouts {
         return settings;
     }
 
-    /** A commit and the three phases of PBFT take several round trips. Other timeouts cover one, with room for its spread. */
+    /** The least length of a timeout. A commit and the three phases of PBFT take several round trips; others cover one, with room for its spread. */
     private double neededNanos(Cluster version, String name) {
         return switch (name) {
             case "lock-timeout" -> 4.0 * amongNodesNanos;
@@ -185,7 +188,7 @@ public final class DefaultTimeouts {
         return hasRivals && paxos.settings().duration("back-off") < nanos ? 4.0 * nanos : 0;
     }
 
-    /** Each shard runs the protocol by itself, and no election waits for a learner. */
+    /** The longest round trip among the voters of any one shard; no election waits for a learner. */
     private long amongVotersNanos(Cluster version) {
         long learners = version.protocol() instanceof RaftProtocol
                 ? version.settings().number("learners", 0)

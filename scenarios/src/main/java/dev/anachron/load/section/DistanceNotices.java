@@ -14,7 +14,10 @@ import dev.anachron.spi.Setting;
 import dev.anachron.spi.Settings;
 import dev.anachron.workload.register.RegisterWorkload;
 
-/** Points out settings that do not suit the round trips of this scenario. */
+/**
+ * Gives notices about settings that are valid but probably spoil a run: a client's timeout too short for a sloppy quorum, an election
+ * timeout without a range, or Raft messages too small for the round trips and the load.
+ */
 public final class DistanceNotices {
     private DistanceNotices() {}
 

@@ -26,7 +26,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads {@code expect:}.
+ * Reads a scenario's {@code expect:}: a verdict for a promise ({@code linearizable: holds}), or a bound for a measure ({@code stale-reads:
+ * "> 0"}).
  *
  * @param fitting the checkers that apply to clients of this protocol
  * @param logs whether the clients use logs
@@ -81,7 +82,7 @@ public record ExpectReader(
         return expectations;
     }
 
-    /** The message about a promise that is asked of logs in vain. */
+    /** The message about a promise that does not apply to clients of logs. */
     public static String notOfLogs(String promise) {
         return "'" + promise + "' does not apply to logs, which these clients use; expected "
                 + OrderedLogs.NAME + ", which also demands that no message is lost";

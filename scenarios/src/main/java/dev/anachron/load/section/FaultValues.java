@@ -19,7 +19,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Puts the faults of a scenario's file into words, as values that describe its set-up. */
+/**
+ * Puts the faults of a scenario's file into words for the description of its set-up, such as "crash", "of n1", "at 2 s" and "for 1 s". Each
+ * part is a {@link SetupValue}, so that variants can be compared part by part.
+ */
 final class FaultValues {
     /** The kinds whose keys are no nouns, or too short to understand. */
     private static final Map<String, String> NOUNS = Map.ofEntries(
@@ -38,7 +41,7 @@ final class FaultValues {
     private static final Map<String, String> PREPOSITIONS =
             Map.of("transfer", "to", "timeout", "on", "clock", "on", "disk", "on");
 
-    private static final Set<FaultType> GOING_ON = Set.of(
+    private static final Set<FaultType> CONTINUOUS = Set.of(
             FaultType.PARTITION,
             FaultType.LOSS,
             FaultType.DELAY,
@@ -54,7 +57,7 @@ final class FaultValues {
     private static final int NAMES_AT_MOST = 5;
 
     private final List<SetupValue> values = new ArrayList<>();
-    private String party = "";
+    private String party = ""; // names the fault whose parts are being added
 
     private FaultValues() {}
 
@@ -106,21 +109,21 @@ final class FaultValues {
     private static boolean goesOn(PlannedFault planned) {
         return planned.forNanos() == SimTime.NEVER
                 && planned.until() == null
-                && GOING_ON.contains(planned.fault().type());
+                && CONTINUOUS.contains(planned.fault().type());
     }
 
     private void kind(Entry kind) {
         add(Part.KIND, NOUNS.getOrDefault(kind.key(), kind.key()));
-        String of = PREPOSITIONS.getOrDefault(kind.key(), "of") + " ";
+        String relation = PREPOSITIONS.getOrDefault(kind.key(), "of") + " ";
         if (kind.value() instanceof Mapping keys) {
             String ends = targets("from ", keys.value("from")) + targets("to ", keys.value("to"));
-            add(Part.TARGETS, (targets(of, keys.value("on")) + ends).strip());
+            add(Part.TARGETS, (targets(relation, keys.value("on")) + ends).strip());
             List<Entry> settings = keys.without(List.of("on", "from", "to")).entries();
             add(Part.DETAILS, details(settings.stream().map(FaultValues::text).toList()));
         } else if (kind.key().equals("partition")) {
             add(Part.TARGETS, sides(kind.value()));
         } else {
-            add(Part.TARGETS, targets(of, kind.value()).strip());
+            add(Part.TARGETS, targets(relation, kind.value()).strip());
         }
     }
 

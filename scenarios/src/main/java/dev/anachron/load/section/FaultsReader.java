@@ -32,7 +32,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads {@code faults:}. */
+/**
+ * Declares and reads a scenario's {@code faults:}. Each item has its timing ({@code at}, {@code for}, {@code every}, {@code when},
+ * {@code until}) and one kind, such as {@code crash}, whose {@link FaultKind} decides the form of its targets and settings.
+ */
 public final class FaultsReader {
     /** The keys that every fault has besides its kind. */
     private static final List<Key> COMMON = List.of(
@@ -82,8 +85,8 @@ public final class FaultsReader {
 
     private static final List<String> ADD_OR_REMOVE = Key.names(MEMBERS);
 
-    /** Healing and striking again in one instant gives no relief from these kinds. */
-    private static final List<String> UNBROKEN = List.of(
+    /** Kinds for which {@code every} is refused on fixed targets, since healing and striking again in one instant changes nothing. */
+    private static final List<String> NO_GAP_KINDS = List.of(
             "partition",
             "loss",
             "delay",
@@ -110,7 +113,7 @@ public final class FaultsReader {
             Quantities.atLeast(0, "is negative; expected a term of 0 or more");
     private static final Format<Long> NUMBER =
             Quantities.atLeast(1, "is no message's number; expected 1 or more, as in the trace");
-    private static final Settings NONE = Settings.of(Map.of());
+    private static final Settings NO_SETTINGS = Settings.of(Map.of());
 
     private final Problems problems;
     private final Parties parties;
@@ -149,7 +152,7 @@ public final class FaultsReader {
             if (Tree.textOf(item).equals("none")) {
                 continue; // the item was removed by its number, and the others keep theirs
             }
-            Fields fields = Fields.of(explained(item, kinds, keys), "a fault", keys, problems);
+            Fields fields = Fields.of(withoutWrongKeys(item, kinds, keys), "a fault", keys, problems);
             PlannedFault fault = fields == null ? null : fault(fields, kinds, names);
             if (fields != null && fault != null) {
                 captions.read(fields, fault.atNanos(), Caption.NO_STEP);
@@ -193,7 +196,7 @@ public final class FaultsReader {
     }
 
     /** The fault without misplaced keys and keys of other tools, which are reported. */
-    private Tree explained(Tree item, List<FaultKind> kinds, List<String> keys) {
+    private Tree withoutWrongKeys(Tree item, List<FaultKind> kinds, List<String> keys) {
         if (!(item instanceof Tree.Mapping mapping)) {
             return item;
         }
@@ -208,7 +211,7 @@ public final class FaultsReader {
                     .orElse(null);
             // A time after 'from' or 'to' is no end of a link.
             boolean time = List.of("from", TO).contains(key) && value.matches("[0-9].*");
-            String elsewhere = time ? null : owner(mapping, key, kinds);
+            String elsewhere = time ? null : misplacedKeyAdvice(mapping, key, kinds);
             if (elsewhere != null) {
                 problems.add(entry.place(), "'" + key + "' belongs to " + elsewhere);
                 rest = rest.without(key);
@@ -223,8 +226,8 @@ public final class FaultsReader {
         return rest;
     }
 
-    /** The kind of this fault that has a certain setting, and its notation; null for none. */
-    private static @Nullable String owner(Tree.Mapping fault, String key, List<FaultKind> kinds) {
+    /** Where a key belongs if it is a setting of this fault's kind, with an example of the notation; otherwise null. */
+    private static @Nullable String misplacedKeyAdvice(Tree.Mapping fault, String key, List<FaultKind> kinds) {
         for (FaultKind kind : kinds) {
             Tree given = fault.value(kind.name());
             boolean own =
@@ -233,10 +236,10 @@ public final class FaultsReader {
             if (given != null && own) {
                 boolean onTargets =
                         kind.shape() != FaultKind.Shape.LINKS && !(given instanceof Tree.Mapping);
-                String whom = onTargets ? ON + ": " + TreeWriter.flow(given) + ", " : "";
+                String onPart = onTargets ? ON + ": " + TreeWriter.flow(given) + ", " : "";
                 Tree value = Objects.requireNonNull(fault.value(key));
                 String setting = key + ": " + TreeWriter.flow(value);
-                return "'" + kind.name() + "'; expected " + kind.name() + ": { " + whom + setting
+                return "'" + kind.name() + "'; expected " + kind.name() + ": { " + onPart + setting
                         + " }";
             }
         }
@@ -265,7 +268,7 @@ public final class FaultsReader {
         if (arguments == null || problems.count() > before) {
             return null;
         }
-        Fault fault = made(kind, arguments, fields.placeOf(kind.name()));
+        Fault fault = create(kind, arguments, fields.placeOf(kind.name()));
         if (fault != null && kind.lasting() && !fault.lasts()) {
             refuseLength(fields, "this " + kind.name() + " fault");
         }
@@ -279,7 +282,7 @@ public final class FaultsReader {
         }
         if (every >= SHORTEST_INTERVAL
                 && every < length
-                && UNBROKEN.contains(kind.name())
+                && NO_GAP_KINDS.contains(kind.name())
                 && !drawsAgain(arguments)) {
             fields.refuse(
                     "every",
@@ -290,11 +293,11 @@ public final class FaultsReader {
         }
         List<Fields.Word> omitted = Fields.words(fields.find(OMITTED), problems);
         omitted.forEach(word -> problems.checkName(word.place(), "fault", word.text(), names));
-        boolean ofItsKind = omitted.stream().anyMatch(word -> word.text().equals(kind.name()));
+        boolean omitsSameKind = omitted.stream().anyMatch(word -> word.text().equals(kind.name()));
         return fault == null
                 ? null
                 : new PlannedFault(at, length, every, fault, when, until)
-                        .after(omitted.size(), ofItsKind);
+                        .after(omitted.size(), omitsSameKind);
     }
 
     /** Whether the next strike of a fault is likely to have other targets. */
@@ -363,7 +366,7 @@ public final class FaultsReader {
         return every;
     }
 
-    private @Nullable Fault made(FaultKind kind, Arguments arguments, SourcePosition place) {
+    private @Nullable Fault create(FaultKind kind, Arguments arguments, SourcePosition place) {
         try {
             return kind.factory().apply(arguments);
         } catch (IllegalArgumentException e) {
@@ -374,7 +377,7 @@ public final class FaultsReader {
 
     private @Nullable Arguments arguments(FaultKind kind, Tree tree) {
         return switch (kind.shape()) {
-            case TARGETS -> Arguments.on(targets.nodes(tree), NONE);
+            case TARGETS -> Arguments.on(targets.nodes(tree), NO_SETTINGS);
             case PARTIES -> parties(kind, tree);
             case GROUPS -> new PartitionReader(problems, parties, targets).read(tree);
             case LINKS -> messages(kind, tree);
@@ -385,7 +388,7 @@ public final class FaultsReader {
         };
     }
 
-    /** Only a client's wall clock may be wrong, since its timers keep the schedule. */
+    /** Whether a clock fault changes the wall clock. Only such a fault may hit a client, whose timers must keep its schedule. */
     private static boolean setsWallClock(Tree fault) {
         return Tree.keysOf(fault).stream().anyMatch(List.of("jump", "strobe")::contains);
     }
@@ -443,13 +446,13 @@ public final class FaultsReader {
         }
         Tree to = fields.find(TO);
         List<String> whose = targets.nodes(on);
-        List<String> whom = targets.parties(to);
-        if (to != null && whose.size() == 1 && whom.equals(whose)) {
+        List<String> towards = targets.parties(to);
+        if (to != null && whose.size() == 1 && towards.equals(whose)) {
             problems.add(
                     to.place(),
-                    "'" + whom.getFirst() + "' cannot be its own target; expected another node");
+                    "'" + towards.getFirst() + "' cannot be its own target; expected another node");
         }
-        return Arguments.onTo(whose, whom, reader.read(fields));
+        return Arguments.onTo(whose, towards, reader.read(fields));
     }
 
     /** Reads a fault on messages. Without a sender or receiver, it concerns every party. */
@@ -480,7 +483,7 @@ public final class FaultsReader {
         return Arguments.messages(filter, settings);
     }
 
-    /** An opposite side that is left out or {@code all} singles out no node, so all nodes are the {@code others}. */
+    /** The senders or receivers of a fault; all parties if left out. If the opposite side is left out or {@code all}, {@code others} means all nodes. */
     private List<String> side(@Nullable Tree own, @Nullable Tree opposite) {
         if (own == null) {
             return parties.all();
@@ -499,10 +502,10 @@ public final class FaultsReader {
 
     /** Reads the targets and the settings of a fault. */
     private @Nullable Fields fields(
-            FaultKind kind, Tree tree, List<String> whom, SettingsReader reader) {
+            FaultKind kind, Tree tree, List<String> targetKeys, SettingsReader reader) {
         List<String> keys =
-                Stream.concat(whom.stream(), reader.names().stream()).toList();
-        String example = whom.contains(ON) ? whom.getFirst() + ": leader" : example(kind, whom);
+                Stream.concat(targetKeys.stream(), reader.names().stream()).toList();
+        String example = targetKeys.contains(ON) ? targetKeys.getFirst() + ": leader" : example(kind, targetKeys);
         return Fields.ofMap(
                 tree, "'" + kind.name() + "'", keys, "such as { " + example + " }", problems);
     }
@@ -511,12 +514,12 @@ public final class FaultsReader {
      * An example for messages. A fault on links concerns all messages by default, so its strength
      * comes first.
      */
-    private static String example(FaultKind kind, List<String> whom) {
+    private static String example(FaultKind kind, List<String> targetKeys) {
         return kind.settings().stream()
                 .filter(setting -> !setting.fallback().isEmpty())
                 .findFirst()
                 .map(setting -> setting.name() + ": " + setting.fallback())
-                .orElse(whom.getFirst() + ": leader");
+                .orElse(targetKeys.getFirst() + ": leader");
     }
 
     private List<String> types(Tree tree) {

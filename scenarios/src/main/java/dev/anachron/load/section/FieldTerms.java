@@ -4,7 +4,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The words of textbooks and other tools, and what a scenario writes for them. Such words get a hint, and stay refused. */
+/**
+ * A table of hints for words from textbooks and other tools that a scenario does not accept: {@code kill} gets "did you mean 'crash'?".
+ * Each row has regular expressions for the section and key, and optionally for the value ({@code when}) and the protocol
+ * ({@code forProtocols}). In a hint, KEY and VALUE stand for what the user wrote.
+ */
 public final class FieldTerms {
     private static final String PAUSED_HOLDER =
             "to pause a holder between its check of the lease and its write, use a script and"
@@ -54,40 +58,40 @@ public final class FieldTerms {
             advice("", "steps|ops|operations", TOP_SCRIPT),
             advice("", "workload", TOP_SCRIPT).when("script|steps"),
             key("", "failures", "faults"),
-            setting("r|read-consistency|quorum-reads?", "read-quorum").of(QUORUMS),
+            setting("r|read-consistency|quorum-reads?", "read-quorum").forProtocols(QUORUMS),
             setting("w|write-consistency|write-concern|quorum-writes?", "write-quorum")
-                    .of(QUORUMS),
+                    .forProtocols(QUORUMS),
             settingAdvice(
                             "w|write-quorum|write-concern|min-insync-replicas",
                             "'acks' under 'cluster.settings' counts only backups, so write one less, with replication: semi-sync")
-                    .of("primary-backup"),
+                    .forProtocols("primary-backup"),
             settingAdvice(
                             "quorums?|quorum-size",
                             "write 'read-quorum' and 'write-quorum' under 'cluster.settings'")
-                    .of(QUORUMS),
+                    .forProtocols(QUORUMS),
             settingAdvice(
                             "r|w|quorums?|quorum-size|(read|write)-quorum",
                             "this protocol always needs a majority; protocol 'quorum' lets you choose")
-                    .of("raft|paxos|zab"),
-            setting(COPIES, "replicas").of("quorum"),
-            key(SETTINGS, COPIES, "cluster.nodes").of(FULLY_REPLICATED),
+                    .forProtocols("raft|paxos|zab"),
+            setting(COPIES, "replicas").forProtocols("quorum"),
+            key(SETTINGS, COPIES, "cluster.nodes").forProtocols(FULLY_REPLICATED),
             key("cluster", "size|servers|node-count", "cluster.nodes"),
             settingAdvice("hinted-hand-?offs?", "write hints: true under 'cluster.settings'")
-                    .of("quorum"),
-            setting("sloppy-quorums?", "sloppy").of("quorum"),
+                    .forProtocols("quorum"),
+            setting("sloppy-quorums?", "sloppy").forProtocols("quorum"),
             settingAdvice(
                             "conflicts?|conflict-resolution|lww|vector-clocks?|siblings",
                             "write versions: last-write-wins, vector-clock or dotted under 'cluster.settings'; order: clock takes timestamps from the clock")
-                    .of("quorum"),
+                    .forProtocols("quorum"),
             settingAdvice(
                             "timestamps?",
                             "'order' under 'cluster.settings' chooses them: clock, read-first or own-count")
-                    .of("quorum"),
-            setting("conflict-resolution|lww", "conflicts").of("multi-primary"),
+                    .forProtocols("quorum"),
+            setting("conflict-resolution|lww", "conflicts").forProtocols("multi-primary"),
             settingAdvice(
                             "conflicts?|conflict-resolution|lww|vector-clocks?|siblings",
                             "this protocol has no such choice; 'versions' of the protocol quorum and 'conflicts' of multi-primary offer it")
-                    .of("gossip"),
+                    .forProtocols("gossip"),
             settingAdvice(
                             "sync",
                             "it belongs under 'cluster.disk', as the interval between flushes")
@@ -95,13 +99,13 @@ public final class FieldTerms {
             settingAdvice(
                             "(initial-)?leader|primary",
                             "write preferred: 1 under 'cluster.settings', for the first node")
-                    .of("raft"),
+                    .forProtocols("raft"),
             settingAdvice("(initial-)?leader|primary", "the first of 'nodes' begins as the primary")
-                    .of("primary-backup"),
+                    .forProtocols("primary-backup"),
             settingAdvice(
                             "a?sync|a?synchronous|semi-sync|mode|replication-mode",
                             "write replication: sync, semi-sync or async under 'cluster.settings'")
-                    .of("primary-backup"),
+                    .forProtocols("primary-backup"),
             advice(
                     SETTINGS + "|cluster.disk",
                     "fsync|sync|flush|durable|durability",
@@ -109,7 +113,7 @@ public final class FieldTerms {
             settingAdvice(
                             "(replication-|replica-)?(lag|delay)",
                             "a 'delay' fault makes backups lag; to lose writes, put a 'partition' before the crash")
-                    .of("primary-backup"),
+                    .forProtocols("primary-backup"),
             settingAdvice(
                     "(replication|replica)-(lag|delay)",
                     "a fault makes replicas lag, for example delay: { by: 200ms, to: n2 }"),
@@ -117,22 +121,22 @@ public final class FieldTerms {
                             SETTINGS + "|" + CLIENT,
                             DEDUPLICATION,
                             "Raft executes a repeated request once, unless 'cluster.settings' has deduplicate: false")
-                    .of("raft"),
+                    .forProtocols("raft"),
             advice(SETTINGS + "|" + CLIENT, GUARANTEES, "a client demands this with guarantee: KEY")
-                    .of(WITH_GUARANTEES),
+                    .forProtocols(WITH_GUARANTEES),
             advice(
                             SETTINGS + "|" + CLIENT,
                             SESSIONS,
                             "a client demands this, for example with guarantee: read-your-writes")
-                    .of(WITH_GUARANTEES),
+                    .forProtocols(WITH_GUARANTEES),
             advice(SETTINGS + "|" + CLIENT, SESSIONS + "|" + GUARANTEES, NO_GUARANTEES)
-                    .of(WITHOUT_GUARANTEES),
+                    .forProtocols(WITHOUT_GUARANTEES),
             advice(
                             "cluster|cluster.settings",
                             "reads|read-from|follower-reads|stale-reads",
                             WEAK_READS)
-                    .of("primary-backup"),
-            settingAdvice("follower-reads|read-from", WEAK_READS).of("raft"),
+                    .forProtocols("primary-backup"),
+            settingAdvice("follower-reads|read-from", WEAK_READS).forProtocols("raft"),
             settingAdvice(
                     "consistency-level|level|cl",
                     "each client has its own level, under the key 'consistency'"),
@@ -148,7 +152,7 @@ public final class FieldTerms {
                             CLIENT + "|" + STEP,
                             "r|w|quorum",
                             "write a level as 'consistency', or 'read-quorum' and 'write-quorum' under 'cluster.settings'")
-                    .of("quorum"),
+                    .forProtocols("quorum"),
             advice(CLIENT, "asks", "write routing: sticky to stay with one node")
                     .when("sticky|same|fixed|first"),
             advice(CLIENT, "asks", ROAMING).when(AT_RANDOM),
@@ -250,41 +254,41 @@ public final class FieldTerms {
             advice("cluster", "protocol", "write primary-backup")
                     .when("master-slave|leader-follower|primary-replica|single-leader"),
             advice("cluster", "protocol", "write multi-primary").when("multi-leader|multi-master"),
-            value("read-repair", "sync|synchronous", "write blocking").of("quorum"),
+            value("read-repair", "sync|synchronous", "write blocking").forProtocols("quorum"),
             value(
                             "read-repair",
                             "true|on|yes",
                             "write blocking to repair before the answer, or async for after it")
-                    .of("quorum"),
-            value("read-repair", "false|off|no", "write none").of("quorum"),
-            value("handoff", "true|false", "hinted handoff is hints: VALUE").of("quorum"),
-            value("fencing", "false|off|no", "write none").of("primary-backup|lock"),
-            value("fencing", "true|on|yes", "write lease").of("primary-backup"),
-            value("fencing", "true|on|yes", "write token").of("lock"),
-            value("failover", "auto|automatic|true", "write majority").of("primary-backup"),
+                    .forProtocols("quorum"),
+            value("read-repair", "false|off|no", "write none").forProtocols("quorum"),
+            value("handoff", "true|false", "hinted handoff is hints: VALUE").forProtocols("quorum"),
+            value("fencing", "false|off|no", "write none").forProtocols("primary-backup|lock"),
+            value("fencing", "true|on|yes", "write lease").forProtocols("primary-backup"),
+            value("fencing", "true|on|yes", "write token").forProtocols("lock"),
+            value("failover", "auto|automatic|true", "write majority").forProtocols("primary-backup"),
             value("reads", "followers?|any|replicas?|stale|eventual", WEAK_READS)
-                    .of("raft"),
-            value("exchange|conflicts", GUARANTEES, NO_GUARANTEES).of("multi-primary"),
+                    .forProtocols("raft"),
+            value("exchange|conflicts", GUARANTEES, NO_GUARANTEES).forProtocols("multi-primary"),
             level(GUARANTEES, "a client demands this with guarantee: VALUE, beside its level")
-                    .of(WITH_GUARANTEES),
+                    .forProtocols(WITH_GUARANTEES),
             level(
                             "monotonic",
                             "a client demands this with guarantee: monotonic-reads, beside its level")
-                    .of(WITH_GUARANTEES),
+                    .forProtocols(WITH_GUARANTEES),
             level(
                             SESSIONS,
                             "a client demands this with guarantee: read-your-writes, beside its level")
-                    .of("paxos|zab|primary-backup|lab-store"),
+                    .forProtocols("paxos|zab|primary-backup|lab-store"),
             // Raft has the level session, and refuses it only for writes.
             level(
                             OWN_WRITES,
                             "a client demands this with guarantee: read-your-writes, beside its level")
-                    .of("raft"),
-            level(SESSIONS + "|" + GUARANTEES, NO_GUARANTEES).of(WITHOUT_GUARANTEES),
+                    .forProtocols("raft"),
+            level(SESSIONS + "|" + GUARANTEES, NO_GUARANTEES).forProtocols(WITHOUT_GUARANTEES),
             advice(CLIENT, "routing|sees", ROAMING).when(AT_RANDOM),
             advice(FAULT + "|faults.pause", "pause|on", PAUSED_HOLDER)
                     .when("((lock|lease)-?)?(holder|owner)")
-                    .of("lock"),
+                    .forProtocols("lock"),
             advice(
                             FAULT,
                             "gc",
@@ -310,7 +314,7 @@ public final class FieldTerms {
 
     /** A row of the table, which has a pattern for each part of a guess. */
     private record Term(Guess pattern, Hint hint) {
-        Term of(String protocols) {
+        Term forProtocols(String protocols) {
             return new Term(
                     new Guess(pattern.section(), pattern.key(), pattern.value(), protocols), hint);
         }

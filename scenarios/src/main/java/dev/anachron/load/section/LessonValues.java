@@ -7,7 +7,10 @@ import dev.anachron.load.yaml.Tree;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Points out values that mislead the readers of a lesson. Another default would change the hashes of stored runs. */
+/**
+ * Gives a notice if a scenario with questions has several register clients without {@code values: counted}, since readers would take a
+ * smaller value for an older one. Changing the default instead would change the hashes of stored runs.
+ */
 public final class LessonValues {
     private LessonValues() {}
 

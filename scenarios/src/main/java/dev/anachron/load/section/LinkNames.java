@@ -10,13 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Reads {@code n1->n2} for one direction, {@code n1-n2} for both. */
+/** Reads the name of a link between two parties or regions: {@code n1->n2} for one direction, {@code n1-n2} for both. */
 final class LinkNames {
     private static final String ARROW = "->";
 
     private final Problems problems;
     /** The kind of the ends for messages, for example {@code party}. */
-    private final String what;
+    private final String endKind;
 
     private final List<String> known;
     /**
@@ -25,11 +25,11 @@ final class LinkNames {
      */
     private final boolean certain;
 
-    private final List<Topology.Link> given = new ArrayList<>();
+    private final List<Topology.Link> seenLinks = new ArrayList<>();
 
-    LinkNames(Problems problems, String what, List<String> known, boolean certain) {
+    LinkNames(Problems problems, String endKind, List<String> known, boolean certain) {
         this.problems = problems;
-        this.what = what;
+        this.endKind = endKind;
         this.known = known;
         this.certain = certain;
     }
@@ -47,10 +47,10 @@ final class LinkNames {
     void eachLink(SourcePosition place, String text, Consumer<Topology.Link> action) {
         for (Ends ends : read(place, text)) {
             for (Topology.Link link : ends.links()) {
-                if (given.contains(link)) {
+                if (seenLinks.contains(link)) {
                     problems.add(place, "the link " + link + " is given twice");
                 }
-                given.add(link);
+                seenLinks.add(link);
                 action.accept(link);
             }
         }
@@ -101,7 +101,7 @@ final class LinkNames {
         for (String end : List.of(ends.from(), ends.to())) {
             if (!known.contains(end)) {
                 if (certain) {
-                    problems.unknown(place, what, end, known);
+                    problems.unknown(place, endKind, end, known);
                 }
                 return false;
             }

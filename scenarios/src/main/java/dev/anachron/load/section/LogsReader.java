@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Reads {@code cluster.logs}, and refuses logs that Raft cannot have. */
+/** Reads {@code cluster.logs}, the terms of the entries with which each Raft node starts, and refuses logs that Raft cannot have. */
 final class LogsReader {
     static final String KEY = "logs";
 
@@ -80,16 +80,16 @@ final class LogsReader {
 
     /** Figure 3 of the Raft paper: logs with the same term at an index are identical up to that index. */
     private void checkMatching(
-            String node, List<Tree> items, List<Long> own, NodeId other, List<Long> theirs) {
+            String node, List<Tree> items, List<Long> nodeTerms, NodeId other, List<Long> otherTerms) {
         int differs = -1;
-        for (int i = 0; i < Math.min(own.size(), theirs.size()); i++) {
-            if (!own.get(i).equals(theirs.get(i))) {
+        for (int i = 0; i < Math.min(nodeTerms.size(), otherTerms.size()); i++) {
+            if (!nodeTerms.get(i).equals(otherTerms.get(i))) {
                 differs = i;
             } else if (differs >= 0) {
                 problems.add(
                         items.get(i).place(),
                         "the logs of " + other + " and " + node
-                                + " violate Log Matching: both have term " + own.get(i)
+                                + " violate Log Matching: both have term " + nodeTerms.get(i)
                                 + " at index "
                                 + (i + 1) + ", but they differ at index " + (differs + 1)
                                 + "; expected the same entries before it");

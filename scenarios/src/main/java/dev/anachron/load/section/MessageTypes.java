@@ -23,7 +23,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The types of messages and timers that a scenario may name. */
+/** Lists the types of messages and timers that a protocol declares, and reports a scenario's names that are none of them. */
 public final class MessageTypes {
     public static final List<String> OF_CLIENTS =
             sortedNames(List.of(Request.class, Response.class, SessionMessage.class));
@@ -91,7 +91,7 @@ public final class MessageTypes {
         return labels;
     }
 
-    /** The type of a label, which may name it with its answer, as in {@code VoteReply: yes}. */
+    /** The type of message in a label's key, which may add the message's answer, as in {@code VoteReply: yes}. */
     public static String of(Tree.Entry label) {
         return label.key().split(":", -1)[0];
     }

@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Refuses the steps that give an object a second type, if the store would ignore them. Workloads of different types have
- * different keys, so each mixture includes a step.
+ * Refuses a script's steps that use one object as two types, such as a counter and a set, if the store would ignore one of them. Only steps
+ * can cause that, since workloads of different types use different keys.
  */
 final class MixedTypes {
     /** In the order in which a merging store prefers them. A read and a deletion fit all. */

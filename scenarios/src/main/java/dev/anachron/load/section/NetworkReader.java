@@ -25,7 +25,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Reads {@code network:}. */
+/** Declares and reads {@code network:}: the latency and loss of all links, and the exceptions by region, client, type of message and single link. */
 public final class NetworkReader {
     private static final String RETRANSMIT = "retransmit";
 
@@ -207,7 +207,7 @@ public final class NetworkReader {
                     single.latencies.put(name, latency);
                 }
                 if (link != null) {
-                    describe(name, link, single);
+                    readLinkSettings(name, link, single);
                 }
             });
         }
@@ -218,7 +218,7 @@ public final class NetworkReader {
         return Tree.keysOf(value).stream().anyMatch(LatencyReader.FORMS::contains);
     }
 
-    private void describe(Topology.Link name, Fields link, SingleLinks single) {
+    private void readLinkSettings(Topology.Link name, Fields link, SingleLinks single) {
         if (link.has("types")) {
             Map<String, Latency> types = new TreeMap<>(single.standardTypes);
             types.putAll(types(link, single.messageTypes));

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The parties of a scenario.
+ * The names of a scenario's parties (nodes and clients), against which the readers of other sections check names.
  *
  * @param nodes the cluster's nodes, in order
  * @param clients the clients, in order
@@ -55,12 +55,12 @@ public record Parties(
     /** The nodes of a region. Of a shard that has none there, all nodes count, and the same holds for routers. */
     List<NodeId> nodesOfRegion(String region) {
         List<NodeId> all = ids(nodes);
-        List<NodeId> own = ids(regions.getOrDefault(region, List.of()));
+        List<NodeId> inRegion = ids(regions.getOrDefault(region, List.of()));
         List<NodeId> leftOut = Stream.concat(
                         shards.all().stream().map(Shards.Shard::nodes), Stream.of(shards.routers()))
-                .filter(group -> group.stream().anyMatch(own::contains))
+                .filter(group -> group.stream().anyMatch(inRegion::contains))
                 .flatMap(List::stream)
-                .filter(node -> !own.contains(node))
+                .filter(node -> !inRegion.contains(node))
                 .toList();
         return all.stream().filter(node -> !leftOut.contains(node)).toList();
     }

@@ -22,7 +22,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads {@code regions:} and {@code between:} of a network. */
+/** Reads the regions of a network, and turns the latencies between them ({@code between:} and {@code remote:}) into latencies of single links. */
 final class RegionsReader {
     private static final Latency STOPGAP = Latency.constant(1_000_000);
 
@@ -93,14 +93,14 @@ final class RegionsReader {
         if (given == null || !haveRegions("remote", given)) {
             return topology;
         }
-        Latency longer = LatencyReader.read(given, STOPGAP, problems);
+        Latency extra = LatencyReader.read(given, STOPGAP, problems);
         Map<Topology.Link, Latency> links = new LinkedHashMap<>(topology.links());
         Map<Topology.Link, Map<String, Latency>> types = new LinkedHashMap<>(topology.linkTypes());
         for (Topology.Link link : allWays().flatMap(way -> links(way).stream()).toList()) {
-            links.put(link, Latency.sum(List.of(longer, topology.latency(link))));
+            links.put(link, Latency.sum(List.of(extra, topology.latency(link))));
             Map<String, Latency> here = new TreeMap<>();
             topology.types(link)
-                    .forEach((type, usual) -> here.put(type, Latency.sum(List.of(longer, usual))));
+                    .forEach((type, usual) -> here.put(type, Latency.sum(List.of(extra, usual))));
             types.put(link, here);
         }
         return new Topology(topology.standard(), links, topology.fifo(), topology.types(), types);

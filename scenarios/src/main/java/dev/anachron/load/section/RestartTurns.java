@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** Checks that a fault which restarts nodes one after the other has time for all of them. */
+/** Gives a notice if a rolling restart or an upgrade has no time for all its nodes before the fault or the run ends. */
 record RestartTurns(Setup setup, PlannedFault planned, SourcePosition place, Problems problems) {
 
     void check() {
@@ -76,7 +76,7 @@ record RestartTurns(Setup setup, PlannedFault planned, SourcePosition place, Pro
                     .map(shard -> Parties.names(shard.nodes()))
                     .orElse(all);
             int minority = (among.size() - 1) / 2;
-            List<String> meant = switch (Targets.role(word)) {
+            List<String> targeted = switch (Targets.role(word)) {
                 case "all", Targets.OTHERS -> among;
                 case "leader", "primary", "one", Targets.FOLLOWER -> unknown(1);
                 case "followers", "backups" -> unknown(among.size() - 1);
@@ -84,7 +84,7 @@ record RestartTurns(Setup setup, PlannedFault planned, SourcePosition place, Pro
                 case "majority" -> unknown(among.size() - minority);
                 default -> List.of(word);
             };
-            for (String node : meant) {
+            for (String node : targeted) {
                 if (nodes.size() < all.size() && (node.isEmpty() || !nodes.contains(node))) {
                     nodes.add(node);
                 }

@@ -30,12 +30,12 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads {@code script:}. */
+/** Declares and reads {@code script:}, whose steps are single operations at exact moments, and refuses those that the protocol or client cannot perform. */
 public final class ScriptReader {
     private static final String UNDER_LOCK = "locked-write";
     private static final String TRANSACTION = "transaction";
     /** The commands that have a key and no value. */
-    private static final List<String> BARE =
+    private static final List<String> KEY_ONLY =
             List.of("read", "delete", "acquire", "release", "generate");
 
     private static final List<Key> OPERATIONS = List.of(
@@ -120,7 +120,7 @@ public final class ScriptReader {
                 continue; // removed by its number; the other steps keep their numbers
             }
             Fields fields = Fields.of(item, "a step", KEYS, problems);
-            if (fields != null && isMoment(fields)) {
+            if (fields != null && isNoteOnly(fields)) {
                 captions.read(fields, moments.withinRun(fields), Caption.NO_STEP);
             } else if (fields != null) {
                 addStep(fields, clients, steps);
@@ -157,7 +157,7 @@ public final class ScriptReader {
     }
 
     /** Whether the step has a note and nothing to do. */
-    private static boolean isMoment(Fields step) {
+    private static boolean isNoteOnly(Fields step) {
         return step.has(CaptionsReader.KEY)
                 && List.of("at", CaptionsReader.KEY).containsAll(Tree.keysOf(step.mapping()));
     }
@@ -217,10 +217,7 @@ public final class ScriptReader {
         }
     }
 
-    /**
-     * Reports a transaction if the protocol has none, and any other command if it has only
-     * transactions.
-     */
+    /** Reports a transaction if the protocol has none, and any other command if it has only transactions. */
     private void refuseTransactions(Fields step, Command command, Cluster cluster) {
         boolean wanted = command instanceof Command.Transaction;
         if (cluster.transactions() != wanted) {
@@ -237,7 +234,7 @@ public final class ScriptReader {
         }
     }
 
-    /** A client that reacts to what it is told has no time for a script. */
+    /** Refuses a step of a client with a session, which does only what its workload says. */
     private void refuseSessions(Fields step, String client, List<ClientPlan> clients) {
         boolean reacts = clients.stream()
                 .filter(plan -> plan.settings().id().name().equals(client))
@@ -303,7 +300,7 @@ public final class ScriptReader {
         }
         String function = given.getFirst();
         Tree argument = Objects.requireNonNull(fields.find(function));
-        if (BARE.contains(function)) {
+        if (KEY_ONLY.contains(function)) {
             String key = Fields.scalar(argument, NameFormats::key, problems);
             return key == null ? null : bare(function, key);
         }
@@ -325,10 +322,7 @@ public final class ScriptReader {
         };
     }
 
-    /**
-     * Reads the argument of a change: {@code { x: 1 }}, or {@code { x: [1, 2] }} for
-     * compare-and-set.
-     */
+    /** Reads the argument of a change: {@code { x: 1 }}, or {@code { x: [1, 2] }} for compare-and-set. */
     private @Nullable Command change(String function, Tree argument) {
         String example = function.equals("cas") ? "{ x: [1, 2] }" : "{ x: 1 }";
         if (!(argument instanceof Tree.Mapping map) || map.entries().size() != 1) {

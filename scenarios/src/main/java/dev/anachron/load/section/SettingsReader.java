@@ -143,7 +143,7 @@ public final class SettingsReader {
             if (setting.kind() == Setting.Kind.NODES || setting.kind() == Setting.Kind.PEERS) {
                 return Math.min(Quantities.whole(setting.fallback()), most(setting));
             }
-            return raw(setting.fallback(), setting);
+            return parseByKind(setting.fallback(), setting);
         } catch (Malformed e) {
             throw new IllegalStateException("default of '" + setting.name() + "': " + e.text(), e);
         }
@@ -159,7 +159,7 @@ public final class SettingsReader {
                 && share >= 0) {
             return Quantities.probability(text);
         }
-        Object value = raw(text, setting);
+        Object value = parseByKind(text, setting);
         if (fallback == null || setting.kind() == Setting.Kind.SIGNED_DURATION) {
             return value;
         }
@@ -177,7 +177,7 @@ public final class SettingsReader {
         return value instanceof Long number ? number : 1;
     }
 
-    private Object raw(String text, Setting setting) throws Malformed {
+    private Object parseByKind(String text, Setting setting) throws Malformed {
         return switch (setting.kind()) {
             case DURATION -> Quantities.duration(text);
             case SIGNED_DURATION -> Quantities.signedDuration(text);

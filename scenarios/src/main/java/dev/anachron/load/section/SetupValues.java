@@ -32,10 +32,13 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Lists the values that describe a set-up to a reader, without those that have no effect. */
+/**
+ * Lists the values that describe a set-up to a reader of a report, such as "Raft", "5 nodes" and "reads: lease", without those that have no
+ * effect. Each gets a {@link Rank}, such as stated or default, by which others choose what to show.
+ */
 public final class SetupValues {
     /** The keys outside the settings that are about the store, its regions or the clients' reads. */
-    private static final List<String> STATED = List.of(
+    private static final List<String> NOTABLE_KEYS = List.of(
             "shards",
             "routers",
             "queue",
@@ -50,11 +53,11 @@ public final class SetupValues {
             "optimistic",
             "markers");
 
-    private static final List<String> SAID_OTHERWISE = List.of(
+    private static final List<String> HANDLED_ELSEWHERE = List.of(
             "protocol", "system", "nodes", "settings", "disk", "clocks", "versions", "name");
 
     /** The keys of clients and the settings, besides those named read-…, that decide what a read may return. */
-    private static final List<String> OF_READS = List.of(
+    private static final List<String> READ_KEYS = List.of(
             "reads",
             "reads-from",
             "serial-reads",
@@ -66,7 +69,7 @@ public final class SetupValues {
             "when-behind");
 
     /** Further keys that decide what a read returns, if the node that a client asks may answer by itself. */
-    private static final List<String> OF_WEAK_READS = List.of("sees", "other-regions", "routing");
+    private static final List<String> WEAK_READ_KEYS = List.of("sees", "other-regions", "routing");
 
     private static final List<Setting.Kind> TIMINGS = List.of(
             Setting.Kind.DURATION,
@@ -79,7 +82,7 @@ public final class SetupValues {
     private static final int ITEMS_AT_MOST = 8;
 
     /** No default timeout grows for a round trip of this length. */
-    private static final long ONE_ROOM_NANOS = 30 * SimTime.MILLI;
+    private static final long NEARBY_NANOS = 30 * SimTime.MILLI;
 
     private final Setup setup;
     private final String protocol;
@@ -115,8 +118,8 @@ public final class SetupValues {
             String node = field.key().equals("all") ? "all nodes" : field.key();
             all.add(Rank.STATED, node, "clock", all.text(field.value()));
         }
-        all.others("", cluster);
-        all.others("", written.section("network"));
+        all.addOtherKeys("", cluster);
+        all.addOtherKeys("", written.section("network"));
         List<Mapping> clients = written.maps("clients");
         clients.forEach(all::client);
         all.values.addAll(FaultValues.of(written, setup.faults()));
@@ -156,15 +159,15 @@ public final class SetupValues {
     }
 
     private String replicas() {
-        return atStart(own -> Stream.of(Integer.toString(QuorumProtocol.replicaCount(own))));
+        return atStart(deployed -> Stream.of(Integer.toString(QuorumProtocol.replicaCount(deployed))));
     }
 
-    /** R, or else W, at these levels; without any, at level strong. */
+    /** The read quorum R, or the write quorum W if not {@code reads}, at these levels; without any, at level strong. */
     private String quorum(List<String> levels, boolean reads) {
-        return atStart(own -> (levels.isEmpty() ? Stream.of(STRONG) : levels.stream())
+        return atStart(deployed -> (levels.isEmpty() ? Stream.of(STRONG) : levels.stream())
                 .map(level -> level.equals(PAXOS)
-                        ? size(own, ConsistencyLevel.SERIAL, reads) + " (Paxos)"
-                        : size(own, new ConsistencyLevel(level), reads)));
+                        ? size(deployed, ConsistencyLevel.SERIAL, reads) + " (Paxos)"
+                        : size(deployed, new ConsistencyLevel(level), reads)));
     }
 
     private static String size(Deployment deployment, ConsistencyLevel level, boolean reads) {
@@ -172,7 +175,7 @@ public final class SetupValues {
         return size.isPresent() ? Integer.toString(size.getAsInt()) : level.text();
     }
 
-    /** The levels at which any client reads, or else writes. A conditional write ignores its level. */
+    /** The levels at which any client reads, or writes if not {@code reads}. A conditional write ignores its level. */
     private List<String> levels(boolean reads) {
         Stream<String> stated = setup.clients().stream()
                 .flatMap(plan -> Stream.concat(
@@ -215,30 +218,30 @@ public final class SetupValues {
 
     private void settings(Mapping written, Mapping resolved, List<Entry> versions) {
         List<Setting> declared = setup.cluster().protocol().settings();
-        List<Setting> acting =
+        List<Setting> effective =
                 declared.stream().filter(UnusedSettings.acting(setup)).toList();
         String main = protocol.equals("raft") ? "reads" : "replication";
-        boolean chooses = acting.stream()
+        boolean chooses = effective.stream()
                 .anyMatch(setting ->
                         setting.name().equals(main) && setting.kind() == Setting.Kind.CHOICE);
-        if (chooses && (written.value(main) != null || !readsOtherwise())) {
-            add(Rank.MAIN, "", main, atStart(own -> Stream.of(own.settings().choice(main))));
+        if (chooses && (written.value(main) != null || !readsOnlyWeakly())) {
+            add(Rank.MAIN, "", main, atStart(deployed -> Stream.of(deployed.settings().choice(main))));
         }
-        List<String> idle = declared.stream()
-                .filter(setting -> !acting.contains(setting))
+        List<String> ineffective = declared.stream()
+                .filter(setting -> !effective.contains(setting))
                 .map(Setting::name)
                 .toList();
         for (Entry field : written.entries()) {
             if (skipsJointConsensus(field)) {
                 add(Rank.STATED, "", field.key(), "all at once");
-            } else if (!idle.contains(field.key()) || !versions.isEmpty()) {
+            } else if (!ineffective.contains(field.key()) || !versions.isEmpty()) {
                 addWritten(field, versions);
             }
         }
         resolved.entries().stream()
-                .filter(entry -> !idle.contains(entry.key()) && effects.mayHaveEffect(entry))
+                .filter(entry -> !ineffective.contains(entry.key()) && effects.mayHaveEffect(entry))
                 .forEach(entry -> addDefault(entry.key(), text(entry.value())));
-        for (Setting setting : acting) {
+        for (Setting setting : effective) {
             addDefault(
                     setting.name(),
                     DefaultTimeouts.text(setting, setup.cluster().settings()).replace("..", "–"));
@@ -277,10 +280,10 @@ public final class SetupValues {
                                 && candidate.fallback().equals(setting.text()))
                 && new DefaultTimeouts(setup.cluster(), setup.network().topology())
                                 .amongNodesNanos()
-                        <= ONE_ROOM_NANOS;
+                        <= NEARBY_NANOS;
     }
 
-    /** With this bug, all that is left of 'joint' is that several members change at once. */
+    /** Whether {@code joint} is set but the bug skip-joint-consensus is on, so that several members simply change at once. */
     private boolean skipsJointConsensus(Entry setting) {
         return protocol.equals("raft")
                 && setting.key().equals("membership-change")
@@ -288,11 +291,11 @@ public final class SetupValues {
                 && setup.cluster().settings().names("bugs").contains("skip-joint-consensus");
     }
 
-    /** Each key is a value of its own, so that variants differ only in the one that they change. */
+    /** Adds each key of a version as a value of its own, so that variants differ only in the one that they change. */
     private void version(Entry version) {
         Mapping keys = version.mapping();
         Setup.Version read = setup.cluster().versions().get(version.key());
-        Setup.Cluster own = read == null ? setup.cluster() : setup.cluster().as(read);
+        Setup.Cluster ofVersion = read == null ? setup.cluster() : setup.cluster().as(read);
         Stream.of(keys.without("settings"), keys.section("settings"))
                 .flatMap(some -> some.entries().stream())
                 .filter(effects::mayHaveEffect)
@@ -300,12 +303,12 @@ public final class SetupValues {
                         Rank.STATED,
                         "",
                         entry.key() + " in version " + version.key(),
-                        ZeroCodes.effective(own, entry.key(), text(entry.value()))));
+                        ZeroCodes.effective(ofVersion, entry.key(), text(entry.value()))));
     }
 
     /**
-     * Whether N, R or W already is this setting. At other levels than strong they are not, although the setting still
-     * binds the read before an addition, or a blocking read repair.
+     * Whether the shown N, R or W already equals this setting. At levels other than strong it does not, although the setting still applies
+     * to the read before an addition, and to a blocking read repair.
      */
     private boolean isInQuorums(Entry setting) {
         String written = setting.text();
@@ -324,15 +327,15 @@ public final class SetupValues {
     }
 
     /** Whether Raft's clients read, but never at the level to which its setting 'reads' applies. */
-    private boolean readsOtherwise() {
+    private boolean readsOnlyWeakly() {
         List<String> levels = protocol.equals("raft") ? levels(true) : List.of();
         return !levels.isEmpty() && !levels.contains(STRONG);
     }
 
-    private void others(String party, Mapping written) {
+    private void addOtherKeys(String party, Mapping written) {
         for (Entry entry : written.entries()) {
-            if (!SAID_OTHERWISE.contains(entry.key())) {
-                add(STATED.contains(entry.key()) ? Rank.STATED : Rank.BACKGROUND, party, "", entry);
+            if (!HANDLED_ELSEWHERE.contains(entry.key())) {
+                add(NOTABLE_KEYS.contains(entry.key()) ? Rank.STATED : Rank.BACKGROUND, party, "", entry);
             }
         }
     }
@@ -347,8 +350,8 @@ public final class SetupValues {
         if (plan.workload() == null && steps.isEmpty() && written.value("count") == null) {
             return;
         }
-        // Without Raft's kind of read, the clients' levels take its place.
-        Rank ofLevel = readsOtherwise() ? Rank.MAIN : Rank.STATED;
+        // If Raft's setting 'reads' does not apply, the clients' levels are the main value instead.
+        Rank levelRank = readsOnlyWeakly() ? Rank.MAIN : Rank.STATED;
         boolean readsByLevel = sends(plan, true)
                 || steps.stream()
                         .anyMatch(step -> step.level() == null && step.command().readsOnly());
@@ -360,23 +363,23 @@ public final class SetupValues {
         if (level != null
                 && (plan.workload() != null
                         || steps.stream().anyMatch(step -> step.level() == null))) {
-            add(readsByLevel ? ofLevel : Rank.STATED, name, "consistency", text(level));
+            add(readsByLevel ? levelRank : Rank.STATED, name, "consistency", text(level));
         } else if (readsByLevel && !hasQuorums()) {
             // R says how a quorum store reads. With R=1, the name of the level 'strong' would
             // mislead.
             add(
-                    ofLevel == Rank.MAIN ? ofLevel : Rank.DEFAULT,
+                    levelRank == Rank.MAIN ? levelRank : Rank.DEFAULT,
                     name,
                     "consistency",
                     level(plan, true));
         }
-        others(name, written.without("consistency"));
+        addOtherKeys(name, written.without("consistency"));
         for (boolean reads : List.of(true, false)) {
             List<String> levels = levelsOfSteps(plan, reads);
-            Rank own = reads ? ofLevel : Rank.STATED;
+            Rank stated = reads ? levelRank : Rank.STATED;
             Rank unstated = hasQuorums() ? Rank.ABSENT : Rank.DEFAULT;
             add(
-                    levels.equals(List.of(level(plan, reads))) ? unstated : own,
+                    levels.equals(List.of(level(plan, reads))) ? unstated : stated,
                     name,
                     (reads ? "reads" : "writes") + " at level",
                     String.join(" and ", levels));
@@ -401,9 +404,9 @@ public final class SetupValues {
     }
 
     private Topic topic(String party, String key) {
-        if (OF_READS.contains(key)
+        if (READ_KEYS.contains(key)
                 || key.startsWith("read-")
-                || (OF_WEAK_READS.contains(key) && weakReaders.contains(party))) {
+                || (WEAK_READ_KEYS.contains(key) && weakReaders.contains(party))) {
             return Topic.READS;
         }
         boolean timing = party.isEmpty()

@@ -35,8 +35,8 @@ final class StatementReader {
     private static final Pattern COMPUTED = Pattern.compile(".*(?:[A-Za-z_]|\\d\\s*+[-+*/%]).*");
     private static final Pattern CONDITION =
             Pattern.compile("only\\s+if\\s+sum\\s*(>=|<=)\\s*(.+)");
-    /** The sum of all numbers that a run adds stays far below the greatest number. */
-    private static final long GREATEST = 1_000_000_000_000L;
+    /** The limit of a statement's number, so that the sums of a run cannot overflow. */
+    private static final long MAX_NUMBER = 1_000_000_000_000L;
 
     private static final Pattern CHANGE = Pattern.compile("\\s*([+-])\\s*(\\d+)");
 
@@ -65,7 +65,7 @@ final class StatementReader {
         }
         List<Statement> statements = new ArrayList<>();
         Set<String> read = new HashSet<>();
-        boolean numbers = false;
+        boolean hasReadNumber = false;
         boolean complete = true;
         for (Tree item : items.items()) {
             Statement statement = Fields.scalar(item, StatementReader::statement, problems);
@@ -73,7 +73,7 @@ final class StatementReader {
                 complete = false; // it may have been the read that later statements need
                 continue;
             }
-            if (complete && statement instanceof Statement.OnlyIf && !numbers) {
+            if (complete && statement instanceof Statement.OnlyIf && !hasReadNumber) {
                 problems.add(
                         item.place(),
                         "'" + statement.text() + "' is about the sum of what was read before;"
@@ -93,7 +93,7 @@ final class StatementReader {
             } else {
                 statement.about().ifPresent(everRead::add);
             }
-            numbers |= !statement.target().isEmpty()
+            hasReadNumber |= !statement.target().isEmpty()
                     && !(firstWrites.get(statement.target()) instanceof Statement.Append);
             statement.about().ifPresent(read::add);
             statements.add(statement);
@@ -104,7 +104,7 @@ final class StatementReader {
     /** Reports {@code a-=5}, unless the script has read an object whose name ends like this. */
     private void refuseMinusEquals(Tree.Scalar item, Statement write) {
         if (write.target().endsWith("-") && !everRead.contains(write.target())) {
-            String operator = operator(String.valueOf(item.text()));
+            String operator = operatorError(String.valueOf(item.text()));
             if (!operator.isEmpty()) {
                 problems.add(item.place(), operator);
             }
@@ -157,7 +157,7 @@ final class StatementReader {
         String value = rest.substring(sign + 1).strip();
         // A name may end with a hyphen, so a-=5 can be read; see refuseMinusEquals.
         String operator =
-                NAME.matcher(key).matches() && !value.startsWith("=") ? "" : operator(text);
+                NAME.matcher(key).matches() && !value.startsWith("=") ? "" : operatorError(text);
         if (!operator.isEmpty()) {
             throw new Malformed(operator);
         }
@@ -168,7 +168,7 @@ final class StatementReader {
     }
 
     /** The message for a statement with an operator of another language; empty if it has none. */
-    private static String operator(String text) {
+    private static String operatorError(String text) {
         String[] words = SPACES.split(text.strip(), 2);
         Matcher found = OPERATOR.matcher(words[words.length - 1]);
         if (!found.matches()) {
@@ -222,9 +222,9 @@ final class StatementReader {
     private static long number(String text) throws Malformed {
         return Quantities.whole(
                 text,
-                -GREATEST,
-                GREATEST,
-                () -> text.strip() + " is too large; expected at most " + GREATEST);
+                -MAX_NUMBER,
+                MAX_NUMBER,
+                () -> text.strip() + " is too large; expected at most " + MAX_NUMBER);
     }
 
     private static Statement condition(String text) throws Malformed {

@@ -21,12 +21,12 @@ record TargetsReader(Problems problems, Parties parties, boolean triggered) {
     private static final String REGION = "region:";
     static final String ALL = "all";
 
-    private static final List<String> OF_NODES =
+    private static final List<String> NODE_ROLES =
             Targets.ROLES.stream().filter(role -> !role.equals(Targets.CLIENTS)).toList();
 
     /** Targets of a fault on nodes. */
     List<String> nodes(@Nullable Tree tree) {
-        return read(tree, parties.nodes(), OF_NODES);
+        return read(tree, parties.nodes(), NODE_ROLES);
     }
 
     /** Targets of a fault on messages. */
@@ -54,7 +54,7 @@ record TargetsReader(Problems problems, Parties parties, boolean triggered) {
     private List<String> read(@Nullable Tree tree, List<String> possible, List<String> roles) {
         List<String> words = new ArrayList<>();
         for (Fields.Word word : Fields.words(tree, problems)) {
-            for (String target : meant(word, possible, roles)) {
+            for (String target : resolve(word, possible, roles)) {
                 if (words.contains(target)) {
                     problems.add(word.place(), twice(word.text(), target));
                 } else {
@@ -73,14 +73,14 @@ record TargetsReader(Problems problems, Parties parties, boolean triggered) {
                 + (word.equals(target) ? "" : ", once by '" + word + "'");
     }
 
-    /** The parties in a region; any other word stays as it is. */
-    private List<String> meant(Fields.Word word, List<String> possible, List<String> roles) {
+    /** The targets that a word stands for: the members of a region or group, or else the word itself; empty if it is wrong, which is reported. */
+    private List<String> resolve(Fields.Word word, List<String> possible, List<String> roles) {
         String text = word.text();
         if (text.startsWith(REGION)) {
             return region(word, possible);
         }
         if (namesShard(text)) {
-            return ofShard(word);
+            return roleInShard(word);
         }
         if (Targets.LEADERS.contains(text) && parties.shards().divided()) {
             problems.add(
@@ -131,7 +131,7 @@ record TargetsReader(Problems problems, Parties parties, boolean triggered) {
     }
 
     /** A role in a shard, such as {@code leader:s2}, which is resolved during the run. */
-    private List<String> ofShard(Fields.Word word) {
+    private List<String> roleInShard(Fields.Word word) {
         String role = Targets.role(word.text());
         String shard = Targets.shard(word.text());
         if (!parties.shards().divided()) {
@@ -162,26 +162,26 @@ record TargetsReader(Problems problems, Parties parties, boolean triggered) {
 
     private List<String> region(Fields.Word word, List<String> possible) {
         String name = word.text().substring(REGION.length()).strip();
-        List<String> there = parties.regions().get(name);
+        List<String> members = parties.regions().get(name);
         if (parties.regions().isEmpty()) {
             problems.add(
                     word.place(),
                     "the network has no regions; expected a node, or regions in 'network'");
             return List.of();
         }
-        if (there == null) {
+        if (members == null) {
             problems.unknown(
                     word.place(), "region", name, List.copyOf(parties.regions().keySet()));
             return List.of();
         }
-        List<String> meant = there.stream().filter(possible::contains).toList();
-        if (meant.isEmpty() && parties.certain()) {
+        List<String> inRegion = members.stream().filter(possible::contains).toList();
+        if (inRegion.isEmpty() && parties.certain()) {
             problems.add(
                     word.place(),
                     "there is no node in the region '" + name
                             + "'; expected one, since this fault befalls nodes");
         }
-        return meant;
+        return inRegion;
     }
 
     /** One target or a list of them, for the schema. */

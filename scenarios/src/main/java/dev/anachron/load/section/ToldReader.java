@@ -36,8 +36,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads {@code answer:}, {@code about:}, {@code questions:} and {@code slides:}. Parts about variants that were not
- * selected are left out.
+ * Reads what a scenario's author tells readers: {@code answer:} (sentences with <i>blanks</i> for measured values, such as
+ * <code>{stale-reads}</code>), {@code about:}, {@code questions:} and {@code slides:}. Parts about variants that were not selected are left
+ * out.
  */
 public final class ToldReader {
     public static final String ANSWER = "answer";
@@ -66,7 +67,7 @@ public final class ToldReader {
     private static final String NO = "No";
 
     private static final Pattern BLANK = Pattern.compile("\\{([^{}]*)\\}");
-    private static final Pattern CONTENT =
+    private static final Pattern BLANK_CONTENT =
             Pattern.compile("\\s*(\\S+)(?:\\s+of\\s+(\\S+))?(?:\\s++((?:.*\\S)?))?\\s*");
 
     private static final Pattern VARIANT_LAST =
@@ -110,9 +111,9 @@ public final class ToldReader {
     /**
      * Checks the names in the slides. A change may have removed a client, which is no mistake of the file.
      *
-     * @param ofUser whether to say which slides are left out
+     * @param isUserFile whether to say which slides are left out
      */
-    public void checkSlides(List<Variant> running, List<String> changed, boolean ofUser) {
+    public void checkSlides(List<Variant> running, List<String> changed, boolean isUserFile) {
         for (Tree item : items(SLIDES)) {
             AimedSlide slide = slide(item);
             if (slide == null || slide.variants().stream().anyMatch(changed::contains)) {
@@ -123,7 +124,7 @@ public final class ToldReader {
                         .filter(variant -> slide.variants().contains(storedName(variant.name())))
                         .toList();
                 SlidesReader.checkNames((Mapping) item, shown, problems);
-            } else if (ofUser) {
+            } else if (isUserFile) {
                 problems.notice(
                         item.place(),
                         "this slide is left out, since its variant does not run; name one that does in its 'variants'");
@@ -143,7 +144,7 @@ public final class ToldReader {
     }
 
     /** Reports the questions about a variant that come after the end of its run, so that no reader sees them. */
-    public void checkMoments(String variant, long durationNanos, Problems ofVariant) {
+    public void checkMoments(String variant, long durationNanos, Problems variantProblems) {
         for (Tree item : items(QUESTIONS)) {
             Question question = question(item);
             if (question != null
@@ -151,7 +152,7 @@ public final class ToldReader {
                     && question.atNanos() > durationNanos
                     && item instanceof Mapping keys
                     && keys.value("at") instanceof Tree.Scalar at) {
-                ofVariant.add(
+                variantProblems.add(
                         at.place(),
                         "this is after the end of the run; expected at most its duration of "
                                 + SimTime.span(durationNanos));
@@ -191,9 +192,7 @@ public final class ToldReader {
         return question != null && ran(question.variant());
     }
 
-    /**
-     * Whether a variant ran. The scenario as written keeps its place in the file if it did not run.
-     */
+    /** Whether a variant runs. The scenario as written, with its empty name, always counts, since it stays in the stored file. */
     private boolean ran(String variant) {
         return variant.isEmpty() || selected.contains(variant);
     }
@@ -232,7 +231,7 @@ public final class ToldReader {
         int end = 0;
         while (blank.find()) {
             words(text.substring(end, blank.start()), parts);
-            Matcher content = CONTENT.matcher(blank.group(1));
+            Matcher content = BLANK_CONTENT.matcher(blank.group(1));
             if (!content.matches()) {
                 throw new Malformed(
                         blank.group(),
@@ -314,10 +313,7 @@ public final class ToldReader {
         return storedName(name);
     }
 
-    /**
-     * The name of a variant. The scenario as written has an empty one here, so that it keeps its
-     * place under another name.
-     */
+    /** The name under which a variant is stored. That of the scenario as written is empty, so that references to it survive a new name. */
     private String storedName(String variant) {
         return variant.equals(variants.getFirst()) ? "" : variant;
     }

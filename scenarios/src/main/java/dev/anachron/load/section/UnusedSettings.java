@@ -31,8 +31,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the keys that cannot have an effect in a set-up. Only those count that the author wrote, not those of a
- * system's profile or of a nemesis.
+ * Finds the keys of a scenario that cannot have an effect in its set-up, such as {@code routing} for a client that sees one node, and
+ * records the reason for a notice. Only keys that the author wrote count, not those of a system's profile or of a nemesis.
  */
 public final class UnusedSettings {
     private static final String SETTINGS = "settings";
@@ -117,7 +117,7 @@ public final class UnusedSettings {
             problems.effect(
                     entry,
                     disks
-                            ? reasonOfDisk(entry.key())
+                            ? diskReason(entry.key())
                             : "the protocol '" + cluster.protocol().name() + "' saves nothing");
         }
         for (Entry entry : entries(written.value("versions"))) {
@@ -134,7 +134,7 @@ public final class UnusedSettings {
         }
     }
 
-    private @Nullable String reasonOfDisk(String key) {
+    private @Nullable String diskReason(String key) {
         if (cluster.work().flushEveryNanos() == 0) {
             return key.equals("buffer") || key.equals("sooner")
                     ? "it needs an interval for 'sync'; with always, no write waits for a flush"
@@ -191,7 +191,7 @@ public final class UnusedSettings {
             declared.stream()
                     .filter(setting -> setting.name().equals(entry.key()))
                     .forEach(setting -> {
-                        problems.effect(entry, missing(setting, situation));
+                        problems.effect(entry, unmetRequirement(setting, situation));
                         names(entry, setting, situation);
                     });
         }
@@ -214,8 +214,8 @@ public final class UnusedSettings {
         }
     }
 
-    /** A setting that only repeats its default misleads no reader. */
-    private @Nullable String missing(Setting setting, Situation situation) {
+    /** Why a setting has no effect; null if it has one, or if it only repeats its default, which misleads no reader. */
+    private @Nullable String unmetRequirement(Setting setting, Situation situation) {
         for (Requirement requirement : setting.requirements()) {
             if (requirement.name().isEmpty() && !requirement.test().test(situation)) {
                 Settings usual = new SettingsReader(List.of(setting), situation.nodes())
@@ -246,7 +246,7 @@ public final class UnusedSettings {
         if (plan == null) {
             return;
         }
-        boolean silent = plan.workload() == null
+        boolean idle = plan.workload() == null
                 && written.value("count") == null
                 && setup.script().stream()
                         .noneMatch(step -> step.client().equals(plan.settings().id()));
@@ -254,7 +254,7 @@ public final class UnusedSettings {
             if (!entry.key().equals("name")) {
                 problems.effect(
                         entry,
-                        silent && setup.finalReads().equals(Setup.FinalReads.NONE)
+                        idle && setup.finalReads().equals(Setup.FinalReads.NONE)
                                 ? name + " has neither a workload nor a step in the script"
                                 : reason(entry.key(), plan));
             }
@@ -310,14 +310,14 @@ public final class UnusedSettings {
     // Faults
 
     private void fault(Mapping written, PlannedFault planned) {
-        long leftNanos = setup.durationNanos() - planned.atNanos();
-        String reason = "the run ends " + SimTime.span(leftNanos) + " after the fault begins";
+        long remainingNanos = setup.durationNanos() - planned.atNanos();
+        String reason = "the run ends " + SimTime.span(remainingNanos) + " after the fault begins";
         for (Entry entry : entries(written)) {
             switch (entry.key()) {
                 case "for" ->
-                    problems.effect(entry, planned.forNanos() > leftNanos ? reason : null);
+                    problems.effect(entry, planned.forNanos() > remainingNanos ? reason : null);
                 case "every" ->
-                    problems.effect(entry, planned.everyNanos() >= leftNanos ? reason : null);
+                    problems.effect(entry, planned.everyNanos() >= remainingNanos ? reason : null);
                 case "upgrade", "rolling-restart" ->
                     new RestartTurns(setup, planned, entry.place(), problems).check();
                 default -> {}

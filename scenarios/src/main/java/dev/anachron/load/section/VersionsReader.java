@@ -31,25 +31,25 @@ public final class VersionsReader {
 
     private static final List<String> KEYS = Key.names(DECLARED);
 
-    private final @Nullable Tree common;
+    private final @Nullable Tree clusterSettings;
     private final Parties parties;
     private final Function<Tree, @Nullable Protocol> protocols;
     private final Problems problems;
     /** The nodes that have a version already. */
-    private final List<String> taken = new ArrayList<>();
+    private final List<String> assignedNodes = new ArrayList<>();
 
     /**
      * Prepares to read the versions of a cluster.
      *
-     * @param common the settings of the cluster
+     * @param clusterSettings the settings of the cluster
      * @param protocols finds a protocol by its name, and reports an unknown one
      */
     VersionsReader(
-            @Nullable Tree common,
+            @Nullable Tree clusterSettings,
             Parties parties,
             Function<Tree, @Nullable Protocol> protocols,
             Problems problems) {
-        this.common = common;
+        this.clusterSettings = clusterSettings;
         this.parties = parties;
         this.protocols = protocols;
         this.problems = problems;
@@ -75,13 +75,13 @@ public final class VersionsReader {
             if (version == null) {
                 continue;
             }
-            List<Objection> own = new ArrayList<>(ClusterReader.objections(cluster.as(version)));
-            own.removeAll(ClusterReader.objections(cluster));
+            List<Objection> found = new ArrayList<>(ClusterReader.objections(cluster.as(version)));
+            found.removeAll(ClusterReader.objections(cluster));
             if (version.protocol().name().equals(cluster.protocol().name())) {
-                own.addAll(cluster.protocol()
+                found.addAll(cluster.protocol()
                         .incompatibilities(cluster.settings(), version.settings()));
             }
-            for (Objection objection : own) {
+            for (Objection objection : found) {
                 SourcePosition place =
                         ClusterReader.placeOfSetting(entry.value(), objection, entry.place());
                 report(entry.key(), place, objection.expected(), problems);
@@ -103,21 +103,21 @@ public final class VersionsReader {
             return null;
         }
         SettingsReader reader = SettingsReader.ofShards(protocol.settings(), parties);
-        Fields own =
+        Fields given =
                 Fields.ofOptional(version.find("settings"), "'settings'", reader.names(), problems);
-        if (own == null) {
+        if (given == null) {
             return null;
         }
-        Fields whole = Fields.checked(completed(own.mapping(), reader), reader.names(), problems);
+        Fields whole = Fields.checked(completed(given.mapping(), reader), reader.names(), problems);
         return new Version(protocol, reader.read(whole), nodes(version.find("nodes")));
     }
 
     /** A version's settings with those of the cluster that it leaves out and its protocol has. */
-    private Tree.Mapping completed(Tree.Mapping own, SettingsReader reader) {
-        List<Tree.Entry> inherited = Tree.entriesOf(common).stream()
+    private Tree.Mapping completed(Tree.Mapping given, SettingsReader reader) {
+        List<Tree.Entry> inherited = Tree.entriesOf(clusterSettings).stream()
                 .filter(setting -> reader.names().contains(setting.key()))
                 .toList();
-        return own.withDefaults(new Tree.Mapping(own.place(), inherited));
+        return given.withDefaults(new Tree.Mapping(given.place(), inherited));
     }
 
     /** The nodes that have this version from the start. */
@@ -126,10 +126,10 @@ public final class VersionsReader {
         for (Fields.Word node : Fields.words(tree, problems)) {
             if (parties.certain() && !parties.nodes().contains(node.text())) {
                 problems.unknown(node.place(), "node", node.text(), parties.nodes());
-            } else if (taken.contains(node.text())) {
+            } else if (assignedNodes.contains(node.text())) {
                 problems.add(node.place(), "the node " + node.text() + " has two versions");
             } else {
-                taken.add(node.text());
+                assignedNodes.add(node.text());
                 nodes.add(new NodeId(node.text()));
             }
         }

@@ -15,7 +15,7 @@ import dev.anachron.workload.probe.ProbeWorkload;
 
 import java.util.List;
 
-/** Reports the workload of a client if the protocol does not support it. */
+/** Checks that the protocol offers what a client's workload needs, such as locks, transactions or sessions, and reports what is missing. */
 record WorkloadSupport(Fields client, WorkloadKind kind) {
     void check(ClientPlan plan, Cluster cluster) {
         Workload workload = kind.factory().apply(plan.workloadSettings(), 1);
@@ -64,7 +64,7 @@ record WorkloadSupport(Fields client, WorkloadKind kind) {
                 + "'; expected protocol: program";
     }
 
-    /** Few protocols have sessions, and their clients work at their own pace. */
+    /** Checks a client whose workload needs a session: the protocol must keep sessions, and the client sets its own pace. */
     private void checkSessions(ClientSettings settings, Cluster cluster) {
         if (!cluster.protocol().keepsSessions(cluster.settings())) {
             refuse(" needs a session with a coordination service;"
