@@ -29,9 +29,9 @@ import org.objectweb.asm.tree.MethodNode;
  * itself, since it trusts the bootstrap methods that the compiler chooses. A process for each node would be too slow for a hunt.
  */
 final class AllowedCode {
-    private static final int SHOWN = 20;
+    private static final int MAX_REFUSALS = 20;
 
-    private final Map<String, ClassNode> own = new TreeMap<>();
+    private final Map<String, ClassNode> ownClasses = new TreeMap<>();
     private final Set<String> refusals = new LinkedHashSet<>();
     private final Path source;
 
@@ -47,15 +47,15 @@ final class AllowedCode {
                 bytes[7] = Opcodes.V25; // ASM refuses the version number of a newer compiler
                 ClassNode type = new ClassNode();
                 new ClassReader(bytes).accept(type, 0);
-                code.own.put(type.name, type);
+                code.ownClasses.put(type.name, type);
             }
         }
-        code.own.values().forEach(code::check);
+        code.ownClasses.values().forEach(code::check);
         if (!code.refusals.isEmpty()) {
             throw new UnusableProtocolException(
                     source,
                     code.refusals.stream()
-                            .limit(SHOWN)
+                            .limit(MAX_REFUSALS)
                             .collect(Collectors.joining(
                                     "\n  ", "a lab does not allow all that it uses:\n  ", "")));
         }
@@ -68,7 +68,7 @@ final class AllowedCode {
         }
         // So all inherited members are allowed, except those that are refused by name.
         Stream.concat(Stream.of(type.superName), type.interfaces.stream())
-                .forEach(parent -> useType(line, parent));
+                .forEach(parent -> checkType(line, parent));
         for (MethodNode method : type.methods) {
             int first = method.instructions.size() == 0 ? line : firstLine(List.of(method));
             if ((method.access & Opcodes.ACC_NATIVE) != 0) {
@@ -80,7 +80,7 @@ final class AllowedCode {
         }
     }
 
-    /** Java would load its own class in place of the checked one of the same name. */
+    /** Whether a class name belongs to the JDK, Anachron or a library. Java would then load that class in place of the checked one. */
     private static boolean isReserved(String name) {
         ClassLoader loader = AllowedCode.class.getClassLoader();
         return name.matches("(javax?|jdk|sun|com/sun|dev/anachron)/.*")
@@ -94,15 +94,15 @@ final class AllowedCode {
         for (AbstractInsnNode instruction : method.instructions) {
             switch (instruction) {
                 case LineNumberNode number -> line = number.line;
-                case MethodInsnNode call -> use(line, call.owner, call.name, call.desc);
-                case FieldInsnNode field -> use(line, field.owner, field.name, "");
+                case MethodInsnNode call -> checkUse(line, call.owner, call.name, call.desc);
+                case FieldInsnNode field -> checkUse(line, field.owner, field.name, "");
                 case LdcInsnNode constant
                 when constant.cst instanceof Type literal && literal.getSort() == Type.OBJECT ->
-                    useType(line, literal.getInternalName());
+                    checkType(line, literal.getInternalName());
                 case InvokeDynamicInsnNode dynamic -> {
                     for (Object argument : dynamic.bsmArgs) {
                         if (argument instanceof Handle handle) {
-                            use(line, handle.getOwner(), handle.getName(), handle.getDesc());
+                            checkUse(line, handle.getOwner(), handle.getName(), handle.getDesc());
                         }
                     }
                 }
@@ -111,14 +111,14 @@ final class AllowedCode {
         }
     }
 
-    private void useType(int line, String type) {
-        if (!own.containsKey(type) && !AllowedMembers.allowsType(type)) {
+    private void checkType(int line, String type) {
+        if (!ownClasses.containsKey(type) && !AllowedMembers.allowsType(type)) {
             refuse(line, type, AllowedMembers.replacement(type));
         }
     }
 
-    private void use(int line, String owner, String name, String descriptor) {
-        ClassNode type = own.get(owner);
+    private void checkUse(int line, String owner, String name, String descriptor) {
+        ClassNode type = ownClasses.get(owner);
         boolean allowed = type == null
                 ? AllowedMembers.allows(owner, name, descriptor)
                 : !AllowedMembers.refusesInherited(name, descriptor)
@@ -132,7 +132,7 @@ final class AllowedCode {
         }
     }
 
-    /** A method of an own interface is not enough, since an inherited one can implement it. */
+    /** Whether a student's class declares this method itself. An interface does not count, since an inherited method can implement it. */
     private static boolean isImplemented(ClassNode type, String name, String descriptor) {
         return (type.access & Opcodes.ACC_INTERFACE) == 0
                 && type.methods.stream()

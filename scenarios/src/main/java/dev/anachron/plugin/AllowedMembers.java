@@ -28,7 +28,7 @@ final class AllowedMembers {
             dev/anachron/((spi|base)/[\\w$]+|program/JavaProgram)
             """);
 
-    /** Methods end with their descriptors. Those of ConcurrentHashMap that first take a long use threads. */
+    /** Allowed members of other types; a method is followed by its descriptor. ConcurrentHashMap's methods that first take a long use threads. */
     private static final Pattern MEMBERS = anyOf("""
             \\[.*\\.clone\\(.*
             java/lang/Class\\.(get(Simple|Type|Canonical)?Name|desiredAssertionStatus|isInstance|isAssignableFrom|cast)\\(.*
@@ -46,10 +46,10 @@ final class AllowedMembers {
             java/util/(Locale\\.setDefault|Arrays\\.parallel\\w+|stream/Gatherers\\.mapConcurrent)
             """);
 
-    private static final Pattern INHERITED =
+    private static final Pattern REFUSED_EVERYWHERE =
             Pattern.compile("parallel(Stream|Multiply)?\\(.*|wait\\((J|JI)?\\)V");
 
-    /** The first match applies. */
+    /** Advice for a refused member, by a pattern of its name. The first match applies. */
     private static final List<Map.Entry<String, String>> REPLACEMENTS = List.of(
             Map.entry(
                     "java.*Random",
@@ -93,7 +93,7 @@ final class AllowedMembers {
 
     /** Whether a method is refused in every type, since subtypes have it, too. */
     static boolean refusesInherited(String name, String descriptor) {
-        return INHERITED.matcher(name + descriptor).matches();
+        return REFUSED_EVERYWHERE.matcher(name + descriptor).matches();
     }
 
     static String replacement(String member) {

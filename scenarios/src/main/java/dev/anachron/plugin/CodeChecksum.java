@@ -62,7 +62,7 @@ public final class CodeChecksum {
         }
     }
 
-    /** Build tools write their version and the time into the entries that are left out. */
+    /** Adds a jar's entries, except the manifest and Maven's files, into which build tools write their version and the time. */
     private void addEntries(Path file) throws IOException {
         try (ZipFile jar = new ZipFile(file.toFile())) {
             for (String name : jar.stream().map(ZipEntry::getName).sorted().toList()) {

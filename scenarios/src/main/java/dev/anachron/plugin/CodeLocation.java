@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 record CodeLocation(Path given, Path classes, List<Path> jars) {
     private static final String CLASS = ".class";
 
-    /** As Maven names jars. */
+    /** A library's name and version, as Maven names jars: {@code library-1.2.jar}. */
     private static final Pattern VERSIONED = Pattern.compile("(.+?)-(\\d.*?)(\\.jar)?");
 
     /** The name of a library and its release. */
@@ -118,14 +118,14 @@ record CodeLocation(Path given, Path classes, List<Path> jars) {
     boolean refersTo(List<String> names) throws UnusableProtocolException {
         // Class files name classes with slashes, in UTF-8 (JVMS 4.2.1).
         List<String> internal = names.stream()
-                .map(name -> bytes(name.replace('.', '/').getBytes(StandardCharsets.UTF_8)))
+                .map(name -> latin1(name.replace('.', '/').getBytes(StandardCharsets.UTF_8)))
                 .toList();
         try (ZipFile jar = Files.isDirectory(classes) ? null : new ZipFile(classes.toFile())) {
             for (String file : classFiles()) {
                 try (InputStream in = jar == null
                         ? Files.newInputStream(classes.resolve(file))
                         : jar.getInputStream(jar.getEntry(file))) {
-                    if (internal.stream().anyMatch(bytes(in.readAllBytes())::contains)) {
+                    if (internal.stream().anyMatch(latin1(in.readAllBytes())::contains)) {
                         return true;
                     }
                 }
@@ -137,7 +137,7 @@ record CodeLocation(Path given, Path classes, List<Path> jars) {
     }
 
     /** One character for each byte, for searching. */
-    private static String bytes(byte[] bytes) {
+    private static String latin1(byte[] bytes) {
         return new String(bytes, StandardCharsets.ISO_8859_1);
     }
 

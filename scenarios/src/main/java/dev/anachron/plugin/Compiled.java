@@ -28,7 +28,7 @@ import javax.tools.SimpleJavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
-/** The classes compiled from source files, in folders that exist during one command. */
+/** Compiles a user's Java source files into temporary folders, which {@link #close} deletes. */
 final class Compiled implements AutoCloseable {
     static final String NO_COMPILER = "this Java has no compiler; use a JDK, or give a jar";
 
@@ -79,21 +79,21 @@ final class Compiled implements AutoCloseable {
 
     private static void compile(JavaCompiler compiler, Path source, Path classes)
             throws IOException, UnusableProtocolException {
-        DiagnosticCollector<JavaFileObject> found = new DiagnosticCollector<>();
+        DiagnosticCollector<JavaFileObject> diagnostics = new DiagnosticCollector<>();
         List<String> options = List.of(
                 "-proc:none", "-parameters", "-g", "-cp", classPath(), "-d", classes.toString());
-        boolean good;
+        boolean succeeded;
         JavaFileObject text = new SourceText(source);
         try (StandardJavaFileManager files =
-                compiler.getStandardFileManager(found, Locale.ROOT, StandardCharsets.UTF_8)) {
-            good = compiler.getTask(null, files, found, options, null, List.of(text))
+                compiler.getStandardFileManager(diagnostics, Locale.ROOT, StandardCharsets.UTF_8)) {
+            succeeded = compiler.getTask(null, files, diagnostics, options, null, List.of(text))
                     .call();
         }
-        if (!good) {
+        if (!succeeded) {
             throw new UnusableProtocolException(
                     source,
                     "it does not compile:"
-                            + found.getDiagnostics().stream()
+                            + diagnostics.getDiagnostics().stream()
                                     .filter(diagnostic ->
                                             diagnostic.getKind() == Diagnostic.Kind.ERROR)
                                     .map(diagnostic ->

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Runs a student's program from a copy of the submission, which is all that it sees of the class. */
+/** Prepares a student's program to run from a copy of the submission, with the lab, the grades and other students' work hidden from it. */
 final class ConfinedCopy {
     private ConfinedCopy() {}
 

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** The protocols in jars and folders. Those that host a library are rewritten, and loaded once for each of its releases. */
+/** Loads the protocols in a user's jars and folders. If they host a library, the classes are rewritten, and loaded once per release of it. */
 final class JavaProtocols implements AutoCloseable {
     static final String LOADER = "own protocols";
 
@@ -85,22 +85,22 @@ final class JavaProtocols implements AutoCloseable {
     /** The places of each release, in the order given. Without two releases of one library, all have the empty name. */
     private static Map<String, List<CodeLocation>> releases(List<CodeLocation> places)
             throws UnusableProtocolException {
-        Map<String, Set<String>> ofLibrary = new LinkedHashMap<>();
+        Map<String, Set<String>> libraryReleases = new LinkedHashMap<>();
         places.stream()
                 .map(CodeLocation::versioned)
                 .filter(Objects::nonNull)
-                .forEach(versioned -> ofLibrary
+                .forEach(versioned -> libraryReleases
                         .computeIfAbsent(versioned.library(), library -> new LinkedHashSet<>())
                         .add(versioned.release()));
-        ofLibrary.values().removeIf(releases -> releases.size() == 1);
-        Set<String> names = ofLibrary.values().stream().findFirst().orElse(Set.of(""));
+        libraryReleases.values().removeIf(releases -> releases.size() == 1);
+        Set<String> names = libraryReleases.values().stream().findFirst().orElse(Set.of(""));
         Map<String, List<CodeLocation>> releases = new LinkedHashMap<>();
         names.forEach(name -> releases.put(name, new ArrayList<>()));
         for (CodeLocation place : places) {
             CodeLocation.Versioned name = place.versioned();
-            if (name == null || !ofLibrary.containsKey(name.library())) {
+            if (name == null || !libraryReleases.containsKey(name.library())) {
                 releases.values().forEach(all -> all.add(place));
-            } else if (names.equals(ofLibrary.get(name.library()))) {
+            } else if (names.equals(libraryReleases.get(name.library()))) {
                 Objects.requireNonNull(releases.get(name.release())).add(place);
             } else {
                 throw new UnusableProtocolException(

@@ -22,9 +22,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The protocols of the user: every class in a jar, a folder of classes or a source file that
- * implements {@link Protocol} and has a constructor without parameters. Scenarios can name them
- * until this object is closed.
+ * Loads the user's code given with {@code --with} (jars, classes, sources or a program) and
+ * registers its protocols, so that scenarios can name them until this object is closed. The static
+ * methods describe the code that is loaded now.
  */
 public final class OwnProtocols implements AutoCloseable {
     private static final String SOURCE = ".java";
@@ -36,15 +36,15 @@ public final class OwnProtocols implements AutoCloseable {
 
     private static volatile List<String> namesInUse = List.of();
 
-    private static volatile @Nullable OwnProtocols open;
+    private static volatile @Nullable OwnProtocols current;
 
-    private final List<CodeLocation> found = new ArrayList<>();
+    private final List<CodeLocation> locations = new ArrayList<>();
     private final List<JarChecksum> jars = new ArrayList<>();
 
     private final List<Path> code = new ArrayList<>();
-    private boolean asserts;
+    private boolean checksAsserts;
 
-    private final List<Protocol> added = new ArrayList<>();
+    private final List<Protocol> registered = new ArrayList<>();
     /**
      * Null without source files, since a Java installation without a compiler lacks the classes
      * that this one needs.
@@ -69,20 +69,20 @@ public final class OwnProtocols implements AutoCloseable {
 
     /** Whether the protocols in use host a library. */
     public static boolean hostLibrary() {
-        OwnProtocols own = open;
-        return own != null && own.classes.areRewritten();
+        OwnProtocols loaded = current;
+        return loaded != null && loaded.classes.areRewritten();
     }
 
     /** As {@link #inUse}, with the program in place of a folder of sources. */
     static List<Path> codeInUse() {
-        OwnProtocols own = open;
-        return own == null ? List.of() : own.code;
+        OwnProtocols loaded = current;
+        return loaded == null ? List.of() : loaded.code;
     }
 
     /** The checksums of the jars in use. */
     public static List<JarChecksum> jars() {
-        OwnProtocols own = open;
-        return own == null ? List.of() : List.copyOf(own.jars);
+        OwnProtocols loaded = current;
+        return loaded == null ? List.of() : List.copyOf(loaded.jars);
     }
 
     /** The names of the protocols in use. */
@@ -102,8 +102,8 @@ public final class OwnProtocols implements AutoCloseable {
 
     /** The arguments of the program in use. */
     public static List<String> argumentsInUse() {
-        OwnProtocols own = open;
-        return own == null ? List.of() : own.arguments;
+        OwnProtocols loaded = current;
+        return loaded == null ? List.of() : loaded.arguments;
     }
 
     /** Loads the protocols from these jars, folders and source files, with arguments for the program among them. */
@@ -116,20 +116,20 @@ public final class OwnProtocols implements AutoCloseable {
     public static OwnProtocols from(
             List<Path> places, List<String> arguments, Safeguards safeguards)
             throws UnusableProtocolException {
-        OwnProtocols own = new OwnProtocols(arguments, safeguards);
+        OwnProtocols loaded = new OwnProtocols(arguments, safeguards);
         if (places.isEmpty()) {
-            return own;
+            return loaded;
         }
         try {
-            own.load(places);
+            loaded.load(places);
         } catch (UnusableProtocolException e) {
-            own.close();
+            loaded.close();
             throw e;
         }
-        open = own;
+        current = loaded;
         inUse = List.copyOf(places);
-        namesInUse = own.added.stream().map(Protocol::name).toList();
-        return own;
+        namesInUse = loaded.registered.stream().map(Protocol::name).toList();
+        return loaded;
     }
 
     /**
@@ -139,19 +139,19 @@ public final class OwnProtocols implements AutoCloseable {
      * @return whether there are new classes, for which scenarios must be loaded again
      */
     public static boolean checkAssertions() {
-        OwnProtocols own = open;
-        if (own == null || own.asserts || own.found.isEmpty()) {
+        OwnProtocols loaded = current;
+        if (loaded == null || loaded.checksAsserts || loaded.locations.isEmpty()) {
             return false;
         }
-        own.asserts = true;
-        List<Protocol> ofJava = own.added.stream()
+        loaded.checksAsserts = true;
+        List<Protocol> javaProtocols = loaded.registered.stream()
                 .filter(protocol -> !(protocol instanceof ProgramProtocol))
                 .toList();
-        ofJava.forEach(Protocols::remove);
-        own.added.removeAll(ofJava);
+        javaProtocols.forEach(Protocols::remove);
+        loaded.registered.removeAll(javaProtocols);
         try {
-            own.classes.close();
-            own.loadClasses();
+            loaded.classes.close();
+            loaded.loadClasses();
         } catch (IOException | UnusableProtocolException e) {
             throw new IllegalStateException("what was loaded cannot be loaded again", e);
         }
@@ -171,7 +171,7 @@ public final class OwnProtocols implements AutoCloseable {
                 Program program = Program.in(place);
                 if (program != null) {
                     add(place, protocolOf(given, submission, place, program));
-                } else if (found.stream().anyMatch(other -> other.given().equals(place))) {
+                } else if (locations.stream().anyMatch(other -> other.given().equals(place))) {
                     throw new UnusableProtocolException(place, "it is given twice");
                 } else {
                     addJava(place, classesOf(place));
@@ -182,7 +182,7 @@ public final class OwnProtocols implements AutoCloseable {
                 throw asGiven ? e : new UnusableProtocolException(given, why);
             }
         }
-        if (!found.isEmpty()) {
+        if (!locations.isEmpty()) {
             loadClasses();
         }
     }
@@ -205,21 +205,21 @@ public final class OwnProtocols implements AutoCloseable {
         if (program != null) {
             add(place, new ProgramProtocol(place, program));
         } else {
-            CodeLocation ofJava = CodeLocation.of(place, folder);
-            found.add(ofJava);
-            jars.addAll(ofJava.checksums());
+            CodeLocation location = CodeLocation.of(place, folder);
+            locations.add(location);
+            jars.addAll(location.checksums());
         }
     }
 
     private void loadClasses() throws UnusableProtocolException {
-        for (ProtocolFinder.Found loadedClass : classes.load(found, asserts)) {
+        for (ProtocolFinder.Found loadedClass : classes.load(locations, checksAsserts)) {
             try {
                 Protocols.add(loadedClass.protocol());
             } catch (IllegalArgumentException e) {
                 throw new UnusableProtocolException(
                         loadedClass.place(), String.valueOf(e.getMessage()));
             }
-            added.add(loadedClass.protocol());
+            registered.add(loadedClass.protocol());
         }
     }
 
@@ -242,7 +242,7 @@ public final class OwnProtocols implements AutoCloseable {
                     place, "there is a program already, and all nodes run the same");
         }
         Protocols.add(program);
-        added.add(program);
+        registered.add(program);
     }
 
     /** Remarks for the user about the runs of programs. */
@@ -251,7 +251,7 @@ public final class OwnProtocols implements AutoCloseable {
     }
 
     public Stream<ProgramProtocol> programs() {
-        return added.stream()
+        return registered.stream()
                 .filter(ProgramProtocol.class::isInstance)
                 .map(ProgramProtocol.class::cast);
     }
@@ -275,9 +275,9 @@ public final class OwnProtocols implements AutoCloseable {
 
     @Override
     public void close() {
-        added.forEach(Protocols::remove);
+        registered.forEach(Protocols::remove);
         programs().forEach(ProgramProtocol::end);
-        open = null;
+        current = null;
         inUse = List.of();
         namesInUse = List.of();
         try {

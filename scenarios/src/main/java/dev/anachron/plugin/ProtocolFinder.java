@@ -17,33 +17,33 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Makes one of each class that implements {@link Protocol} and has a constructor without parameters. */
+/** Finds the classes in a user's jars and folders that implement {@link Protocol}, and instantiates those with a constructor without parameters. */
 final class ProtocolFinder {
     private static final String SOURCE = ".java";
     private static final Pattern IMPLEMENTS = Pattern.compile("implements [\\w, ]*\\bProtocol\\b");
 
-    private final ClassLoader classes;
-    private final List<Found> added = new ArrayList<>();
+    private final ClassLoader loader;
+    private final List<Found> protocols = new ArrayList<>();
     private final List<CodeLocation> libraries;
 
     record Found(Path place, Protocol protocol) {}
 
-    ProtocolFinder(List<CodeLocation> places, ClassLoader classes)
+    ProtocolFinder(List<CodeLocation> places, ClassLoader loader)
             throws UnusableProtocolException {
-        this.classes = classes;
+        this.loader = loader;
         this.libraries = new ArrayList<>(places);
         List<String> names = new ArrayList<>(List.of("dev.anachron."));
-        for (CodeLocation place = next(names); place != null; place = next(names)) {
+        for (CodeLocation place = nextPlace(names); place != null; place = nextPlace(names)) {
             libraries.remove(place);
             names.addAll(add(place));
         }
-        if (added.isEmpty()) {
-            add(places.getFirst()); // says what is wrong
+        if (protocols.isEmpty()) {
+            add(places.getFirst()); // throws, with the reason why it has no protocol
         }
     }
 
     List<Found> protocols() {
-        return added;
+        return protocols;
     }
 
     /** The places without protocols. */
@@ -52,7 +52,7 @@ final class ProtocolFinder {
     }
 
     /** The first place that may hold a protocol, since it refers to one of these names; null if there is none. */
-    private @Nullable CodeLocation next(List<String> names) throws UnusableProtocolException {
+    private @Nullable CodeLocation nextPlace(List<String> names) throws UnusableProtocolException {
         for (CodeLocation place : libraries) {
             if (!place.isLibrary(names)) {
                 return place;
@@ -64,7 +64,7 @@ final class ProtocolFinder {
     /** Adds the protocols of a place, and returns the names of all its types that other protocols may extend. */
     private List<String> add(CodeLocation found) throws UnusableProtocolException {
         Path place = found.given();
-        int before = added.size();
+        int before = protocols.size();
         List<String> types = new ArrayList<>();
         UnusableProtocolException unloadable = null;
         for (String name : found.classNames()) {
@@ -73,7 +73,7 @@ final class ProtocolFinder {
                 type = load(place, name);
             } catch (UnusableProtocolException e) {
                 // An adapter may have a class for each release, of which only one fits.
-                if (!(classes instanceof RewritingClassLoader)) {
+                if (!(loader instanceof RewritingClassLoader)) {
                     throw e;
                 }
                 unloadable = unloadable == null ? e : unloadable;
@@ -86,10 +86,10 @@ final class ProtocolFinder {
                 }
             }
         }
-        if (added.size() == before && unloadable != null) {
+        if (protocols.size() == before && unloadable != null) {
             throw unloadable;
         }
-        if (added.size() == before) {
+        if (protocols.size() == before) {
             Path source = Files.isDirectory(place) ? sourceIn(place) : null;
             throw new UnusableProtocolException(
                     place,
@@ -122,7 +122,7 @@ final class ProtocolFinder {
 
     private Class<?> load(Path place, String name) throws UnusableProtocolException {
         try {
-            return Class.forName(name, false, classes);
+            return Class.forName(name, false, loader);
         } catch (UnsupportedClassVersionError e) {
             throw new UnusableProtocolException(
                     place,
@@ -150,8 +150,8 @@ final class ProtocolFinder {
         try {
             constructor.setAccessible(true);
             Protocol protocol = (Protocol) constructor.newInstance();
-            describe(place, protocol);
-            added.add(new Found(place, protocol));
+            validate(place, protocol);
+            protocols.add(new Found(place, protocol));
         } catch (InvocationTargetException e) {
             throw new UnusableProtocolException(
                     place, type.getName() + " cannot be made: " + e.getCause());
@@ -161,7 +161,7 @@ final class ProtocolFinder {
     }
 
     /** Checks that the protocol returns what every command needs. */
-    private static void describe(Path place, Protocol protocol) throws UnusableProtocolException {
+    private static void validate(Path place, Protocol protocol) throws UnusableProtocolException {
         String type = protocol.getClass().getName();
         try {
             Objects.requireNonNull(protocol.name(), "its name() is null");

@@ -24,17 +24,17 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One adapter with one or more releases of its library. The setting {@code release} chooses for each node. */
+/** Joins one protocol's copies for several releases of its library. Each node uses the copy that its setting {@code release} names. */
 final class Releases implements Protocol {
     static final String SETTING = "release";
 
     private final Map<String, Protocol> byRelease;
-    private final Protocol first;
+    private final Protocol defaultCopy;
 
     /** @param byRelease the default comes first */
     Releases(Map<String, Protocol> byRelease) {
         this.byRelease = byRelease;
-        this.first = byRelease.values().iterator().next();
+        this.defaultCopy = byRelease.values().iterator().next();
     }
 
     @Override
@@ -51,7 +51,7 @@ final class Releases implements Protocol {
                 names.getFirst(),
                 names,
                 "The release of the library, among those given with --with.");
-        return Stream.concat(first.settings().stream(), Stream.of(release)).toList();
+        return Stream.concat(defaultCopy.settings().stream(), Stream.of(release)).toList();
     }
 
     private Protocol each(UnaryOperator<Protocol> change) {
@@ -77,106 +77,106 @@ final class Releases implements Protocol {
 
     @Override
     public String name() {
-        return first.name();
+        return defaultCopy.name();
     }
 
     @Override
     public long stormLimit() {
-        return first.stormLimit();
+        return defaultCopy.stormLimit();
     }
 
     @Override
     public String summary() {
-        return first.summary();
+        return defaultCopy.summary();
     }
 
     @Override
     public List<Class<? extends Message>> messages() {
-        return first.messages();
+        return defaultCopy.messages();
     }
 
     @Override
     public List<Class<? extends Timer>> timers() {
-        return first.timers();
+        return defaultCopy.timers();
     }
 
     @Override
     public Service service(Deployment deployment) {
-        return first.service(deployment);
+        return defaultCopy.service(deployment);
     }
 
     @Override
     public List<Objection> objections(Deployment deployment, Demand demand) {
-        return first.objections(deployment, demand);
+        return defaultCopy.objections(deployment, demand);
     }
 
     @Override
     public List<Objection> incompatibilities(Settings settings, Settings other) {
-        return first.incompatibilities(settings, other);
+        return defaultCopy.incompatibilities(settings, other);
     }
 
     @Override
     public List<KeptPromises> promises() {
-        return first.promises();
+        return defaultCopy.promises();
     }
 
     @Override
     public StepRules stepRules(Deployment deployment) {
-        return first.stepRules(deployment);
+        return defaultCopy.stepRules(deployment);
     }
 
     @Override
     public Liveness liveness(Deployment deployment) {
-        return first.liveness(deployment);
+        return defaultCopy.liveness(deployment);
     }
 
     @Override
     public boolean transactions() {
-        return first.transactions();
+        return defaultCopy.transactions();
     }
 
     @Override
     public boolean transactions(Settings settings) {
-        return first.transactions(settings);
+        return defaultCopy.transactions(settings);
     }
 
     @Override
     public boolean serves(Class<? extends Command> kind) {
-        return first.serves(kind);
+        return defaultCopy.serves(kind);
     }
 
     @Override
     public Repeatability repeatability() {
-        return first.repeatability();
+        return defaultCopy.repeatability();
     }
 
     @Override
     public long localMessages() {
-        return first.localMessages();
+        return defaultCopy.localMessages();
     }
 
     @Override
     public boolean answersSums() {
-        return first.answersSums();
+        return defaultCopy.answersSums();
     }
 
     @Override
     public boolean usesDisks() {
-        return first.usesDisks();
+        return defaultCopy.usesDisks();
     }
 
     @Override
     public boolean keepsSessions(Settings settings) {
-        return first.keepsSessions(settings);
+        return defaultCopy.keepsSessions(settings);
     }
 
     @Override
     public boolean reliesOnOrder() {
-        return first.reliesOnOrder();
+        return defaultCopy.reliesOnOrder();
     }
 
     @Override
     public @Nullable FinalState finalState(List<Node> nodes) {
-        return first.finalState(nodes);
+        return defaultCopy.finalState(nodes);
     }
 }

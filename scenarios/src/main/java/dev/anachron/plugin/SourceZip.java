@@ -39,16 +39,16 @@ final class SourceZip {
             throw new IOException("it has more than " + ENTRIES_AT_MOST + " entries");
         }
         Path folder = TemporaryFolders.untilExit("anachron-zip").toRealPath();
-        int left = MEGABYTES_AT_MOST * 1_000_000;
+        int bytesLeft = MEGABYTES_AT_MOST * 1_000_000;
         for (var entry : zip.stream().toList()) {
             // Windows writes backslashes, and a machine without a locale allows only ASCII.
             String name = entry.getName().replace('\\', '/').replaceAll("[^ -~]", "_");
             Path file = folder.resolve(name).normalize();
-            byte[] bytes = zip.getInputStream(entry).readNBytes(left + 1);
-            left -= bytes.length;
+            byte[] bytes = zip.getInputStream(entry).readNBytes(bytesLeft + 1);
+            bytesLeft -= bytes.length;
             if (!file.startsWith(folder)) {
                 throw new IOException("'" + name + "' is outside its folder");
-            } else if (left < 0) {
+            } else if (bytesLeft < 0) {
                 throw new IOException("it holds more than " + MEGABYTES_AT_MOST + " MB");
             } else if (!name.endsWith("/")) {
                 Files.createDirectories(file.resolveSibling(""));

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the program in a folder that a student has handed in. */
+/** Finds the program in a folder that a student has handed in, and lists the files that are safe to copy. */
 final class Submission {
     private static final int DEPTH = 12;
 
@@ -29,7 +29,7 @@ final class Submission {
             List<Path> files = new ArrayList<>();
             for (Path file : all.toList()) {
                 if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
-                    if (!isOfTools(place, file)) {
+                    if (!isInToolFolder(place, file)) {
                         files.add(file);
                     }
                 } else if (!Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)
@@ -54,12 +54,12 @@ final class Submission {
 
     /** Whether the file cannot be the program. */
     private static boolean isIgnored(Path place, Path file) {
-        return isOfTools(place, file)
+        return isInToolFolder(place, file)
                 || place.relativize(file).toString().matches("(?s)(.*[/\\\\])?\\..*");
     }
 
     /** Whether the file is in a folder of Git or macOS, or in a Python environment, which PEP 405 marks by {@code pyvenv.cfg}. */
-    private static boolean isOfTools(Path place, Path file) {
+    private static boolean isInToolFolder(Path place, Path file) {
         Path folder = place;
         for (Path name : place.relativize(file)) {
             folder = folder.resolve(name);

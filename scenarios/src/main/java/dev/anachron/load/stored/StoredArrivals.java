@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Before format 3, a client with a rate was closed unless it said otherwise. */
+/** Adds {@code arrivals: closed} to the clients with a rate in a scenario stored before format 3, when that was their default. Edits tree and text. */
 final class StoredArrivals {
     private static final String KEY = "arrivals";
     private static final String CLOSED = "closed";
@@ -28,7 +28,7 @@ final class StoredArrivals {
     /** Whether a variant or a sweep sets a rate, which the client itself may lack. */
     private final boolean changesRate;
 
-    /** The keys before which one was added, the last one first, and the places of their maps. */
+    /** Where the text needs the new key: the place of the key that follows it, and the place of its map. Sorted from the end of the text. */
     private final SortedMap<SourcePosition, SourcePosition> additions =
             new TreeMap<>(Comparator.comparingInt(SourcePosition::line)
                     .thenComparingInt(SourcePosition::column)
@@ -41,23 +41,23 @@ final class StoredArrivals {
                 .flatMap(changes -> Tree.keysOf(changes).stream())
                 .anyMatch(path -> path.startsWith("clients.") && path.endsWith("." + RATE));
         closed = root.withEach(entry -> switch (entry.key()) {
-            case "variants" -> inside(entry, variant -> inside(variant, this::change));
+            case "variants" -> inside(entry, variant -> inside(variant, this::migrate));
             case "sweep" ->
                 inside(
                         entry,
-                        part -> part.key().equals("vary") ? inside(part, this::change) : part);
-            default -> change(entry);
+                        part -> part.key().equals("vary") ? inside(part, this::migrate) : part);
+            default -> migrate(entry);
         });
     }
 
-    private Entry change(Entry entry) {
+    private Entry migrate(Entry entry) {
         List<String> path = Changes.split(entry.key());
         if (!path.getFirst().equals("clients")) {
             return entry;
         }
-        return entry.withValue(each(entry.value(), value -> {
+        return entry.withValue(changeEach(entry.value(), value -> {
             if (path.size() <= 2) {
-                return value instanceof Mapping client ? client(client) : value;
+                return value instanceof Mapping client ? withClosedArrivals(client) : value;
             }
             return path.get(2).equals(KEY) && value.isNothing()
                     ? new Scalar(value.place(), CLOSED)
@@ -65,7 +65,7 @@ final class StoredArrivals {
         }));
     }
 
-    private Mapping client(Mapping client) {
+    private Mapping withClosedArrivals(Mapping client) {
         Entry rate = client.find(RATE);
         if (client.value(KEY) != null || (rate == null && !changesRate)) {
             return client;
@@ -100,9 +100,9 @@ final class StoredArrivals {
     }
 
     /** Changes a value, or each one in lists of values. */
-    private static Tree each(Tree tree, UnaryOperator<Tree> change) {
+    private static Tree changeEach(Tree tree, UnaryOperator<Tree> change) {
         return tree instanceof Items list
-                ? list.withEach(item -> each(item, change))
+                ? list.withEach(item -> changeEach(item, change))
                 : change.apply(tree);
     }
 

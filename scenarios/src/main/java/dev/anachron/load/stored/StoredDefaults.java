@@ -30,7 +30,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes out what a scenario left to the defaults before format 4: a single level was that of reads, no timeout but
+ * Migrates a stored scenario to format 4 by writing out the defaults that have changed, so that its
+ * runs stay the same. Before, a single consistency level applied only to reads, no timeout but
  * {@code replica-timeout} grew with the round trip, and a Redis of four nodes had no replica.
  */
 final class StoredDefaults {
@@ -48,25 +49,25 @@ final class StoredDefaults {
         this.trees = new Trees(stored.place());
     }
 
-    /** The scenario with these values. A variant names only those in which it differs from the scenario. */
+    /** The scenario with the old defaults written out. A variant names only those in which it differs from the scenario. */
     Mapping written() {
         // Variants and sweeps share their clients, so one quorum store decides for all.
         boolean hasQuorums = head.plans().stream()
                 .flatMap(plan -> swept(variant(stored, plan)))
-                .anyMatch(tree -> Tree.textOf(at(tree, "cluster.protocol")).equals("quorum"));
+                .anyMatch(tree -> Tree.textOf(valueAt(tree, "cluster.protocol")).equals("quorum"));
         Mapping root = hasQuorums && !hasSystem(stored) ? withVariedLevels() : stored;
         Set<String> paths = new LinkedHashSet<>();
         for (Plan plan : head.plans()) {
             Mapping old = variant(stored, plan);
             Map<String, Tree> values =
-                    hasQuorums && !hasSystem(old) ? levels(old) : new LinkedHashMap<>();
+                    hasQuorums && !hasSystem(old) ? readLevels(old) : new LinkedHashMap<>();
             // A sweep over protocols cannot name a setting that only some of them have.
-            boolean oneProtocol = swept(old).allMatch(tree -> store(tree).equals(store(old)));
+            boolean oneProtocol = swept(old).allMatch(tree -> storeOf(tree).equals(storeOf(old)));
             swept(old).forEach(tree -> addDefaults(tree, oneProtocol, values));
             paths.addAll(values.keySet());
-            if (!store(old).equals(store(stored))
-                    && !text(at(old, "cluster.settings"))
-                            .equals(text(at(variant(root, plan), "cluster.settings")))) {
+            if (!storeOf(old).equals(storeOf(stored))
+                    && !text(valueAt(old, "cluster.settings"))
+                            .equals(text(valueAt(variant(root, plan), "cluster.settings")))) {
                 // Another protocol may not know the settings that the scenario has just got.
                 Mapping settings = old.section("cluster").section("settings");
                 root = changed(root, plan, trees.entry("cluster.settings", settings));
@@ -74,8 +75,8 @@ final class StoredDefaults {
             Entry changes = plan.isBase() ? null : root.section("variants").find(plan.name());
             Mapping inherited = variant(root, new Plan(plan.name(), changes));
             for (String path : paths) {
-                Tree value = values.getOrDefault(path, at(old, path));
-                if (!text(value).equals(text(at(inherited, path)))) {
+                Tree value = values.getOrDefault(path, valueAt(old, path));
+                if (!text(value).equals(text(valueAt(inherited, path)))) {
                     Tree written = value == null ? new Scalar(stored.place(), null) : value;
                     root = changed(root, plan, trees.entry(path, written));
                 }
@@ -106,11 +107,11 @@ final class StoredDefaults {
                         .map(change -> Changes.apply(variant, change, ignored)));
     }
 
-    private Map<String, Tree> levels(Mapping variant) {
+    private Map<String, Tree> readLevels(Mapping variant) {
         Map<String, Tree> levels = new LinkedHashMap<>();
         for (Tree client : Tree.itemsOf(variant.value("clients"))) {
-            if (at(client, "consistency") instanceof Scalar level) {
-                levels.put(path(client) + LEVEL, ofReads(level));
+            if (valueAt(client, "consistency") instanceof Scalar level) {
+                levels.put(clientPath(client) + LEVEL, asReadLevel(level));
             }
         }
         return levels;
@@ -122,7 +123,7 @@ final class StoredDefaults {
         for (Entry varied : vary.entries()) {
             if (varied.key().startsWith("clients.") && varied.key().endsWith(LEVEL)) {
                 List<Tree> levels = Tree.itemsOf(varied.value()).stream()
-                        .map(StoredDefaults::ofReads)
+                        .map(StoredDefaults::asReadLevel)
                         .toList();
                 vary = vary.with(varied.key(), trees.of(levels));
             }
@@ -132,7 +133,7 @@ final class StoredDefaults {
                 : stored.with("sweep", sweep.with("vary", vary));
     }
 
-    private static Tree ofReads(Tree level) {
+    private static Tree asReadLevel(Tree level) {
         return level instanceof Scalar && !level.isNothing()
                 ? new Trees(level.place()).map("reads", level)
                 : level;
@@ -148,7 +149,7 @@ final class StoredDefaults {
             return;
         }
         for (Setting setting : DefaultTimeouts.changed(setup.cluster())) {
-            if (withSettings && at(resolved, SETTINGS + setting.name()) == null) {
+            if (withSettings && valueAt(resolved, SETTINGS + setting.name()) == null) {
                 values.put(SETTINGS + setting.name(), trees.of(setting.fallback()));
             }
         }
@@ -158,31 +159,31 @@ final class StoredDefaults {
                     && !plan.hasSession()
                     && client.value("timeout") == null
                     && plan.settings().timeoutNanos() > DefaultTimeouts.CLIENT_NANOS) {
-                values.put(path(client) + ".timeout", trees.of("1s"));
+                values.put(clientPath(client) + ".timeout", trees.of("1s"));
             }
         }
         if (withSettings
-                && Tree.textOf(at(variant, "cluster.system")).equals("redis")
-                && at(variant, SETTINGS + "watchers") == null
+                && Tree.textOf(valueAt(variant, "cluster.system")).equals("redis")
+                && valueAt(variant, SETTINGS + "watchers") == null
                 && setup.cluster().shards().all().stream()
                         .anyMatch(shard -> shard.nodes().size() == 4)) {
             values.put(SETTINGS + "watchers", trees.of(3));
         }
     }
 
-    private static String store(Mapping variant) {
-        return text(at(variant, "cluster.protocol")) + text(at(variant, "cluster.system"));
+    private static String storeOf(Mapping variant) {
+        return text(valueAt(variant, "cluster.protocol")) + text(valueAt(variant, "cluster.system"));
     }
 
     private static boolean hasSystem(Mapping variant) {
-        return at(variant, "cluster.system") != null;
+        return valueAt(variant, "cluster.system") != null;
     }
 
-    private static String path(Tree client) {
-        return "clients." + Tree.textOf(at(client, "name"));
+    private static String clientPath(Tree client) {
+        return "clients." + Tree.textOf(valueAt(client, "name"));
     }
 
-    private static @Nullable Tree at(Tree tree, String path) {
+    private static @Nullable Tree valueAt(Tree tree, String path) {
         return Changes.valueAt(tree, Changes.split(path));
     }
 }

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Opens the scenario of a result, a sweep, a kept test or a link. The runs stay the same, although the text may change. */
+/** Migrates the scenario stored in a result, sweep, kept test or link from an older format to today's. Its text may change; its runs stay the same. */
 public final class StoredScenario {
     private static final String LENIENT = "lenient";
     private static final String VARIANTS = "variants";
@@ -77,7 +77,7 @@ public final class StoredScenario {
         return new StoredDefaults(stored).written();
     }
 
-    /** The text of today's scenario. That is the edited text, with its comments, if it lacks no change. */
+    /** The edited text, which keeps the author's comments, if it parses to today's tree; otherwise that tree written as new YAML. */
     private static String text(Source source, String edited, Mapping stored, Mapping today) {
         String text = ScenarioHeader.removed(edited)
                 .replace(
@@ -139,18 +139,18 @@ public final class StoredScenario {
     private static @Nullable Tree section(Mapping root, Plan plan, Entry changes, String key) {
         Problems problems = new Problems();
         Mapping tree = ResolvedYaml.variant(
-                root, new Plan(plan.name(), only(changes, key, true)), problems);
+                root, new Plan(plan.name(), filterChanges(changes, key, true)), problems);
         return problems.isEmpty() ? tree.value(key) : tree;
     }
 
     private static Entry replacing(Entry changes, String key, @Nullable Tree section) {
-        Entry others = only(changes, key, false);
+        Entry others = filterChanges(changes, key, false);
         Tree value = Objects.requireNonNullElse(section, new Tree.Scalar(changes.place(), null));
         return changes.withValue(((Mapping) others.value()).with(key, value));
     }
 
     /** A variant with only the changes inside a section, or only those outside it. */
-    private static Entry only(Entry changes, String section, boolean inside) {
+    private static Entry filterChanges(Entry changes, String section, boolean inside) {
         List<Entry> kept = Tree.entriesOf(changes.value()).stream()
                 .filter(entry -> Changes.split(entry.key()).getFirst().equals(section) == inside)
                 .toList();
@@ -161,7 +161,7 @@ public final class StoredScenario {
         return tree == null ? "" : TreeWriter.flow(tree);
     }
 
-    /** No reader saw a question after the end of the run. */
+    /** Drops the questions that are timed after the end of the run. Format 1 accepted them, but never showed them. */
     private static Mapping withoutLateQuestions(
             Mapping root, List<Problem> problems, Problems notices) {
         List<Tree> all = Tree.itemsOf(root.value(ToldReader.QUESTIONS));
@@ -179,7 +179,7 @@ public final class StoredScenario {
                         : root.with(ToldReader.QUESTIONS, new Tree.Items(root.place(), kept));
     }
 
-    /** The runs are the same, so a text that was written for them still fits. */
+    /** Renews the fingerprints under {@code written-for} if they matched before, since the author's text still fits the unchanged runs. */
     private static Mapping withAuthorsText(Mapping stored, Mapping today) {
         List<String> known = List.of(stored.text(ScenarioReader.WRITTEN_FOR).split(" "));
         return known.containsAll(WrittenFor.of(stored).fingerprints())

@@ -27,23 +27,23 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** One variant of a scenario of format 1, on its way to today's form. */
+/** Migrates one variant of a scenario stored in format 1: rewrites or drops what today's loader refuses, with a notice for each change. */
 record StoredVariant(Mapping tree, long seed, Problems notices) {
     private static final String CLUSTER = "cluster";
     private static final String SETTINGS = "settings";
     static final String ELECTION_TIMEOUT = "election-timeout";
     static final String SYNC_LIMIT = "sync-limit";
-    private static final Map<String, String> TYPES =
+    private static final Map<String, String> TYPE_BY_COMMAND =
             Map.of("write", "register", "add", "counter", "insert", "set", "remove", "set");
     private static final Pattern NUMBER = Pattern.compile("\\d++(\\.\\d++)?+(?!\\s*[%a-z])");
 
-    /** The reading with the fewest mistakes. ZooKeeper ran on Raft only if that spared it one. */
+    /** Tries the variant with and without corrections, and returns the form with the fewest problems. For ZooKeeper, ZAB wins a tie with Raft. */
     static Mapping migrated(Mapping tree, long seed, Problems notices) {
         StoredVariant stored = new StoredVariant(tree, seed, new Problems());
-        List<StoredVariant> readings = new ArrayList<>(
+        List<StoredVariant> candidates = new ArrayList<>(
                 isZooKeeper(tree) ? List.of(stored.onZab(), stored.onRaft()) : List.of(stored));
-        readings.addAll(readings.stream().map(StoredVariant::corrected).toList());
-        StoredVariant best = readings.stream()
+        candidates.addAll(candidates.stream().map(StoredVariant::corrected).toList());
+        StoredVariant best = candidates.stream()
                 .min(Comparator.comparingInt(variant -> variant.problems().size()))
                 .orElseThrow();
         notices.addNoticesOf(best.notices);
@@ -70,7 +70,7 @@ record StoredVariant(Mapping tree, long seed, Problems notices) {
         return Tree.textOf(tree.section(CLUSTER).value(SystemInPlace.KEY)).equals("zookeeper");
     }
 
-    /** Raft's election timeout was ZAB's limit, with the least value of a range. Three other settings had no effect. */
+    /** ZooKeeper on ZAB: {@code election-timeout} becomes {@code sync-limit} (a range gives its lower end). Raft's other settings are dropped. */
     private StoredVariant onZab() {
         Problems changes = new Problems();
         Mapping cluster = tree.section(CLUSTER);
@@ -170,7 +170,7 @@ record StoredVariant(Mapping tree, long seed, Problems notices) {
                 levels instanceof Mapping both ? both.with("reads", session) : session);
     }
 
-    /** A promise that does not apply to logs could be expected of them, and got a verdict without meaning. */
+    /** Drops expected promises that do not apply to the scenario's data. Format 1 accepted them for logs, and gave a meaningless verdict. */
     private StoredVariant withoutForeignPromises(Collection<Problem> problems) {
         Mapping expect = tree.section("expect");
         for (Entry entry : expect.entries()) {
@@ -187,10 +187,10 @@ record StoredVariant(Mapping tree, long seed, Problems notices) {
         return changed("expect", expect);
     }
 
-    /** A merging store kept each type of a key as an object of its own. */
+    /** Renames a key that a step uses with a second type: {@code x} becomes {@code x-counter}. Format 1 kept each type as its own object. */
     private Mapping withKeyOfItsType(Mapping step, Collection<Problem> problems) {
         for (Entry command : step.entries()) {
-            String type = TYPES.get(command.key());
+            String type = TYPE_BY_COMMAND.get(command.key());
             for (Entry object : Tree.entriesOf(command.value())) {
                 if (type != null && isRefused(object.place(), problems)) {
                     String key = object.key() + "-" + type;
@@ -207,7 +207,7 @@ record StoredVariant(Mapping tree, long seed, Problems notices) {
         return step;
     }
 
-    /** A bound of 99 on a share meant 9,900 %. */
+    /** Rewrites a refused bound on a share in percent, with its old meaning: 99 becomes 9900%. */
     private StoredVariant withPercents(Collection<Problem> problems) {
         Mapping expect = tree.section("expect");
         for (Entry entry : expect.entries()) {

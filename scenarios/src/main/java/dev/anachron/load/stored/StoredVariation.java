@@ -16,9 +16,9 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-/** Finds the paths and values with which the sweep of a migrated scenario makes the same runs. */
+/** Rewrites {@code sweep.vary} of a migrated scenario, so that it makes the same runs as the stored one. Drops a path if no rewriting does. */
 record StoredVariation(Mapping stored, Mapping today) {
-    /** Today's scenario with such paths and values under {@code sweep.vary}. */
+    /** Today's scenario with the rewritten paths and values under {@code sweep.vary}. */
     Mapping migrated(Problems notices) {
         Mapping sweep = today.section("sweep");
         List<Entry> old = Tree.entriesOf(sweep.value("vary"));
@@ -66,21 +66,21 @@ record StoredVariation(Mapping stored, Mapping today) {
     }
 
     private boolean givesSameRuns(Entry old, Entry rewritten) {
-        Problems ofPath = new Problems();
-        Changes.apply(today, rewritten, ofPath);
-        Problems ofOldPath = new Problems();
-        Changes.apply(stored, old, ofOldPath);
-        return (ofPath.isEmpty() || !ofOldPath.isEmpty())
+        Problems newProblems = new Problems();
+        Changes.apply(today, rewritten, newProblems);
+        Problems oldProblems = new Problems();
+        Changes.apply(stored, old, oldProblems);
+        return (newProblems.isEmpty() || !oldProblems.isEmpty())
                 && IntStream.range(0, Tree.itemsOf(old.value()).size())
                         .allMatch(value -> setUps(stored, old, value, true)
                                 .equals(setUps(today, rewritten, value, false)));
     }
 
-    /** The set-up of each variant with one of the values. */
-    private static List<?> setUps(Mapping root, Entry varied, int value, boolean migrate) {
+    /** The set-up of each variant, with the varied path set to its value at this index. */
+    private static List<?> setUps(Mapping root, Entry varied, int index, boolean migrate) {
         Problems ignored = new Problems();
         ScenarioReader head = new ScenarioReader(root, ignored);
-        Entry change = varied.withValue(Tree.itemsOf(varied.value()).get(value));
+        Entry change = varied.withValue(Tree.itemsOf(varied.value()).get(index));
         return head.plans().stream()
                 .map(plan ->
                         Changes.apply(ResolvedYaml.variant(root, plan, ignored), change, ignored))

@@ -13,25 +13,25 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The level of a whole account, for a profile with the section {@code account}. The profile's {@code levels} begin with the strongest.
- * The account has the weakest level that is named for a write, and an operation without a level has the account's. No read may
- * be stronger.
+ * Works out the one consistency level of a system that sets it per account (its profile has the
+ * section {@code account}), and refuses stronger reads. The account gets the weakest level that any
+ * write names, and that level is the default of all operations.
  */
 final class AccountLevel {
     private static final String KEY = "account";
 
     private final SystemProfile profile;
     private final List<String> levels;
-    private final List<Tree> ofReads = new ArrayList<>();
-    private final List<Tree> ofWrites = new ArrayList<>();
-    private boolean written;
+    private final List<Tree> readLevels = new ArrayList<>();
+    private final List<Tree> writeLevels = new ArrayList<>();
+    private boolean hasWrites;
 
     AccountLevel(SystemProfile profile, Mapping scenario) {
         this.profile = profile;
         this.levels = profile.levels(ConsistencyKeys.READS);
         if (profile.tree().find(KEY) != null) {
             List<Mapping> steps = scenario.maps("script");
-            scenario.maps("clients").forEach(client -> client(client, steps));
+            scenario.maps("clients").forEach(client -> collectLevels(client, steps));
         }
     }
 
@@ -42,31 +42,31 @@ final class AccountLevel {
             return profile;
         }
         Scalar level = new Scalar(tree.place(), levels.get(rank()));
-        Mapping usual = new Mapping(tree.place(), List.of());
+        Mapping defaults = new Mapping(tree.place(), List.of());
         for (String kind : ConsistencyKeys.KEYS) {
-            usual = usual.with(kind, level);
+            defaults = defaults.with(kind, level);
         }
         Mapping settings = profile.part(KEY)
                 .section(Tree.textOf(level))
                 .withDefaults(profile.part("settings"));
-        tree = tree.with("default", profile.part("default").with(SystemProfile.IS, usual));
+        tree = tree.with("default", profile.part("default").with(SystemProfile.IS, defaults));
         return new SystemProfile(profile.name(), tree.with("settings", settings));
     }
 
     /** Refuses reads that are stronger than the account's level, and points out such writes. */
     void check(Problems problems) {
-        for (Tree read : stronger(ofReads)) {
+        for (Tree read : stronger(readLevels)) {
             String level = Tree.textOf(read);
             problems.add(
                     read.place(),
-                    profile.name() + ": a read at " + level + " is stronger than " + account()
+                    profile.name() + ": a read at " + level + " is stronger than " + accountText()
                             + "; expected " + levels.get(rank()) + " or a weaker level here, or "
                             + level + " for every client that writes");
         }
-        for (Tree write : stronger(ofWrites)) {
+        for (Tree write : stronger(writeLevels)) {
             problems.notice(
                     write.place(),
-                    "writes do not have the level " + Tree.textOf(write) + " but " + account());
+                    "writes do not have the level " + Tree.textOf(write) + " but " + accountText());
         }
     }
 
@@ -74,47 +74,47 @@ final class AccountLevel {
         return named.stream().filter(level -> rank(level) < rank()).distinct().toList();
     }
 
-    private String account() {
+    private String accountText() {
         return "the account's level " + levels.get(rank())
-                + (ofWrites.isEmpty()
+                + (writeLevels.isEmpty()
                         ? ", the default of the clients that write"
                         : ", the weakest of any client that writes");
     }
 
-    /** Without any write, the account is as strong as its reads need. */
+    /** The index of the account's level in {@link #levels}; 0 is the strongest. Without writes, it is as strong as the reads need. */
     private int rank() {
-        int usual = levels.indexOf(profile.usual(ConsistencyKeys.WRITES));
-        return written
-                ? ofWrites.stream().mapToInt(this::rank).max().orElse(usual)
-                : ofReads.stream().mapToInt(this::rank).reduce(usual, Math::min);
+        int defaultRank = levels.indexOf(profile.usual(ConsistencyKeys.WRITES));
+        return hasWrites
+                ? writeLevels.stream().mapToInt(this::rank).max().orElse(defaultRank)
+                : readLevels.stream().mapToInt(this::rank).reduce(defaultRank, Math::min);
     }
 
     private int rank(Tree level) {
         return levels.indexOf(Tree.textOf(level));
     }
 
-    private void client(Mapping client, List<Mapping> steps) {
+    private void collectLevels(Mapping client, List<Mapping> steps) {
         Tree level = client.value(ConsistencyKeys.KEY);
         Tree workload = client.value("workload");
         if (workload != null) {
             double reads = readShare(workload);
             if (reads != 0) {
-                operation(true, level);
+                addLevel(true, level);
             }
             if (reads != 1) {
-                operation(false, level);
+                addLevel(false, level);
             }
         }
         Pattern names = Uses.memberNames(client);
         for (Mapping step : steps) {
             if (names.matcher(step.text("client")).matches()) {
-                Tree own = step.value(ConsistencyKeys.KEY);
-                operation(step.find("read") != null, own == null ? level : own);
+                Tree stepLevel = step.value(ConsistencyKeys.KEY);
+                addLevel(step.find("read") != null, stepLevel == null ? level : stepLevel);
             }
         }
     }
 
-    /** NaN unless the workload names it. The workload's own reader reports a mistake. */
+    /** The workload's share of reads; NaN if it names none or a malformed one, which the workload's own reader reports. */
     private static double readShare(Tree workload) {
         for (Entry kind : Tree.entriesOf(workload)) {
             if (kind.value() instanceof Mapping settings
@@ -126,13 +126,13 @@ final class AccountLevel {
         return Double.NaN;
     }
 
-    private void operation(boolean read, @Nullable Tree given) {
-        written |= !read;
+    private void addLevel(boolean read, @Nullable Tree given) {
+        hasWrites |= !read;
         Tree level = given instanceof Mapping both
                 ? both.value(read ? ConsistencyKeys.READS : ConsistencyKeys.WRITES)
                 : given;
         if (level != null && rank(level) >= 0) {
-            (read ? ofReads : ofWrites).add(level);
+            (read ? readLevels : writeLevels).add(level);
         }
     }
 }

@@ -11,19 +11,19 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.TreeSet;
 
-/** How far a node's clock can be from those of half of the other nodes, as a share of the uncertainty that it claims. */
+/** Computes how far a node's clock can be from half of the other clocks, so that a system's profile can refuse scenarios with too wrong clocks. */
 final class ClockSpread {
     private ClockSpread() {}
 
-    /** At this instant, through the errors under {@code clocks} and these faults. */
+    /** The spread at this instant, caused by {@code clocks} and these faults, as a multiple of the smallest uncertainty that a clock claims. */
     static double at(long nanos, List<PlannedFault> faults, Setup setup) {
         List<NodeId> nodes = setup.cluster().nodes();
         double[] errors = new double[nodes.size()];
         long claimedNanos = Long.MAX_VALUE;
         for (int i = 0; i < errors.length; i++) {
-            ClockError own = setup.cluster().clocks().getOrDefault(nodes.get(i), ClockError.NONE);
-            errors[i] = own.offsetNanos() + (double) own.driftPpb() * nanos / SimTime.SECOND;
-            claimedNanos = Math.min(claimedNanos, Math.max(1, own.uncertaintyNanos()));
+            ClockError clock = setup.cluster().clocks().getOrDefault(nodes.get(i), ClockError.NONE);
+            errors[i] = clock.offsetNanos() + (double) clock.driftPpb() * nanos / SimTime.SECOND;
+            claimedNanos = Math.min(claimedNanos, Math.max(1, clock.uncertaintyNanos()));
         }
         var clients = new TreeSet<>(List.of("clients"));
         setup.clients().forEach(client -> clients.add(client.settings().id().name()));

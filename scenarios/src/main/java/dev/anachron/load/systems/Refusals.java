@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Refuses what a system's model would answer wrongly. A line under {@code refused} in its profile applies if the scenario
- * {@linkplain Uses uses} one name under each key of its {@code if}, and not under each key of its {@code unless}.
+ * Refuses a scenario that the model of its system would answer wrongly. Each line under
+ * {@code refused} in the system's profile is a rule. It applies if the scenario {@linkplain Uses
+ * meets} all conditions under {@code if}, and not all under {@code unless}.
  */
 public final class Refusals {
     private Refusals() {}
@@ -33,7 +34,7 @@ public final class Refusals {
         }
     }
 
-    /** Empty unless there are conditions, and all are met. */
+    /** The place in the scenario that meets the first condition; empty if there are no conditions, or if one is not met. */
     private static Optional<SourcePosition> place(List<Entry> conditions, Uses uses) {
         List<Optional<SourcePosition>> places = conditions.stream()
                 .map(entry -> uses.place(

@@ -17,8 +17,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces the name of a system in a scenario by its protocol, settings and levels. Settings of the
- * scenario itself override those of the profile.
+ * Expands {@code system: cassandra} in a scenario into the protocol, settings, TCP network and
+ * consistency levels of that system's profile. The scenario's own settings override those of the
+ * profile.
  */
 public final class SystemInPlace {
     public static final String KEY = "system";
@@ -26,7 +27,7 @@ public final class SystemInPlace {
     private static final String NETWORK = "network";
     private static final String SETTINGS = "settings";
 
-    private static final List<String> COMPLETED = List.of("disk", "clocks", "all");
+    private static final List<String> MERGED = List.of("disk", "clocks", "all");
 
     private final SystemProfile profile;
     private final SourcePosition place;
@@ -52,7 +53,7 @@ public final class SystemInPlace {
                 : overTcp(of(tree, profile, problems), profile.tree().place());
     }
 
-    /** Every system uses TCP, which keeps the order (RFC 9293, 2.2), and waits 200 ms in Linux (ip-sysctl, tcp_rto_min_us). */
+    /** Adds TCP's defaults to the network: messages keep their order (RFC 9293, 2.2), and are resent after 200 ms (Linux, tcp_rto_min_us). */
     private static Mapping overTcp(Mapping tree, SourcePosition place) {
         Tree network = tree.value(NETWORK);
         if (network != null && !(network instanceof Mapping)) {
@@ -86,9 +87,9 @@ public final class SystemInPlace {
                             "clients",
                             client -> client.withDefaults(system.driverOf(client, driver)));
         }
-        return tree.with(CLUSTER, system.cluster(system.withOwnFirstLeader(cluster, tree)))
-                .withEachMap("clients", system::client)
-                .withEachMap("script", system::step);
+        return tree.with(CLUSTER, system.expandCluster(system.withOwnFirstLeader(cluster, tree)))
+                .withEachMap("clients", system::expandClient)
+                .withEachMap("script", system::expandStep);
     }
 
     /** The scenario as written, without the settings that have no effect in its system. */
@@ -101,14 +102,14 @@ public final class SystemInPlace {
             return written;
         }
         SystemInPlace system = new SystemInPlace(profile, written.place(), unreported);
-        system.cluster(cluster);
+        system.expandCluster(cluster);
         Mapping settings = Tree.mappingOf(cluster.value(SETTINGS), written.place());
         return written.with(CLUSTER, cluster.with(SETTINGS, settings.without(system.ignored)));
     }
 
     // The cluster
 
-    /** A scenario that lets a node time out early chooses the first leader itself. */
+    /** Turns {@code preferred-starts} off if the first fault is a {@code timeout}, since the scenario then chooses the first leader itself. */
     private Mapping withOwnFirstLeader(Mapping cluster, Mapping scenario) {
         String key = "preferred-starts";
         boolean chooses = Tree.itemsOf(scenario.value("faults")).stream()
@@ -133,10 +134,10 @@ public final class SystemInPlace {
         }
     }
 
-    private Mapping cluster(Mapping given) {
+    private Mapping expandCluster(Mapping given) {
         Mapping cluster = given.without(KEY)
                 .with(new Entry(place, "protocol", new Scalar(place, profile.protocol())));
-        Mapping settings = renamed(Tree.mappingOf(given.value(SETTINGS), place));
+        Mapping settings = resolveAliases(Tree.mappingOf(given.value(SETTINGS), place));
         Tree nodes = given.value("nodes");
         if (nodes instanceof Items named
                 ? named.items().size() == 1
@@ -146,16 +147,16 @@ public final class SystemInPlace {
         for (Entry option : profile.part("options").entries()) {
             Entry chosen = settings.find(option.key());
             settings = settings.without(option.key());
-            Mapping means = chosen == null ? null : meaning(option, chosen, problems);
+            Mapping meaning = chosen == null ? null : meaning(option, chosen, problems);
             if (chosen != null
-                    && means != null
-                    && means.find(SystemIsolation.OF_ALL_LEVELS) != null) {
+                    && meaning != null
+                    && meaning.find(SystemIsolation.OF_ALL_LEVELS) != null) {
                 ignored.add(option.key());
                 problems.notice(
                         chosen.place(), "'" + option.key() + "' has no effect without 'isolation'");
-            } else if (means != null) {
-                settings = settings.withDefaults(means.value(SETTINGS));
-                cluster = completed(cluster, means.without(SETTINGS));
+            } else if (meaning != null) {
+                settings = settings.withDefaults(meaning.value(SETTINGS));
+                cluster = completed(cluster, meaning.without(SETTINGS));
             }
         }
         settings = settings.withDefaults(lines(profile.part(SETTINGS)));
@@ -165,19 +166,19 @@ public final class SystemInPlace {
         return unreadable ? cluster : cluster.with(SETTINGS, settings);
     }
 
-    /** A scenario that gives one property of its disks or clocks keeps the system's other ones, such as the uncertainty. */
+    /** The given map, with defaults from {@code more}. Disks and clocks are merged key by key, so a given drift keeps the system's uncertainty. */
     static Mapping completed(Mapping given, @Nullable Tree more) {
         Mapping merged = given;
         for (Entry line : Tree.entriesOf(more)) {
-            if (COMPLETED.contains(line.key()) && given.value(line.key()) instanceof Mapping own) {
-                merged = merged.with(line.key(), completed(own, line.value()));
+            if (MERGED.contains(line.key()) && given.value(line.key()) instanceof Mapping givenPart) {
+                merged = merged.with(line.key(), completed(givenPart, line.value()));
             }
         }
         return merged.withDefaults(more);
     }
 
     /** A profile's setting may have a second name under {@code also}, so that variants with several systems can share it. */
-    private Mapping renamed(Mapping given) {
+    private Mapping resolveAliases(Mapping given) {
         Mapping settings = given;
         for (Entry line : profile.part(SETTINGS).entries()) {
             Entry other = given.find(Tree.textOf(((Mapping) line.value()).value("also")));
@@ -197,7 +198,7 @@ public final class SystemInPlace {
         return meaning((Mapping) option.value(), chosen.value(), "value", problems);
     }
 
-    /** The meaning of one of these values, whose name may be in capitals or not, as in SQL. */
+    /** The settings that a profile lists under {@code values} for the chosen value, ignoring case; null for an unknown value, which is reported. */
     static @Nullable Mapping meaning(Mapping values, Tree chosen, String what, Problems problems) {
         String value = Fields.scalar(chosen, text -> text, problems);
         if (value == null) {
@@ -212,6 +213,7 @@ public final class SystemInPlace {
         return null;
     }
 
+    /** A section of a profile as plain keys and values, without the source that each line names. */
     static Mapping lines(Mapping part) {
         List<Entry> lines = new ArrayList<>();
         for (Entry line : part.entries()) {
@@ -225,21 +227,21 @@ public final class SystemInPlace {
 
     // Levels
 
-    private Mapping client(Mapping client) {
+    private Mapping expandClient(Mapping client) {
         Tree given = client.value(ConsistencyKeys.KEY);
         String reads = profile.usual(ConsistencyKeys.READS);
         String writes = profile.usual(ConsistencyKeys.WRITES);
         SourcePosition at = given == null ? place : given.place();
         if (given instanceof Scalar single) {
-            reads = offered(single, ConsistencyKeys.READS);
+            reads = checkedLevel(single, ConsistencyKeys.READS);
             writes = profile.level(Tree.textOf(single), ConsistencyKeys.WRITES) == null
                     ? writes
                     : Tree.textOf(single);
         } else if (given instanceof Mapping both) {
-            Tree ofReads = both.value(ConsistencyKeys.READS);
-            Tree ofWrites = both.value(ConsistencyKeys.WRITES);
-            reads = ofReads == null ? reads : offered(ofReads, ConsistencyKeys.READS);
-            writes = ofWrites == null ? writes : offered(ofWrites, ConsistencyKeys.WRITES);
+            Tree readLevel = both.value(ConsistencyKeys.READS);
+            Tree writeLevel = both.value(ConsistencyKeys.WRITES);
+            reads = readLevel == null ? reads : checkedLevel(readLevel, ConsistencyKeys.READS);
+            writes = writeLevel == null ? writes : checkedLevel(writeLevel, ConsistencyKeys.WRITES);
             if (!ConsistencyKeys.KEYS.containsAll(Tree.keysOf(both))) {
                 return client; // the reader of this part reports it
             }
@@ -247,8 +249,8 @@ public final class SystemInPlace {
             return client;
         }
         List<Entry> levels = new ArrayList<>();
-        Mapping changed = put(client, reads, ConsistencyKeys.READS, at, levels);
-        changed = put(changed, writes, ConsistencyKeys.WRITES, at, levels);
+        Mapping changed = applyLevel(client, reads, ConsistencyKeys.READS, at, levels);
+        changed = applyLevel(changed, writes, ConsistencyKeys.WRITES, at, levels);
         changed =
                 changed.withDefaults(driverOf(client, SystemProfile.is(profile.tree(), "driver")));
         return changed.with(ConsistencyKeys.KEY, new Mapping(at, levels));
@@ -269,38 +271,38 @@ public final class SystemInPlace {
     }
 
     /** Adds the meaning of a level to the levels, and its other effects to the client. */
-    private Mapping put(
+    private Mapping applyLevel(
             Mapping client,
             @Nullable String level,
             String kind,
             SourcePosition at,
             List<Entry> levels) {
-        Tree means = level == null ? null : profile.level(level, kind);
-        if (means instanceof Scalar word) {
+        Tree meaning = level == null ? null : profile.level(level, kind);
+        if (meaning instanceof Scalar word) {
             levels.add(new Entry(at, kind, new Scalar(at, word.text())));
-        } else if (means instanceof Mapping more) {
+        } else if (meaning instanceof Mapping more) {
             levels.add(new Entry(at, kind, new Scalar(at, more.text("level"))));
             return client.withDefaults(more.without("level"));
         }
         return client;
     }
 
-    private Mapping step(Mapping step) {
+    private Mapping expandStep(Mapping step) {
         Tree given = step.value(ConsistencyKeys.KEY);
         if (given == null) {
             return step;
         }
         String kind = step.find("read") == null ? ConsistencyKeys.WRITES : ConsistencyKeys.READS;
-        String level = offered(given, kind);
-        Tree means = level == null ? null : profile.level(level, kind);
-        Tree word = means instanceof Mapping mapping ? mapping.value("level") : means;
+        String level = checkedLevel(given, kind);
+        Tree meaning = level == null ? null : profile.level(level, kind);
+        Tree word = meaning instanceof Mapping mapping ? mapping.value("level") : meaning;
         return word == null
                 ? step.without(ConsistencyKeys.KEY)
                 : step.with(ConsistencyKeys.KEY, new Scalar(given.place(), Tree.textOf(word)));
     }
 
     /** The name of a level; null if the system does not have it, which is reported. */
-    private @Nullable String offered(Tree given, String kind) {
+    private @Nullable String checkedLevel(Tree given, String kind) {
         String level = Fields.scalar(given, text -> text, problems);
         if (level == null || profile.level(level, kind) != null) {
             return level;

@@ -25,7 +25,7 @@ public record SystemIsolation(SystemProfile profile, SourcePosition place, Probl
     private static final String NODES = "nodes";
 
     /** What the nodes of a replicated shard need from the profile's settings of Raft. */
-    private static final List<String> OF_GROUPS = List.of(
+    private static final List<String> RAFT_KEYS = List.of(
             "election-timeout",
             "heartbeat",
             "pre-vote",
@@ -44,7 +44,7 @@ public record SystemIsolation(SystemProfile profile, SourcePosition place, Probl
     Mapping cluster(Mapping given) {
         Mapping transactions = profile.part("transactions");
         Tree nodes = given.value(NODES);
-        if (transactions.find(NODES) != null && nodes != null && several(nodes)) {
+        if (transactions.find(NODES) != null && nodes != null && hasSeveral(nodes)) {
             problems.add(
                     nodes.place(),
                     profile.name() + " runs transactions on one node here, without standbys;"
@@ -52,21 +52,21 @@ public record SystemIsolation(SystemProfile profile, SourcePosition place, Probl
         }
         Mapping settings = Tree.mappingOf(given.value(SETTINGS), place);
         Tree level = settings.value(KEY);
-        String what = "isolation level of " + profile.name();
-        Mapping means = level == null
+        String subject = "isolation level of " + profile.name();
+        Mapping effect = level == null
                 ? null
-                : SystemInPlace.meaning(profile.part(KEY), level, what, problems);
-        Mapping ofAllLevels = SystemInPlace.lines(profile.part(OF_ALL_LEVELS));
+                : SystemInPlace.meaning(profile.part(KEY), level, subject, problems);
+        Mapping common = SystemInPlace.lines(profile.part(OF_ALL_LEVELS));
         if (settings.find("lock-timeout") != null) {
             // The scenario's own limit comes first.
-            ofAllLevels = ofAllLevels.without("unlimited-lock-waits");
+            common = common.without("unlimited-lock-waits");
         }
-        settings = settings.without(KEY).withDefaults(means);
-        settings = withOptions(settings).withDefaults(ofAllLevels);
-        Mapping ofRaft = SystemInPlace.lines(profile.part(SETTINGS));
-        for (Entry line : ofRaft.entries()) {
+        settings = settings.without(KEY).withDefaults(effect);
+        settings = withOptions(settings).withDefaults(common);
+        Mapping raftLines = SystemInPlace.lines(profile.part(SETTINGS));
+        for (Entry line : raftLines.entries()) {
             if (line.key().equals(GroupCommit.SETTING.name())
-                    || (transactions.find("shards") != null && OF_GROUPS.contains(line.key()))) {
+                    || (transactions.find("shards") != null && RAFT_KEYS.contains(line.key()))) {
                 settings = settings.withDefaults(new Mapping(line.place(), List.of(line)));
             }
         }
@@ -85,17 +85,17 @@ public record SystemIsolation(SystemProfile profile, SourcePosition place, Probl
             if (chosen == null) {
                 continue;
             }
-            Mapping means = SystemInPlace.meaning(option, chosen, problems);
-            if (means == null) {
+            Mapping effect = SystemInPlace.meaning(option, chosen, problems);
+            if (effect == null) {
                 settings = settings.without(option.key());
-            } else if (means.find(OF_ALL_LEVELS) != null) {
-                settings = settings.without(option.key()).withDefaults(means.value(OF_ALL_LEVELS));
+            } else if (effect.find(OF_ALL_LEVELS) != null) {
+                settings = settings.without(option.key()).withDefaults(effect.value(OF_ALL_LEVELS));
             }
         }
         return settings;
     }
 
-    private static boolean several(Tree nodes) {
+    private static boolean hasSeveral(Tree nodes) {
         return nodes instanceof Items list
                 ? list.items().size() > 1
                 : nodes instanceof Scalar count && !"1".equals(count.text());

@@ -38,7 +38,7 @@ public record SystemProfile(String name, Mapping tree) {
             "spanner",
             "zookeeper");
 
-    /** The keys for a value and its source. */
+    /** The keys of a line in a profile: {@code is} holds its value, and {@code source} the document that supports it. */
     static final String IS = "is";
 
     public static final String SOURCE = "source";
@@ -68,7 +68,7 @@ public record SystemProfile(String name, Mapping tree) {
         return part.value(key) instanceof Mapping line ? line.value(IS) : null;
     }
 
-    /** The lines that say what the model would answer wrongly. */
+    /** The rules for refusing scenarios that the model would answer wrongly; {@link Refusals} applies them. */
     public List<Mapping> refused() {
         return tree.maps("refused");
     }

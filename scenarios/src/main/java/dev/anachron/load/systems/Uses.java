@@ -27,11 +27,15 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What a scenario asks of its system, in the words of a profile's conditions, each with its first place. */
+/**
+ * Collects the features that a scenario uses, so that {@link Refusals} can test a profile's
+ * conditions. A feature is a kind with a name ({@code faults: partition}) or with an amount
+ * ({@code timeout-over-ms: 500}). Each keeps the first place in the file where it occurs.
+ */
 final class Uses {
 
-    private static final List<String> MOST = List.of("majority", "followers", "backups");
-    private static final Map<Class<? extends Command>, String> NAMES = Map.of(
+    private static final List<String> MAJORITIES = List.of("majority", "followers", "backups");
+    private static final Map<Class<? extends Command>, String> COMMAND_NAMES = Map.of(
             Command.Write.class, "write",
             Command.Add.class, "add",
             Command.Insert.class, "insert",
@@ -67,12 +71,12 @@ final class Uses {
         cluster(written.section("cluster"), resolved.section("cluster"));
         regions(resolved.section("network"));
         List<Mapping> steps = written.maps("script");
-        written.maps("clients").forEach(client -> client(client, steps));
+        written.maps("clients").forEach(client -> addClient(client, steps));
         faults(resolved.maps("faults"));
-        measures(resolved);
+        addMeasures(resolved);
     }
 
-    /** The place of the first of these names that the scenario uses. */
+    /** Where the scenario first uses one of these names. For a kind with amounts, the first name is a limit that an amount must exceed. */
     Optional<SourcePosition> place(String kind, List<String> names) {
         if (amounts.containsKey(kind)) {
             return Optional.ofNullable(
@@ -109,7 +113,7 @@ final class Uses {
             clocks(0, List.of(), clocks.place());
             clocks(setup.durationNanos(), List.of(), clocks.place());
         }
-        flush(0, written.section("disk").place());
+        addFlush(0, written.section("disk").place());
         for (Mapping values :
                 List.of(written.section("settings"), resolved.section("settings"), resolved)) {
             for (Entry entry : values.entries()) {
@@ -132,8 +136,8 @@ final class Uses {
         }
     }
 
-    /** A level counts only where an operation has it. */
-    private void client(Mapping client, List<Mapping> steps) {
+    /** Adds a client's timeout and operations. Its consistency level counts only for the operations that it really invokes. */
+    private void addClient(Mapping client, List<Mapping> steps) {
         Pattern names = memberNames(client);
         Tree level = client.value(ConsistencyKeys.KEY);
         Tree workload = client.value("workload");
@@ -147,28 +151,28 @@ final class Uses {
                         ? plan.workloadSettings().share("reads")
                         : Double.NaN;
                 if (reads != 0) {
-                    operation("read", level, workload.place());
+                    addOperation("read", level, workload.place());
                 }
                 if (reads != 1) {
                     kind.factory().apply(plan.workloadSettings(), 1).changes().stream()
-                            .map(change -> NAMES.getOrDefault(change, ""))
+                            .map(change -> COMMAND_NAMES.getOrDefault(change, ""))
                             .sorted()
-                            .forEach(change -> operation(change, level, workload.place()));
+                            .forEach(change -> addOperation(change, level, workload.place()));
                 }
             }
         }
         for (Mapping step : steps) {
-            Tree own = step.value(ConsistencyKeys.KEY);
+            Tree stepLevel = step.value(ConsistencyKeys.KEY);
             for (Entry entry : step.entries()) {
-                if ((entry.key().equals("read") || NAMES.containsValue(entry.key()))
+                if ((entry.key().equals("read") || COMMAND_NAMES.containsValue(entry.key()))
                         && names.matcher(step.text("client")).matches()) {
-                    operation(entry.key(), own == null ? level : own, entry.place());
+                    addOperation(entry.key(), stepLevel == null ? level : stepLevel, entry.place());
                 }
             }
         }
     }
 
-    private void operation(String command, @Nullable Tree levels, SourcePosition place) {
+    private void addOperation(String command, @Nullable Tree levels, SourcePosition place) {
         add("commands", command, place);
         String kind = command.equals("read") ? ConsistencyKeys.READS : ConsistencyKeys.WRITES;
         Tree level = levels instanceof Mapping both ? both.value(kind) : levels;
@@ -184,7 +188,7 @@ final class Uses {
         for (int i = 0; i < faults.size(); i++) {
             Mapping fault = faults.get(i);
             PlannedFault planned = setup.faults().get(i);
-            double millis = (end(planned) - planned.atNanos()) / 1e6;
+            double millis = (endOf(planned) - planned.atNanos()) / 1e6;
             if (faults.size() > 1 || fault.entries().stream().noneMatch(this::strikesOneFollower)) {
                 add("targets", "leader", fault.place());
             }
@@ -196,13 +200,13 @@ final class Uses {
                     add(entry.key() + "." + inner.key(), inner.text(), inner.place());
                 });
             }
-            for (long nanos : List.of(planned.atNanos(), end(planned), setup.durationNanos())) {
+            for (long nanos : List.of(planned.atNanos(), endOf(planned), setup.durationNanos())) {
                 if (ClockSpread.error(planned, nanos) != 0) {
                     clocks(nanos, setup.faults(), fault.place());
                 }
             }
             if (planned.fault() instanceof DiskFault disk) {
-                disks(planned, disk, fault.place());
+                addDiskFault(planned, disk, fault.place());
             }
             planned.fault()
                     .failureModes()
@@ -210,7 +214,7 @@ final class Uses {
         }
     }
 
-    /** The first node of each shard is known to lead at a fault only if the scenario has no other fault. */
+    /** Whether a fault hits just one follower. This assumes that each shard's first node leads, which holds only without other faults. */
     private boolean strikesOneFollower(Entry fault) {
         List<Tree> sides = Tree.itemsOf(fault.value());
         boolean splits = fault.key().equals("partition") && sides.size() == 2;
@@ -237,27 +241,27 @@ final class Uses {
         }
     }
 
-    /** A stall lasts until the end of the stalls of the same disks that continue it. */
-    private void disks(PlannedFault planned, DiskFault disk, SourcePosition place) {
+    /** Adds a disk fault's flush time and the share of healthy disks. Overlapping stalls of the same disks count as one. */
+    private void addDiskFault(PlannedFault planned, DiskFault disk, SourcePosition place) {
         if (disk.trouble() instanceof DiskFault.Slow slow) {
-            flush(slow.more().percentile90Nanos(), place);
+            addFlush(slow.more().percentile90Nanos(), place);
         } else if (disk.trouble() instanceof DiskFault.Stall) {
-            long untilNanos = end(planned);
+            long untilNanos = endOf(planned);
             for (PlannedFault other : setup.faults()) {
                 if (other.fault().equals(disk) && other.atNanos() <= untilNanos) {
-                    untilNanos = Math.max(untilNanos, end(other));
+                    untilNanos = Math.max(untilNanos, endOf(other));
                 }
             }
-            flush(untilNanos - planned.atNanos(), place);
+            addFlush(untilNanos - planned.atNanos(), place);
         }
         int all = setup.cluster().nodes().size();
-        int least = disk.targets().stream().anyMatch(MOST::contains) ? all / 2 + 1 : 1;
+        int least = disk.targets().stream().anyMatch(MAJORITIES::contains) ? all / 2 + 1 : 1;
         int struck = Math.max(least, named(disk.targets(), setup).size());
         add("healthy-disks-over", 1 - (double) struck / all, place);
     }
 
-    /** The time of a flush with this delay, by itself and in intervals of a disk that is flushed periodically. */
-    private void flush(long delayNanos, SourcePosition place) {
+    /** Adds the time of a flush with this delay, both in milliseconds and in periods of a disk that is flushed periodically. */
+    private void addFlush(long delayNanos, SourcePosition place) {
         Setup.Work work = setup.cluster().work();
         double nanos = (double) delayNanos + work.diskWrite().percentile90Nanos();
         double periods = work.flushEveryNanos() == 0 ? 0 : nanos / work.flushEveryNanos();
@@ -265,7 +269,7 @@ final class Uses {
         add("flush-over-sync", periods, place);
     }
 
-    private long end(PlannedFault planned) {
+    private long endOf(PlannedFault planned) {
         return Math.min(SimTime.plus(planned.atNanos(), planned.forNanos()), setup.durationNanos());
     }
 
@@ -279,7 +283,7 @@ final class Uses {
                 .toList();
     }
 
-    private void measures(Mapping scenario) {
+    private void addMeasures(Mapping scenario) {
         for (Entry entry : Tree.entriesOf(scenario.value("expect"))) {
             add("measures", SelectedMeasure.wholeOf(entry.key()), entry.place());
         }

@@ -12,19 +12,19 @@ import dev.anachron.text.SourcePosition;
 
 import java.util.List;
 
-/** Another seed cannot refute "sometimes". The scenario's own seed is written down, so that a result's copy is judged alike. */
+/** Relaxes "sometimes" expectations if a scenario runs with another seed than its author's, since one other seed cannot refute them. */
 public final class AnotherSeed {
     private AnotherSeed() {}
 
-    /** The changed scenario, with the file's seed if that differs and matters. */
+    /** The changed scenario, with a note of the file's seed if the seed differs and something says "sometimes". A stored copy is then judged alike. */
     public static Mapping marked(Mapping file, Mapping changed) {
-        long own = new ScenarioReader(file, new Problems()).sometimesSeed();
-        return own == new ScenarioReader(changed, new Problems()).seed()
+        long fileSeed = new ScenarioReader(file, new Problems()).sometimesSeed();
+        return fileSeed == new ScenarioReader(changed, new Problems()).seed()
                         || changed.find(ScenarioReader.SOMETIMES_SEED) != null
                         || !saysSometimes(changed)
                 ? changed
                 : changed.with(new Trees(SourcePosition.option("--seed"))
-                        .entry(ScenarioReader.SOMETIMES_SEED, own));
+                        .entry(ScenarioReader.SOMETIMES_SEED, fileSeed));
     }
 
     public static List<Expectation> expectations(List<Expectation> written) {

@@ -23,12 +23,12 @@ public final class DroppedSettings {
     private static final List<String> SECTIONS =
             List.of("cluster", "network", "clients", "measure", "final-reads");
 
-    /** The key of such a map chooses a kind, so another key is another choice and no loss. */
+    /** Keys whose map selects a kind, such as {@code workload: { register: … }}. Selecting another kind drops no setting. */
     private static final List<String> CHOICES = List.of("workload", "routing");
 
     private DroppedSettings() {}
 
-    /** The change without the nulls that confirm a loss, so that the set-up and its fingerprint stay the same. */
+    /** The change without the nulls by which an author confirms that a setting is dropped, so that they do not alter the set-up's fingerprint. */
     public static Entry withoutNulls(Mapping root, Entry change) {
         List<String> path = Changes.split(change.key());
         return SECTIONS.contains(path.getFirst())
@@ -68,7 +68,7 @@ public final class DroppedSettings {
             }
             Set<String> lost = new LinkedHashSet<>();
             for (String expanded : AllClients.expanded(root, change.key())) {
-                collect(root, variant, Changes.split(expanded), "", lost);
+                collectLost(root, variant, Changes.split(expanded), "", lost);
             }
             if (!lost.isEmpty()) {
                 problems.notice(
@@ -99,25 +99,25 @@ public final class DroppedSettings {
                 .orElse("");
     }
 
-    private static void collect(
+    private static void collectLost(
             Mapping root, Mapping variant, List<String> path, String prefix, Set<String> lost) {
-        if (!(Changes.valueAt(variant, path) instanceof Mapping now)) {
+        if (!(Changes.valueAt(variant, path) instanceof Mapping current)) {
             return;
         }
         for (Entry old : Tree.entriesOf(Changes.valueAt(root, path))) {
             List<String> below =
                     Stream.concat(path.stream(), Stream.of(old.key())).toList();
-            if (now.find(old.key()) != null) {
-                collect(root, variant, below, prefix + old.key() + ".", lost);
+            if (current.find(old.key()) != null) {
+                collectLost(root, variant, below, prefix + old.key() + ".", lost);
             } else if (!old.value().isNothing()
                     && !isChoice(path, Changes.valueAt(root, path))
-                    && !ofAnotherProtocol(root, variant, below)) {
+                    && !isForOldProtocol(root, variant, below)) {
                 lost.add(Text.quoted(prefix + old.key() + ": " + TreeWriter.flow(old.value())));
             }
         }
     }
 
-    /** A latency may stand under any key, so only its form tells that it is one. */
+    /** Whether the map at this path selects a kind. A latency may be under any key, so it is recognized by its form. */
     private static boolean isChoice(List<String> path, @Nullable Tree value) {
         List<String> keys = Tree.keysOf(value);
         return CHOICES.contains(path.getLast())
@@ -125,7 +125,7 @@ public final class DroppedSettings {
     }
 
     /** The settings of one protocol mean nothing to another. */
-    private static boolean ofAnotherProtocol(Mapping root, Mapping variant, List<String> path) {
+    private static boolean isForOldProtocol(Mapping root, Mapping variant, List<String> path) {
         return String.join(".", path).matches("cluster[.](protocol|system|settings([.].*)?)")
                 && !protocol(root).equals(protocol(variant));
     }

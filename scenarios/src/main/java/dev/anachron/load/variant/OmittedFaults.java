@@ -15,8 +15,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Notes in each fault those that a change has removed before it at the same moment. The fault then keeps its random choices,
- * also when its variant is stored as a scenario of its own.
+ * Keeps a fault's random choices when a variant removes an earlier fault with the same start time.
+ * The removed kinds are listed in the remaining fault, so this also works when the variant is
+ * stored as a scenario of its own.
  */
 public final class OmittedFaults {
     private static final String FAULTS = "faults";
@@ -30,24 +31,24 @@ public final class OmittedFaults {
 
     private OmittedFaults() {}
 
-    /** The changed scenario with these notes. */
+    /** The changed scenario, in which each fault lists the kinds that were removed before it. */
     public static Mapping noted(Mapping original, Mapping changed) {
-        if (!(original.value(FAULTS) instanceof Items was)
-                || !(changed.value(FAULTS) instanceof Items now)
-                || was.equals(now)) {
+        if (!(original.value(FAULTS) instanceof Items oldFaults)
+                || !(changed.value(FAULTS) instanceof Items newFaults)
+                || oldFaults.equals(newFaults)) {
             return changed;
         }
-        Map<List<Object>, Listed> same = new HashMap<>();
+        Map<List<Object>, Listed> byIdentity = new HashMap<>();
         Map<Integer, Listed> byIndex = new HashMap<>();
-        for (Listed old : listed(was)) {
-            same.putIfAbsent(old.identity(), old);
+        for (Listed old : listed(oldFaults)) {
+            byIdentity.putIfAbsent(old.identity(), old);
             byIndex.put(old.index, old);
         }
-        Items noted = now;
-        for (Listed fault : listed(now)) {
+        Items noted = newFaults;
+        for (Listed fault : listed(newFaults)) {
             Listed old = byIndex.get(fault.index);
             if (old == null || !old.identity().equals(fault.identity())) {
-                old = same.getOrDefault(fault.identity(), old);
+                old = byIdentity.getOrDefault(fault.identity(), old);
             }
             if (old != null && old.atNanos == fault.atNanos && old.kind.equals(fault.kind)) {
                 noted = noted.with(fault.index, noted(old, fault));
@@ -68,7 +69,7 @@ public final class OmittedFaults {
         return fault.tree.with(new Trees(fault.tree.place()).entry(FaultsReader.OMITTED, all));
     }
 
-    /** The scenario without these notes, which describe no difference of their own. */
+    /** The scenario without the lists of removed kinds, for comparing it with another. */
     public static Mapping unnoted(Mapping scenario) {
         return scenario.withEachMap(FAULTS, fault -> fault.without(FaultsReader.OMITTED));
     }

@@ -29,7 +29,7 @@ public final class Parameters {
 
     private final Problems problems;
     /** For each parameter, its choices in the order of the file. */
-    private final Map<String, Tree> offered = new LinkedHashMap<>();
+    private final Map<String, Tree> choicesByName = new LinkedHashMap<>();
 
     private Parameters(Problems problems) {
         this.problems = problems;
@@ -40,11 +40,11 @@ public final class Parameters {
         Tree tree = root.value(ScenarioReader.PARAMETERS);
         String expected = "a map such as { model: { fast: { network.latency: 1ms },"
                 + " slow: { network.latency: 9ms } } }";
-        Fields.entries(tree, "'parameters'", expected, problems).forEach(parameters::offer);
+        Fields.entries(tree, "'parameters'", expected, problems).forEach(parameters::addParameter);
         return parameters;
     }
 
-    private void offer(Entry parameter) {
+    private void addParameter(Entry parameter) {
         String name = parameter.key();
         if (ScenarioReader.KEYS.contains(name)) {
             problems.add(
@@ -53,7 +53,7 @@ public final class Parameters {
                             + "', which is a key of every scenario; expected another name");
         } else if (Fields.key(parameter, NameFormats::key, problems) != null
                 && hasValidChoices(parameter)) {
-            offered.put(name, parameter.value());
+            choicesByName.put(name, parameter.value());
         }
     }
 
@@ -89,20 +89,20 @@ public final class Parameters {
 
     /** Whether the change selects a choice, and is not about a path. */
     public boolean names(Entry change) {
-        return offered.containsKey(change.key());
+        return choicesByName.containsKey(change.key());
     }
 
     /**
      * Reports a single word that is neither a parameter nor a key, since it is probably misspelt.
      */
     public boolean misspelt(Entry change) {
-        boolean unknown = !offered.isEmpty()
+        boolean unknown = !choicesByName.isEmpty()
                 && !names(change)
                 && !change.key().contains(".")
                 && !ScenarioReader.KEYS.contains(change.key());
         if (unknown) {
             List<String> possible = Stream.concat(
-                            offered.keySet().stream(), ScenarioReader.KEYS.stream())
+                            choicesByName.keySet().stream(), ScenarioReader.KEYS.stream())
                     .toList();
             problems.unknown(change.place(), "key", change.key(), possible);
         }
@@ -117,23 +117,23 @@ public final class Parameters {
      */
     public Mapping chosen(Mapping root, List<Entry> wanted) {
         Mapping changed = root;
-        List<Entry> left = new ArrayList<>();
-        for (String name : offered.keySet()) {
+        List<Entry> kept = new ArrayList<>();
+        for (String name : choicesByName.keySet()) {
             Entry choice = choice(name, wanted);
             for (Entry change : AllClients.steps(Tree.entriesOf(choice.value()))) {
                 changed = Changes.apply(changed, change, problems);
             }
             Trees trees = new Trees(choice.place());
-            left.add(trees.entry(name, trees.map(choice.key(), trees.map())));
+            kept.add(trees.entry(name, trees.map(choice.key(), trees.map())));
         }
-        return left.isEmpty()
+        return kept.isEmpty()
                 ? changed
                 : changed.with(new Entry(
-                        root.place(), ScenarioReader.PARAMETERS, new Mapping(root.place(), left)));
+                        root.place(), ScenarioReader.PARAMETERS, new Mapping(root.place(), kept)));
     }
 
     private Entry choice(String name, List<Entry> wanted) {
-        List<Entry> choices = Tree.entriesOf(offered.get(name));
+        List<Entry> choices = Tree.entriesOf(choicesByName.get(name));
         Entry choice = choices.getFirst();
         for (Entry entry : wanted) {
             if (entry.key().equals(name)) {

@@ -38,18 +38,18 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A scenario without a nemesis: its random choices are replaced by the faults and settings that it
- * draws from the seed.
+ * Replaces a scenario's {@code nemesis} section, which asks for random faults and settings, by
+ * concrete ones drawn from the seed.
  *
- * @param tree the scenario
- * @param drawn the choices
+ * @param tree the scenario with the drawn faults and settings in place of that section
+ * @param drawn what was drawn, for reports
  */
 public record ResolvedNemesis(Mapping tree, Drawn drawn) {
     private static final String NEMESIS = "nemesis";
     private static final String EXPECT = "expect";
     private static final String CONVERGED = "converged-after";
     private static final String READS = "reads";
-    private static final double EVEN = 0.5;
+    private static final double ON_THRESHOLD = 0.5;
 
     /**
      * Draws the choices. A scenario without a nemesis, or with one that cannot be read, stays as it
@@ -97,19 +97,19 @@ public record ResolvedNemesis(Mapping tree, Drawn drawn) {
             Shards shards = shards(tree, named, swarm.child("nodes"));
             String size = Integer.toString(shards.all().getFirst().nodes().size());
             Mapping changed = shards.equals(named) ? tree : changed(tree, "cluster.nodes", size);
-            changed = latency(changed, swarm.child("latency"));
-            changed = reads(changed, catalogues.workloads(), swarm.child(READS));
-            List<RandomFaultKind> kinds = kinds(swarm.child("kinds"));
+            changed = drawLatency(changed, swarm.child("latency"));
+            changed = drawReads(changed, catalogues.workloads(), swarm.child(READS));
+            List<RandomFaultKind> kinds = drawKinds(swarm.child("kinds"));
             List<String> core = nemesis.core() ? NemesisFaults.core(shards, random) : List.of();
             if (nemesis.core()) {
                 value("core", inOrder(core, shards));
             }
-            List<Tree> faults = faults(kinds, shards, core);
+            List<Tree> faults = drawFaults(kinds, shards, core);
             if (!faults.isEmpty()) {
                 changed = changed(changed, "faults.+", new Items(section.place(), faults));
             }
             return new ResolvedNemesis(
-                    converging(changed),
+                    withConvergence(changed),
                     new Drawn(values, faults.stream().map(TreeWriter::flow).toList()));
         }
 
@@ -124,7 +124,7 @@ public record ResolvedNemesis(Mapping tree, Drawn drawn) {
             values.add(new Value(name, text));
         }
 
-        private Shards shards(Mapping tree, Shards named, RandomStream chance) {
+        private Shards shards(Mapping tree, Shards named, RandomStream stream) {
             List<Integer> sizes = nemesis.swarm().nodes();
             if (sizes.isEmpty()) {
                 return named;
@@ -144,7 +144,7 @@ public record ResolvedNemesis(Mapping tree, Drawn drawn) {
                                 + " a number of nodes");
                 return named;
             }
-            int size = chance.pick(sizes);
+            int size = stream.pick(sizes);
             value("nodes", Integer.toString(size));
             List<String> nodes =
                     IntStream.rangeClosed(1, size).mapToObj(i -> "n" + i).toList();
@@ -159,24 +159,24 @@ public record ResolvedNemesis(Mapping tree, Drawn drawn) {
             return Changes.apply(tree, new Entry(section.place(), path, value), problems);
         }
 
-        private Mapping latency(Mapping tree, RandomStream chance) {
+        private Mapping drawLatency(Mapping tree, RandomStream stream) {
             List<Tree> choices = nemesis.swarm().latency();
             if (choices.isEmpty()) {
                 return tree;
             }
-            Tree latency = chance.pick(choices);
+            Tree latency = stream.pick(choices);
             value("latency", TreeWriter.flow(latency));
             return changed(tree, "network.latency", latency);
         }
 
-        private Mapping reads(Mapping tree, List<WorkloadKind> workloads, RandomStream chance) {
+        private Mapping drawReads(Mapping tree, List<WorkloadKind> workloads, RandomStream stream) {
             Span range = nemesis.swarm().reads();
             if (range == null) {
                 return tree;
             }
-            String reads = DrawnSetting.Unit.SHARE.text(chance.between(range.low(), range.high()));
+            String reads = DrawnSetting.Unit.SHARE.text(stream.between(range.low(), range.high()));
             value(READS, reads);
-            List<String> reading = workloads.stream()
+            List<String> withReads = workloads.stream()
                     .filter(kind -> kind.settings().stream()
                             .anyMatch(setting -> setting.name().equals(READS)))
                     .map(WorkloadKind::name)
@@ -186,7 +186,7 @@ public record ResolvedNemesis(Mapping tree, Drawn drawn) {
                     tree.value("clients") instanceof Items items ? items.items() : List.of();
             for (int i = 0; i < clients.size(); i++) {
                 Tree workload = clients.get(i) instanceof Mapping client
-                        ? reading(client.value("workload"), reading, reads)
+                        ? withReadShare(client.value("workload"), withReads, reads)
                         : null;
                 if (workload != null) {
                     changed = changed(changed, "clients." + (i + 1) + ".workload", workload);
@@ -202,10 +202,10 @@ public record ResolvedNemesis(Mapping tree, Drawn drawn) {
         }
 
         /** The workload with this share of reads; null if it has no such setting. */
-        private @Nullable Tree reading(
-                @Nullable Tree workload, List<String> reading, String reads) {
+        private @Nullable Tree withReadShare(
+                @Nullable Tree workload, List<String> withReads, String reads) {
             Entry kind = Tree.choiceOf(workload);
-            if (kind == null || !reading.contains(kind.key())) {
+            if (kind == null || !withReads.contains(kind.key())) {
                 return null;
             }
             Mapping settings = Tree.mappingOf(kind.value(), section.place())
@@ -217,7 +217,7 @@ public record ResolvedNemesis(Mapping tree, Drawn drawn) {
          * Switches each kind of fault on or off. At least one stays on, including one that can stop
          * a node if this is required.
          */
-        private List<RandomFaultKind> kinds(RandomStream chance) {
+        private List<RandomFaultKind> drawKinds(RandomStream stream) {
             List<RandomFaultKind> kinds = RandomFaultKind.OF_NEMESIS.stream()
                     .filter(kind -> nemesis.kinds().containsKey(kind.text()))
                     .toList();
@@ -225,22 +225,22 @@ public record ResolvedNemesis(Mapping tree, Drawn drawn) {
                 return kinds;
             }
             List<Lot> lots = kinds.stream()
-                    .map(kind -> new Lot(kind, chance.child(kind.text()).nextDouble()))
+                    .map(kind -> new Lot(kind, stream.child(kind.text()).nextDouble()))
                     .toList();
             Lot best = lots.stream()
                     .filter(lot -> lot.kind().forGood() || !nemesis.core())
                     .max(Comparator.comparingDouble(Lot::luck))
                     .orElseThrow();
             return lots.stream()
-                    .filter(lot -> lot.luck() >= EVEN || lot.equals(best))
+                    .filter(lot -> lot.luck() >= ON_THRESHOLD || lot.equals(best))
                     .map(Lot::kind)
                     .toList();
         }
 
-        /** The number that a kind drew when it was switched on or off. */
+        /** A kind of fault with its random number from 0 to 1. A high number switches the kind on. */
         private record Lot(RandomFaultKind kind, double luck) {}
 
-        private List<Tree> faults(List<RandomFaultKind> kinds, Shards shards, List<String> core) {
+        private List<Tree> drawFaults(List<RandomFaultKind> kinds, Shards shards, List<String> core) {
             value(
                     "kinds",
                     kinds.stream().map(RandomFaultKind::text).collect(Collectors.joining(", ")));
@@ -260,10 +260,10 @@ public record ResolvedNemesis(Mapping tree, Drawn drawn) {
         }
 
         /** Adds the demand for convergence. Expectations of the scenario itself have precedence. */
-        private Mapping converging(Mapping tree) {
+        private Mapping withConvergence(Mapping tree) {
             Long within = nemesis.convergeNanos();
-            boolean said = tree.section(EXPECT).find(CONVERGED) != null;
-            return within == null || said
+            boolean alreadyExpected = tree.section(EXPECT).find(CONVERGED) != null;
+            return within == null || alreadyExpected
                     ? tree
                     : changed(tree, EXPECT + "." + CONVERGED, "<= " + SimTime.span(within));
         }

@@ -18,11 +18,11 @@ import dev.anachron.text.SourcePosition;
 import java.util.List;
 import java.util.Objects;
 
-/** Writes a loaded scenario as YAML again, with all changes and choices. */
+/** Turns a loaded scenario, or one of its variants, into a YAML tree that has all changes applied, and writes such trees as text. */
 public final class ResolvedYaml {
     private static final SourcePosition NOWHERE = SourcePosition.option("");
 
-    /** The keys that are about several variants, as the answer that compares them is. */
+    /** The keys that concern several variants, such as the answer that compares them. A single variant leaves them out. */
     private static final List<String> ACROSS_VARIANTS = List.of(
             "variants",
             "run",
@@ -37,10 +37,7 @@ public final class ResolvedYaml {
 
     private ResolvedYaml() {}
 
-    /**
-     * A variant as a scenario of its own. The variant's name becomes that of the scenario as
-     * written.
-     */
+    /** A variant as a scenario of its own. Its name is kept under {@code base}. */
     public static Mapping variant(Mapping root, Plan plan, Problems problems) {
         Mapping tree = root.without(ACROSS_VARIANTS);
         if (plan.tree() != null) {

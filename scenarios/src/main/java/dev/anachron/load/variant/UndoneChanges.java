@@ -28,11 +28,11 @@ public record UndoneChanges(List<String> sets, Function<List<String>, @Nullable 
     /** A change without effect in these variants. */
     public record Undone(Entry change, String set, List<String> variants) {
         public String notice() {
-            boolean path =
+            boolean isPath =
                     ScenarioReader.KEYS.contains(Changes.split(change.key()).getFirst());
             return "--set " + set + " has no effect in " + String.join(", ", variants) + ", which "
                     + (variants.size() == 1 ? "sets" : "set") + " this differently"
-                    + (path
+                    + (isPath
                             ? "; to change it there, use --set variants." + variants.getFirst()
                                     + "." + change.key() + "=…"
                             : "");
@@ -83,8 +83,8 @@ public record UndoneChanges(List<String> sets, Function<List<String>, @Nullable 
         }
         // The variant may have the wanted value without the change.
         Problems problems = new Problems();
-        boolean path = ScenarioReader.KEYS.contains(Changes.split(change.key()).getFirst());
-        return path
+        boolean isPath = ScenarioReader.KEYS.contains(Changes.split(change.key()).getFirst());
+        return isPath
                 ? !text(Changes.apply(variant, change, problems)).equals(text(variant))
                         || !problems.isEmpty()
                 : !text(root).equals(text(without));

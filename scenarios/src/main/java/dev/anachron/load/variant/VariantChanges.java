@@ -11,29 +11,30 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Changes what a variant says itself: {@code variants.lease.faults.1}. A variant is a map of paths,
- * so the change goes into the entry that says it already, or becomes another entry.
+ * Applies a change whose path leads into a variant, such as {@code variants.lease.faults.1}. A
+ * variant is itself a map from paths to values. The change goes into the entry that covers its
+ * path, or else becomes a new entry.
  */
 public final class VariantChanges {
-    private static final String START = "variants.";
-    private static final String ALONE = "entry";
+    private static final String PREFIX = "variants.";
+    private static final String STAND_IN_KEY = "entry";
 
     private VariantChanges() {}
 
     /** Whether the change is about a part of a variant, and not about a whole one. */
     public static boolean concerns(Entry change) {
-        return change.key().startsWith(START) && Changes.split(change.key()).size() > 2;
+        return change.key().startsWith(PREFIX) && Changes.split(change.key()).size() > 2;
     }
 
     public static Mapping apply(Mapping root, Entry change, Problems problems) {
-        String path = change.key().substring(START.length());
+        String path = change.key().substring(PREFIX.length());
         Mapping all = Tree.mappingOf(root.value("variants"), change.place());
         for (Entry variant : all.entries()) { // names may contain dots
             if (path.startsWith(variant.key() + ".")) {
-                Mapping own = variant.mapping();
+                Mapping paths = variant.mapping();
                 String rest = path.substring(variant.key().length() + 1);
                 Mapping changed =
-                        changed(own, new Entry(change.place(), rest, change.value()), problems);
+                        changed(paths, new Entry(change.place(), rest, change.value()), problems);
                 Entry after = variant.withValue(changed);
                 return root.with(new Entry(all.place(), "variants", all.with(after)));
             }
@@ -43,35 +44,35 @@ public final class VariantChanges {
         return root;
     }
 
-    private static Mapping changed(Mapping own, Entry change, Problems problems) {
+    private static Mapping changed(Mapping paths, Entry change, Problems problems) {
         List<Entry> entries = new ArrayList<>();
-        boolean done = false;
-        for (Entry entry : own.entries()) {
+        boolean applied = false;
+        for (Entry entry : paths.entries()) {
             // A change of all clients also goes into the entries of single ones.
             String path = AllClients.narrowed(change.key(), entry.key());
             if (entry.key().equals(change.key())) {
                 entries.add(change);
-                done = true;
+                applied = true;
             } else if (path.startsWith(entry.key() + ".")) {
                 Entry part = new Entry(change.place(), path, change.value());
                 entries.add(entry.withValue(within(entry, part, problems)));
-                done |= path.equals(change.key());
+                applied |= path.equals(change.key());
             } else if (!(entry.key() + ".").startsWith(path + ".")) { // else it is replaced
                 entries.add(entry);
             }
         }
-        if (!done) {
+        if (!applied) {
             entries.add(change);
         }
-        return new Mapping(own.place(), entries);
+        return new Mapping(paths.place(), entries);
     }
 
     private static Tree within(Entry entry, Entry change, Problems problems) {
         if (entry.key().equals("clients.+") && entry.value() instanceof Tree.Items list) {
             return list.withEach(client -> within(entry.withValue(client), change, problems));
         }
-        // Below some keys the names have dots, so the path has to begin with the key.
-        String key = entry.key().contains(".") ? ALONE : entry.key();
+        // The first key decides how a path is split, so keep it unless it has dots itself.
+        String key = entry.key().contains(".") ? STAND_IN_KEY : entry.key();
         Mapping alone =
                 new Mapping(entry.place(), List.of(new Entry(entry.place(), key, entry.value())));
         String path = key + change.key().substring(entry.key().length());

@@ -16,7 +16,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The records that are read from the tree of one variant.
+ * Reads the tree of one variant into its set-up, expectations, published numbers and captions.
  *
  * @param resolved the tree without a system and a nemesis
  * @param setup null if problems prevent it

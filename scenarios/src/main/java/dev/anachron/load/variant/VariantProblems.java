@@ -22,19 +22,19 @@ public final class VariantProblems {
     private static final Comparator<Problem> IN_FILE_ORDER =
             Comparator.comparingInt(Problem::line).thenComparingInt(Problem::column);
 
-    private final Problems head;
-    private final int variants;
-    private final Map<Problem, List<Plan>> found = new LinkedHashMap<>();
+    private final Problems sharedProblems;
+    private final int variantCount;
+    private final Map<Problem, List<Plan>> plansByProblem = new LinkedHashMap<>();
     private final Set<Problem> missingKeys = new LinkedHashSet<>();
 
-    public VariantProblems(Problems head, int variants) {
-        this.head = head;
-        this.variants = variants;
+    public VariantProblems(Problems sharedProblems, int variantCount) {
+        this.sharedProblems = sharedProblems;
+        this.variantCount = variantCount;
     }
 
     public void add(Plan plan, Problems problems) {
         for (Problem problem : problems.all()) {
-            found.computeIfAbsent(problem, _ -> new ArrayList<>()).add(plan);
+            plansByProblem.computeIfAbsent(problem, _ -> new ArrayList<>()).add(plan);
             if (problems.isMissingKey(problem)) {
                 missingKeys.add(problem);
             }
@@ -43,21 +43,21 @@ public final class VariantProblems {
 
     /** The first problems in the order of the file. */
     public List<Problem> all() {
-        Set<Problem> all = new LinkedHashSet<>(head.all());
-        found.forEach((problem, plans) -> all.add(named(problem, plans)));
+        Set<Problem> all = new LinkedHashSet<>(sharedProblems.all());
+        plansByProblem.forEach((problem, plans) -> all.add(named(problem, plans)));
         return Problems.first(all.stream().sorted(IN_FILE_ORDER).toList());
     }
 
     private Problem named(Problem problem, List<Plan> plans) {
-        boolean own = plans.stream().allMatch(plan -> standsIn(plan, problem));
-        if (own && missingKeys.contains(problem) && plans.stream().noneMatch(Plan::isBase)) {
+        boolean inVariant = plans.stream().allMatch(plan -> isInside(plan, problem));
+        if (inVariant && missingKeys.contains(problem) && plans.stream().noneMatch(Plan::isBase)) {
             return new Problem(
                     problem.place(),
                     problem.text()
                             + ". A variant replaces what it names; to change one setting, write its"
                             + " whole path, for example cluster.settings.reads: lease");
         }
-        if (own || plans.size() == variants || plans.stream().anyMatch(Plan::isBase)) {
+        if (inVariant || plans.size() == variantCount || plans.stream().anyMatch(Plan::isBase)) {
             return problem;
         }
         List<String> names = plans.stream().map(plan -> "'" + plan.name() + "'").toList();
@@ -66,7 +66,7 @@ public final class VariantProblems {
         return new Problem(problem.place(), problem.text() + where);
     }
 
-    private static boolean standsIn(Plan plan, Problem problem) {
+    private static boolean isInside(Plan plan, Problem problem) {
         return plan.tree() != null && contains(plan.tree().value(), problem.place());
     }
 

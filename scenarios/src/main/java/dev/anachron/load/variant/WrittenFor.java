@@ -18,11 +18,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The set-ups for which a scenario's author wrote its text. No program can check whether a sentence
- * is true of another run, so the text is withheld for all other set-ups and seeds.
+ * Decides whether an author's text, such as the answer, may be shown for a run. The scenario stores
+ * fingerprints of the set-ups and seeds that the text was written for. For any other, it is
+ * withheld.
  *
- * @param fingerprints one for each variant, and another one without the paths that the answer
- *     survives
+ * @param fingerprints one per variant, and a second one that ignores the paths under
+ *     {@code answer-survives}
  */
 public record WrittenFor(List<String> fingerprints) {
 
@@ -34,56 +35,56 @@ public record WrittenFor(List<String> fingerprints) {
     private static final Trees TREES = new Trees(SourcePosition.option(""));
 
     /** The keys that decide what happens in a run. */
-    private static final List<String> RUN = List.of(
+    private static final List<String> RUN_KEYS = List.of(
             SEED, "duration", "cluster", "network", "clients", "script", "faults", "nemesis");
 
     public WrittenFor {
         fingerprints = List.copyOf(fingerprints);
     }
 
-    /** All variants of a scenario as they are. Mistakes in it are reported when it is loaded. */
+    /** The fingerprints of all variants of a scenario as it is now. Its mistakes are reported when it is loaded. */
     public static WrittenFor of(Mapping root) {
         Problems ignored = new Problems();
         List<String> all = new ArrayList<>();
         for (Plan plan : new ScenarioReader(root, ignored).plans()) {
             Mapping variant = ResolvedYaml.variant(root, plan, ignored);
-            all.add(ofRun(variant));
+            all.add(runFingerprint(variant));
             if (root.value(ScenarioReader.ANSWER_SURVIVES) != null) {
-                all.add(ofAnswer(root, variant));
+                all.add(answerFingerprint(root, variant));
             }
         }
         return new WrittenFor(all.stream().distinct().toList());
     }
 
-    /** The set-ups that a scenario names. */
+    /** The fingerprints that a scenario stores under {@code written-for}. */
     public static WrittenFor read(Fields top) {
         return new WrittenFor(List.of(top.text(ScenarioReader.WRITTEN_FOR).split(" ", -1)));
     }
 
     /** Reports paths of {@link ScenarioReader#ANSWER_SURVIVES} that cannot be part of a run. */
     public static void check(Fields top) {
-        for (Fields.Word path : survived(top.mapping(), top.problems())) {
+        for (Fields.Word path : survivedPaths(top.mapping(), top.problems())) {
             String first = Changes.split(path.text()).getFirst();
-            top.problems().checkName(path.place(), "key", first, RUN);
+            top.problems().checkName(path.place(), "key", first, RUN_KEYS);
         }
     }
 
     /** Whether the author knew the run of this variant. */
     public boolean fits(Mapping variant) {
-        return fingerprints.contains(ofRun(variant));
+        return fingerprints.contains(runFingerprint(variant));
     }
 
     /** Whether the variant differs from one that the author knew only in paths that the answer survives. */
     public boolean fitsAnswer(Mapping root, Mapping variant) {
         return root.value(ScenarioReader.ANSWER_SURVIVES) != null
-                && fingerprints.contains(ofAnswer(root, variant));
+                && fingerprints.contains(answerFingerprint(root, variant));
     }
 
     /** Takes the paths whose knobs are exceeded out of {@code answer-survives}, since the author vouches only for a knob's range. */
     static Mapping withinKnobs(Mapping root) {
         List<String> exceeded = KnobsReader.exceeded(root);
         List<String> paths =
-                survived(root, new Problems()).stream().map(Fields.Word::text).toList();
+                survivedPaths(root, new Problems()).stream().map(Fields.Word::text).toList();
         List<String> kept = paths.stream()
                 .filter(path ->
                         exceeded.stream().noneMatch(knob -> (knob + ".").startsWith(path + ".")))
@@ -103,26 +104,26 @@ public record WrittenFor(List<String> fingerprints) {
         return String.join(" ", fingerprints);
     }
 
-    /** The scenario with these set-ups in it. */
+    /** The scenario with these fingerprints under {@code written-for}. */
     public Mapping in(Mapping root) {
         return root.with(TREES.entry(ScenarioReader.WRITTEN_FOR, text()));
     }
 
-    private static String ofRun(Mapping variant) {
-        return fingerprint(variant, RUN);
+    private static String runFingerprint(Mapping variant) {
+        return fingerprint(variant, RUN_KEYS);
     }
 
     /** This fingerprint includes the expectations, since only they check the answer against a changed run. */
-    private static String ofAnswer(Mapping root, Mapping variant) {
+    private static String answerFingerprint(Mapping root, Mapping variant) {
         Problems ignored = new Problems();
-        Mapping open = variant;
-        for (Fields.Word path : survived(withinKnobs(root), ignored)) {
-            open = Changes.apply(open, TREES.entry(path.text(), "any"), ignored);
+        Mapping masked = variant;
+        for (Fields.Word path : survivedPaths(withinKnobs(root), ignored)) {
+            masked = Changes.apply(masked, TREES.entry(path.text(), "any"), ignored);
         }
-        return fingerprint(open, Stream.concat(RUN.stream(), Stream.of(EXPECT)).toList());
+        return fingerprint(masked, Stream.concat(RUN_KEYS.stream(), Stream.of(EXPECT)).toList());
     }
 
-    private static List<Fields.Word> survived(Mapping root, Problems problems) {
+    private static List<Fields.Word> survivedPaths(Mapping root, Problems problems) {
         return Fields.words(root.value(ScenarioReader.ANSWER_SURVIVES), problems);
     }
 

@@ -9,7 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Paths such as {@code clients.*.rate}, and how they combine with the paths of single clients. */
+/** Expands paths with a star, such as {@code clients.*.rate}, and orders changes so that one for a single client wins over one for all. */
 public final class AllClients {
     static final String SECTION = "clients";
     public static final String STAR = "*";
@@ -25,7 +25,7 @@ public final class AllClients {
         return path.size() >= 2 && path.getFirst().equals(SECTION);
     }
 
-    /** The path with the client that the other one names, if it is about every client. */
+    /** Replaces the star in {@code path} by the client that {@code other} names. Without a star or such a client, the path stays as it is. */
     public static String narrowed(String path, String other) {
         List<String> keys = Changes.split(path);
         List<String> others = Changes.split(other);
@@ -50,10 +50,7 @@ public final class AllClients {
         return String.join(".", keys);
     }
 
-    /**
-     * The steps that make these changes together. A star also reaches the clients that they add, and
-     * a value for one client wins over it, wherever that is written.
-     */
+    /** These changes in the order in which to apply them. A star also reaches clients that the changes add, and a value for one client always wins over it. */
     public static List<Entry> steps(List<Entry> changes) {
         List<Entry> all = new ArrayList<>(changes);
         for (Entry star : changes) {

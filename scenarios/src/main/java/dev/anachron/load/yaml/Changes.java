@@ -72,7 +72,7 @@ public final class Changes {
             return root;
         }
         Changes changes = new Changes(change.place(), problems, path, change.value(), variant);
-        return (Mapping) changes.at(root, 0);
+        return (Mapping) changes.changeAt(root, 0);
     }
 
     /** The keys of a path. If the path is malformed, one of them is empty. */
@@ -149,21 +149,21 @@ public final class Changes {
     }
 
     /** This part of the tree with the change at the rest of the path, from the index on. */
-    private Tree at(Tree tree, int index) {
+    private Tree changeAt(Tree tree, int index) {
         if (index == path.size()) {
             return value;
         }
         String key = path.get(index);
         if (key.equals(AllClients.STAR)) {
-            return inEach(tree, index);
+            return changeEachClient(tree, index);
         }
         boolean none = tree.isNothing() || Tree.textOf(tree).equals("none");
         if (none && index == 1 && LISTS.contains(path.getFirst()) && key.matches("\\d+")) {
-            missing("the scenario has no " + Text.quoted(path.getFirst()));
+            reportMissing("the scenario has no " + Text.quoted(path.getFirst()));
             return tree;
         }
         if (tree.isNothing() || (key.equals("+") && Tree.textOf(tree).equals("none"))) {
-            return at(
+            return changeAt(
                     key.equals("+") ? new Items(place, List.of()) : new Mapping(place, List.of()),
                     index);
         }
@@ -172,10 +172,10 @@ public final class Changes {
             boolean last = index == path.size() - 1;
             SourcePosition keyPlace = old == null || last ? place : old.place();
             Tree below = old == null ? new Tree.Scalar(place, null) : old.value();
-            return mapping.with(new Entry(keyPlace, key, at(below, index + 1)));
+            return mapping.with(new Entry(keyPlace, key, changeAt(below, index + 1)));
         }
         if (tree instanceof Items items) {
-            return inList(items, index);
+            return changeInList(items, index);
         }
         problems.add(
                 place,
@@ -184,7 +184,7 @@ public final class Changes {
         return tree;
     }
 
-    private Tree inEach(Tree clients, int index) {
+    private Tree changeEachClient(Tree clients, int index) {
         if (!(clients instanceof Items list) || list.items().isEmpty()) {
             problems.add(
                     place,
@@ -192,10 +192,10 @@ public final class Changes {
                             + " clients; add one, or delete this change");
             return clients;
         }
-        return list.withEach(item -> item instanceof Mapping ? at(item, index + 1) : item);
+        return list.withEach(item -> item instanceof Mapping ? changeAt(item, index + 1) : item);
     }
 
-    private Tree inList(Items items, int index) {
+    private Tree changeInList(Items items, int index) {
         String key = path.get(index);
         if (key.equals("+")) {
             return append(items, index);
@@ -203,10 +203,10 @@ public final class Changes {
         int number = numberOf(items, key);
         if (number > 0) {
             Tree old = items.items().get(number - 1);
-            return items.with(number - 1, at(old, index + 1));
+            return items.with(number - 1, changeAt(old, index + 1));
         }
         if (!variant.isEmpty() && key.matches("[1-9]\\d*")) {
-            missing(pathUntil(index) + " has " + Counts.of(items.items().size(), "item"));
+            reportMissing(pathUntil(index) + " has " + Counts.of(items.items().size(), "item"));
             return items;
         }
         List<String> names = names(items);
@@ -222,7 +222,7 @@ public final class Changes {
         return items;
     }
 
-    private void missing(String reason) {
+    private void reportMissing(String reason) {
         problems.add(
                 place,
                 (variant.isEmpty() ? "this" : "the variant " + Text.quoted(variant)) + " changes "

@@ -12,10 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The entries of a map, for the reader of a section. Unknown keys are reported, and values
- * that cannot be read are replaced by harmless ones.
- */
+/** Reads typed values from one YAML map, for the readers of a scenario's sections. It reports mistakes to {@link Problems} and returns fallbacks. */
 public final class Fields {
     private final Mapping mapping;
     private final Problems problems;
@@ -32,17 +29,17 @@ public final class Fields {
     /** The fields of a map; null if the tree is not a map, which is reported. */
     public static @Nullable Fields of(
             Tree tree, String what, List<String> keys, Problems problems) {
-        String such = keys.isEmpty() ? "keys" : "keys such as " + keys.getFirst();
-        return ofMap(tree, what, keys, "of " + such, problems);
+        String keyHint = keys.isEmpty() ? "keys" : "keys such as " + keys.getFirst();
+        return ofMap(tree, what, keys, "of " + keyHint, problems);
     }
 
     /** As {@link #of}. The example tells what the map should contain. */
     public static @Nullable Fields ofMap(
             Tree tree, String what, List<String> keys, String example, Problems problems) {
         if (!(tree instanceof Mapping mapping)) {
-            boolean tight = Tree.textOf(tree).matches("[\\w.-]+:[^\\s:/].*");
+            boolean lacksSpace = Tree.textOf(tree).matches("[\\w.-]+:[^\\s:/].*");
             String text = what + " is " + tree.kind();
-            if (tight) {
+            if (lacksSpace) {
                 problems.add(tree.place(), text + "; a space is missing after the colon");
             } else {
                 problems.add(

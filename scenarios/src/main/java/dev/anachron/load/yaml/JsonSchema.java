@@ -17,7 +17,7 @@ public final class JsonSchema {
     public static final String DEFINITIONS = "definitions";
 
     /** Words that an editor does not read as text. */
-    private static final Pattern NO_TEXT = Pattern.compile("true|false|0|[1-9]\\d*");
+    private static final Pattern LITERAL = Pattern.compile("true|false|0|[1-9]\\d*");
 
     private JsonSchema() {}
 
@@ -26,15 +26,15 @@ public final class JsonSchema {
         JsonObject schema = new JsonObject()
                 .put("$schema", "http://json-schema.org/draft-07/schema#")
                 .put("title", title);
-        return keys(schema, keys);
+        return describeKeys(schema, keys);
     }
 
     public static JsonObject of(Syntax syntax) {
         JsonObject schema = new JsonObject();
         switch (syntax) {
             case Syntax.Any _ -> {}
-            case Syntax.Single single -> single(schema, single);
-            case Syntax.Keys(List<Key> keys) -> keys(schema, keys);
+            case Syntax.Single single -> describeSingle(schema, single);
+            case Syntax.Keys(List<Key> keys) -> describeKeys(schema, keys);
             case Syntax.MapOf(Syntax value) ->
                 typed(schema, "object").set("additionalProperties", of(value));
             case Syntax.ListOf(Syntax item) -> typed(schema, "array").set("items", of(item));
@@ -64,10 +64,10 @@ public final class JsonSchema {
         return new JsonObject().put("$ref", "#/" + DEFINITIONS + "/" + name(defined));
     }
 
-    private static void single(JsonObject schema, Syntax.Single single) {
+    private static void describeSingle(JsonObject schema, Syntax.Single single) {
         JsonArray words = new JsonArray();
         for (String word : single.words()) {
-            words.add(NO_TEXT.matcher(word).matches() ? JsonValue.raw(word) : JsonValue.of(word));
+            words.add(LITERAL.matcher(word).matches() ? JsonValue.raw(word) : JsonValue.of(word));
         }
         if (single.only()) {
             words.add(JsonValue.NULL);
@@ -80,7 +80,7 @@ public final class JsonSchema {
         }
     }
 
-    private static JsonObject keys(JsonObject schema, List<Key> keys) {
+    private static JsonObject describeKeys(JsonObject schema, List<Key> keys) {
         JsonObject properties = typed(schema, "object").putObject("properties");
         for (Key key : keys) {
             // Settings depend on another key of the same map, so the map gets their definition.

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Follows the keys that lead to a value, and so knows whether it is a user's own text. Such a text
- * keeps every character. All other values are names and numbers, which would be refused with a
- * typographic character in them, so they are repaired.
+ * The position of a value in a scenario, which tells the parser whether it may repair typographic
+ * characters there. Names and numbers are repaired, since they would be refused otherwise. A user's
+ * own text keeps every character.
  *
  * @param key the last key
  * @param section the last of {@link #SECTIONS} among the keys; empty for none
@@ -83,10 +83,10 @@ record KeyPath(Role role, String key, String section) {
         if (equals(EXACT)) {
             return this;
         }
-        boolean stored = section.equals("script") && COMMANDS.contains(key);
+        boolean isStoredValue = section.equals("script") && COMMANDS.contains(key);
         // A knob may set any path; its choices are read again when the path is known.
-        boolean offered = section.equals("knobs") && next.equals("choices");
-        if (role == Role.VALUE || stored || offered) {
+        boolean isKnobChoice = section.equals("knobs") && next.equals("choices");
+        if (role == Role.VALUE || isStoredValue || isKnobChoice) {
             return new KeyPath(Role.VALUE, next, section);
         }
         if (next.equals("+") || next.chars().allMatch(digit -> digit >= '0' && digit <= '9')) {

@@ -4,7 +4,7 @@ import dev.anachron.text.SourcePosition;
 
 import java.util.List;
 
-/** A problem for which the rest of the file may give better advice than its reader has. */
+/** A problem as data, so that better advice can replace its message once the whole file is known. */
 public sealed interface Mistake {
     /** A key that its map does not have. */
     record UnknownKey(Tree.Entry entry, List<String> possible) implements Mistake {}

@@ -14,21 +14,21 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Collects problems and notices, so that reading can continue after each. */
+/** Collects what is wrong in a scenario, so that reading can continue: problems refuse the file, and notices warn, as of keys without effect. */
 public final class Problems {
     /** More problems at a time are of no use. */
-    private static final int AT_MOST = 100;
+    private static final int MAX_SHOWN = 100;
 
     /** Follows a list of names that was cut short. */
     public static final String SEE_REFERENCE = "; docs/reference lists all";
 
-    private final Set<Problem> found = new LinkedHashSet<>();
+    private final Set<Problem> problems = new LinkedHashSet<>();
     private final Set<Problem> notices = new LinkedHashSet<>();
 
     /** The notices about keys without effect, and the keys that have one in some variant. */
-    private final Map<WrittenKey, String> unused = new LinkedHashMap<>();
+    private final Map<WrittenKey, String> unusedNotices = new LinkedHashMap<>();
 
-    private final Set<WrittenKey> used = new LinkedHashSet<>();
+    private final Set<WrittenKey> effectiveKeys = new LinkedHashSet<>();
 
     private final Map<Problem, Mistake> mistakes = new HashMap<>();
 
@@ -36,7 +36,7 @@ public final class Problems {
     private record WrittenKey(SourcePosition place, String name) {}
 
     public void add(SourcePosition place, String text) {
-        found.add(new Problem(place, text));
+        problems.add(new Problem(place, text));
     }
 
     void add(SourcePosition place, String text, Mistake mistake) {
@@ -47,7 +47,7 @@ public final class Problems {
     /** Replaces the text of each mistake for which there is advice. */
     public void advise(Function<Mistake, Optional<String>> advice) {
         Set<Problem> before = all();
-        found.clear();
+        problems.clear();
         for (Problem problem : before) {
             add(
                     problem.place(),
@@ -70,37 +70,37 @@ public final class Problems {
     public void effect(Tree.Entry entry, @Nullable String reason) {
         WrittenKey key = new WrittenKey(entry.place(), entry.key());
         if (reason == null) {
-            used.add(key);
+            effectiveKeys.add(key);
         } else {
-            unused.putIfAbsent(key, Text.quoted(entry.key()) + " has no effect: " + reason);
+            unusedNotices.putIfAbsent(key, Text.quoted(entry.key()) + " has no effect: " + reason);
         }
     }
 
     /** Whether a key is not known to be without effect. */
     public boolean mayHaveEffect(Tree.Entry entry) {
         WrittenKey key = new WrittenKey(entry.place(), entry.key());
-        return used.contains(key) || !unused.containsKey(key);
+        return effectiveKeys.contains(key) || !unusedNotices.containsKey(key);
     }
 
     /** Whether a key has had no effect so far. */
     public boolean hasUnusedKeys() {
-        return !used.containsAll(unused.keySet());
+        return !effectiveKeys.containsAll(unusedNotices.keySet());
     }
 
     /** Takes over the keys that have an effect in another variant. */
     public void addUsedKeysOf(Problems others) {
-        used.addAll(others.used);
+        effectiveKeys.addAll(others.effectiveKeys);
     }
 
     public void addAll(Problems others) {
-        found.addAll(others.found);
+        problems.addAll(others.problems);
         mistakes.putAll(others.mistakes);
         addNoticesOf(others);
     }
 
     public void addNoticesOf(Problems others) {
         notices.addAll(others.notices);
-        others.unused.forEach(unused::putIfAbsent);
+        others.unusedNotices.forEach(unusedNotices::putIfAbsent);
         addUsedKeysOf(others);
     }
 
@@ -112,8 +112,8 @@ public final class Problems {
     /** The notices, with some places replaced by others. */
     public List<String> notices(Map<SourcePosition, SourcePosition> moved) {
         Set<Problem> all = new LinkedHashSet<>(notices);
-        unused.forEach((key, text) -> {
-            if (!used.contains(key)) {
+        unusedNotices.forEach((key, text) -> {
+            if (!effectiveKeys.contains(key)) {
                 all.add(new Problem(key.place(), text));
             }
         });
@@ -178,43 +178,43 @@ public final class Problems {
 
     private static String unknownText(
             String what, String name, List<String> possible, String orElse) {
-        String meant = "";
+        String hint = "";
         int colon = name.indexOf(':');
         if (colon > 0 && possible.contains(name.substring(0, colon))) {
-            meant = "; a space is missing after the colon";
+            hint = "; a space is missing after the colon";
         } else if (name.indexOf(',') > 0 && possible.contains(name.split("\\s*,")[0])) {
-            meant = "; expected a list in brackets for several: " + NameFormats.asList(name);
+            hint = "; expected a list in brackets for several: " + NameFormats.asList(name);
         } else if (what.equals("key") && name.matches("\\d+\\D*")) {
-            meant = "; decimals have a point and no comma";
+            hint = "; decimals have a point and no comma";
         }
-        if (meant.isEmpty()) {
+        if (hint.isEmpty()) {
             boolean similar = !orElse.isEmpty() && Nearest.of(name, possible) != null;
-            meant = Nearest.expectation(name, possible) + (similar ? "" : orElse);
+            hint = Nearest.expectation(name, possible) + (similar ? "" : orElse);
         }
-        return "unknown " + what + " " + Text.quoted(name) + meant;
+        return "unknown " + what + " " + Text.quoted(name) + hint;
     }
 
     /** The number of problems so far. A reader compares two counts to see whether a part had any. */
     public int count() {
-        return found.size();
+        return problems.size();
     }
 
     public boolean isEmpty() {
-        return found.isEmpty();
+        return problems.isEmpty();
     }
 
     public Set<Problem> all() {
-        return Collections.unmodifiableSet(new LinkedHashSet<>(found));
+        return Collections.unmodifiableSet(new LinkedHashSet<>(problems));
     }
 
     /** The first problems, and the number of the others. */
     public static List<Problem> first(List<Problem> all) {
-        if (all.size() <= AT_MOST) {
+        if (all.size() <= MAX_SHOWN) {
             return all;
         }
-        List<Problem> first = new ArrayList<>(all.subList(0, AT_MOST));
-        Problem last = first.get(AT_MOST - 1);
-        String more = "and " + (all.size() - AT_MOST) + " more problems";
+        List<Problem> first = new ArrayList<>(all.subList(0, MAX_SHOWN));
+        Problem last = first.get(MAX_SHOWN - 1);
+        String more = "and " + (all.size() - MAX_SHOWN) + " more problems";
         first.add(new Problem(last.place(), more));
         return first;
     }

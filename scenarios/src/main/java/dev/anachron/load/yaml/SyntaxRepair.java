@@ -115,8 +115,8 @@ final class SyntaxRepair {
         return meant == ' ' || meant == '\t' || meant == Lookalikes.NOTHING;
     }
 
-    /** The text without the content of its quotes, which is added to the second argument. */
-    private static String hidden(String text, StringBuilder content) {
+    /** Masks the characters inside quotes with {@link #HIDDEN}, and appends them to {@code content}, so that they can be put back. */
+    private static String hideQuoted(String text, StringBuilder content) {
         char[] rest = text.toCharArray();
         char before = '\n';
         int i = 0;
@@ -141,7 +141,7 @@ final class SyntaxRepair {
         boolean ascii = text.chars()
                 .allMatch(character -> character == '\n' || (character >= ' ' && character < 0x7f));
         if (ascii
-                && !FENCE.matcher(first(text)).matches()
+                && !FENCE.matcher(firstLine(text)).matches()
                 && !ENTITY.matcher(text).find()) {
             return text;
         }
@@ -149,7 +149,7 @@ final class SyntaxRepair {
             return text;
         }
         StringBuilder content = new StringBuilder();
-        char[] repaired = repaired(hidden(text, content)).toCharArray();
+        char[] repaired = repaired(hideQuoted(text, content)).toCharArray();
         int next = 0;
         for (int i = 0; i < repaired.length; i++) {
             if (repaired[i] == HIDDEN) {
@@ -164,24 +164,24 @@ final class SyntaxRepair {
         // Old editors on Windows write this after the last character.
         List<String> lines = text.replaceFirst("\\u001a$", "").lines().toList();
         StringBuilder plain = new StringBuilder(text.length());
-        int[] written = IntStream.range(0, lines.size())
+        int[] nonBlank = IntStream.range(0, lines.size())
                 .filter(i -> !BLANK.matcher(lines.get(i)).matches())
                 .toArray();
-        int block = -1;
+        int blockIndent = -1;
         for (int i = 0; i < lines.size(); i++) {
             String line = lines.get(i);
-            boolean outer = written.length > 0
-                    && (i == written[0] || i == written[written.length - 1])
-                    && FENCE.matcher(first(text)).matches();
-            if (BLANK.matcher(line).matches() || (outer && FENCE.matcher(line).matches())) {
+            boolean mayBeFence = nonBlank.length > 0
+                    && (i == nonBlank[0] || i == nonBlank[nonBlank.length - 1])
+                    && FENCE.matcher(firstLine(text)).matches();
+            if (BLANK.matcher(line).matches() || (mayBeFence && FENCE.matcher(line).matches())) {
                 plain.append('\n');
                 continue;
             }
             String indented = INDENTATION.matcher(line).replaceFirst(SyntaxRepair::spaces);
             int indent = indented.length() - indented.stripLeading().length();
-            if (block < 0 || indent <= block) {
-                indented = plainLine(escaped ? unescaped(indented) : indented);
-                block = beginsBlock(indented) ? indent : -1;
+            if (blockIndent < 0 || indent <= blockIndent) {
+                indented = repairLine(escaped ? unescaped(indented) : indented);
+                blockIndent = beginsBlock(indented) ? indent : -1;
             }
             plain.append(indented).append('\n');
         }
@@ -189,7 +189,7 @@ final class SyntaxRepair {
     }
 
     /** The first line that is not empty. */
-    private static String first(String text) {
+    private static String firstLine(String text) {
         return text.lines().filter(line -> !line.isBlank()).findFirst().orElse("");
     }
 
@@ -206,17 +206,17 @@ final class SyntaxRepair {
                 .replaceAll(entity -> Objects.requireNonNull(ENTITIES.get(entity.group(1))));
     }
 
-    private static String plainLine(String line) {
+    private static String repairLine(String line) {
         String plain = ITEM.matcher(line).replaceFirst("-");
         plain = WIDE_COLON.matcher(plain).replaceFirst(":");
         plain = SPACE.matcher(plain).replaceAll(" ");
-        return QUOTED.matcher(plain).replaceAll(found -> Matcher.quoteReplacement(replaced(found)));
+        return QUOTED.matcher(plain).replaceAll(found -> Matcher.quoteReplacement(requoted(found)));
     }
 
-    private static String replaced(MatchResult found) {
-        boolean twofold = found.group(1) != null;
-        String quote = twofold ? "\"" : "'";
-        String inner = found.group(twofold ? 2 : 5);
+    private static String requoted(MatchResult found) {
+        boolean isDouble = found.group(1) != null;
+        String quote = isDouble ? "\"" : "'";
+        String inner = found.group(isDouble ? 2 : 5);
         if (found.group().equals(quote + inner + quote)) {
             return found.group();
         }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** YAML as a value that has the place of each of its parts. */
+/** An immutable YAML value: a scalar, a list or a map. Each part has its place in the file, for error messages. */
 public sealed interface Tree {
     SourcePosition place();
 

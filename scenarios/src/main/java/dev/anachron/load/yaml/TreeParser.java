@@ -26,7 +26,7 @@ public final class TreeParser {
     /** The greatest number of characters. A usual scenario has one page. */
     public static final int LARGEST = 1_000_000;
 
-    private static final int DEEPEST = 40;
+    private static final int MAX_DEPTH = 40;
     private static final int KEYS_AT_MOST = 5_000;
     /** The greatest number of characters in a text, and in any other key or value. */
     private static final int LONGEST_TEXT = 100_000;
@@ -34,13 +34,13 @@ public final class TreeParser {
     private static final int LONGEST_WORD = 2_000;
 
     /** The part of a line that a message may look at. */
-    private static final int REST = 200;
+    private static final int MAX_LINE_REST = 200;
 
-    /** What follows a text if its author did not mean a comment. */
-    private static final Pattern NO_COMMENT = Pattern.compile(" +#(?:[^\\s#]| \\d).*");
+    /** A {@code #} that YAML reads as a comment although it probably continues the text, as in {@code request #3}. */
+    private static final Pattern FALSE_COMMENT = Pattern.compile(" +#(?:[^\\s#]| \\d).*");
 
     /** A key that has no space after its colon, which has a message of its own. */
-    private static final Pattern TIGHT = Pattern.compile("[\\w.-]+:\\S.*");
+    private static final Pattern TIGHT_KEY = Pattern.compile("[\\w.-]+:\\S.*");
 
     private static final YAMLFactory FACTORY = YAMLFactory.builder().build();
 
@@ -51,7 +51,7 @@ public final class TreeParser {
     /** The parser counts its offsets in code points. */
     private final int[] characters;
 
-    /** Whether a key or a value suggests that characters of the syntax were replaced. */
+    /** Whether a key or value has typographic look-alikes of YAML's syntax, so that parsing is repeated after {@link SyntaxRepair}. */
     private boolean damaged;
 
     /**
@@ -188,17 +188,17 @@ public final class TreeParser {
     /** The value that starts at this token; null if reading cannot continue. */
     private @Nullable Tree value(JsonToken token, int depth, KeyPath keys) {
         SourcePosition place = here();
-        if (depth > DEEPEST) {
-            problems.add(place, "nested too deeply; expected at most " + DEEPEST + " levels");
+        if (depth > MAX_DEPTH) {
+            problems.add(place, "nested too deeply; expected at most " + MAX_DEPTH + " levels");
             return null;
         }
         boolean single = token != JsonToken.START_OBJECT && token != JsonToken.START_ARRAY;
         if (single && keys.role() != Role.WORD && beginsWith("*&!")) {
-            String text = writtenFrom(start());
+            String text = writtenFrom(tokenStart());
             problems.add(place, UnquotedText.advice("that begins with " + text.charAt(0), text));
             return null;
         }
-        refuseSpecialities(place);
+        refuseAliasTagOrAnchor(place);
         if (token == JsonToken.START_OBJECT) {
             return mapping(place, depth, keys);
         }
@@ -250,7 +250,7 @@ public final class TreeParser {
         }
         String rest = restOfLine((int) parser.currentLocation().getCharOffset());
         // A question that is cut off lacks its question mark, which has a notice of its own.
-        if (NO_COMMENT.matcher(rest).matches() && !keys.key().equals("question")) {
+        if (FALSE_COMMENT.matcher(rest).matches() && !keys.key().equals("question")) {
             problems.notice(
                     place,
                     Text.quoted(rest.strip()) + " is a comment; "
@@ -304,7 +304,7 @@ public final class TreeParser {
                     && !value.isNothing()
                     && !isQuoted();
             lastText = text ? value : null;
-            lastStart = start();
+            lastStart = tokenStart();
             Entry earlier = entries.putIfAbsent(key, new Entry(keyPlace, key, value));
             if (earlier != null) {
                 problems.add(
@@ -321,7 +321,7 @@ public final class TreeParser {
         String rest = restOfLine((int) parser.currentLocation().getCharOffset());
         // A path or the name of a link may have spaces, too.
         boolean words = !isQuoted() && key.contains(" ") && !key.matches(".*[.>→-].*");
-        return !TIGHT.matcher(key).matches() && (words || !rest.stripLeading().startsWith(":"));
+        return !TIGHT_KEY.matcher(key).matches() && (words || !rest.stripLeading().startsWith(":"));
     }
 
     private @Nullable Tree items(SourcePosition place, int depth, KeyPath keys) {
@@ -338,7 +338,7 @@ public final class TreeParser {
         return new Tree.Items(place, items);
     }
 
-    private void refuseSpecialities(SourcePosition place) {
+    private void refuseAliasTagOrAnchor(SourcePosition place) {
         if (parser.isCurrentAlias()) {
             problems.add(place, "aliases (*name) are not supported; write the value again");
         } else if (parser.getTypeId() != null) {
@@ -366,12 +366,12 @@ public final class TreeParser {
 
     // The characters of the source, for what the tokens do not tell
 
-    private int start() {
+    private int tokenStart() {
         return (int) parser.currentTokenLocation().getCharOffset();
     }
 
     private boolean beginsWith(String signs) {
-        int start = start();
+        int start = tokenStart();
         return start >= 0 && start < characters.length && signs.indexOf(characters[start]) >= 0;
     }
 
@@ -382,7 +382,7 @@ public final class TreeParser {
 
     private String restOfLine(int offset) {
         StringBuilder rest = new StringBuilder();
-        int end = Math.min(characters.length, offset + REST);
+        int end = Math.min(characters.length, offset + MAX_LINE_REST);
         for (int i = Math.max(0, offset); i < end; i++) {
             if (characters[i] == '\n' || characters[i] == '\r') {
                 break;

@@ -22,7 +22,7 @@ public final class TreeWriter {
 
     public static String write(Tree.Mapping tree) {
         TreeWriter writer = new TreeWriter();
-        writer.mapping(tree, 0);
+        writer.writeMapping(tree, 0);
         return writer.out.toString();
     }
 
@@ -63,21 +63,21 @@ public final class TreeWriter {
         };
     }
 
-    private void mapping(Tree.Mapping mapping, int indent) {
+    private void writeMapping(Tree.Mapping mapping, int indent) {
         for (Tree.Entry entry : mapping.entries()) {
             out.append(" ".repeat(indent)).append(quoted(entry.key())).append(':');
-            behindKey(entry.value(), indent);
+            writeValue(entry.value(), indent);
         }
     }
 
-    private void behindKey(Tree value, int indent) {
+    private void writeValue(Tree value, int indent) {
         switch (value) {
             case Tree.Scalar scalar
-            when asBlock(scalar.text()) -> block(String.valueOf(scalar.text()), indent + 2);
+            when asBlock(scalar.text()) -> writeBlock(String.valueOf(scalar.text()), indent + 2);
             case Tree.Mapping map
             when !onOneLine(map, indent) -> {
                 out.append('\n');
-                mapping(map, indent + 2);
+                writeMapping(map, indent + 2);
             }
             case Tree.Items list
             when !onOneLine(list, indent) -> {
@@ -95,7 +95,7 @@ public final class TreeWriter {
                     && flow(item).length() + indent + 2 > WIDTH
                     && !map.entries().isEmpty()) {
                 int start = out.length() - 1;
-                mapping(map, indent + 2);
+                writeMapping(map, indent + 2);
                 // The first key is on the line of its dash.
                 out.delete(start + 1, start + indent + 2);
             } else {
@@ -116,7 +116,7 @@ public final class TreeWriter {
         return empty || ((indent > 0 || simple) && flow(value).length() + indent + 24 <= WIDTH);
     }
 
-    private void block(String text, int indent) {
+    private void writeBlock(String text, int indent) {
         out.append(text.endsWith("\n") ? " |\n" : " |-\n");
         text.lines().forEach(line -> {
             out.append(line.isEmpty() ? "" : " ".repeat(indent) + line).append('\n');

@@ -5,7 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Finds a text whose characters YAML takes for syntax, and shows it in quotes. */
+/** Explains a YAML error that comes from missing quotes: finds a free text with a character such as a colon or {@code #}, and shows it quoted. */
 final class UnquotedText {
     private static final String TEXT_KEY = "(?:" + String.join("|", KeyPath.TEXTS) + "):";
     private static final String COMMAND = "(?:" + String.join("|", KeyPath.COMMANDS) + "):";
@@ -32,17 +32,17 @@ final class UnquotedText {
             return null;
         }
         String line = lines.get(number - 1);
-        int start = startBelow(lines, number);
+        int start = textStartUnderKey(lines, number);
         Matcher key = BEFORE_TEXT.matcher(line);
         if (start < 0 && key.find()) {
             start = key.end();
         }
         while (start >= 0) {
             String before = line.substring(0, start);
-            boolean braces = count(before, '{') > count(before, '}');
+            boolean inBraces = count(before, '{') > count(before, '}');
             String rest = line.substring(start);
-            String text = braces ? withinBraces(rest) : rest.stripTrailing();
-            String cause = cause(text, braces);
+            String text = inBraces ? withinBraces(rest) : rest.stripTrailing();
+            String cause = cause(text, inBraces);
             if (!cause.isEmpty()) {
                 return new YamlSyntaxError(number, start + 1, advice(cause, text));
             }
@@ -66,11 +66,11 @@ final class UnquotedText {
         }
         Matcher next = NEXT_KEY.matcher(rest);
         int end = next.find() ? next.start() : rest.length();
-        return rest.substring(0, Math.min(end, closing(rest, 0))).stripTrailing();
+        return rest.substring(0, Math.min(end, closingBracket(rest, 0))).stripTrailing();
     }
 
     /** Where the text begins if its key is in a line above; otherwise -1. */
-    private static int startBelow(List<String> lines, int number) {
+    private static int textStartUnderKey(List<String> lines, int number) {
         String line = lines.get(number - 1);
         Matcher item = ITEM.matcher(line);
         boolean listed = item.lookingAt();
@@ -90,7 +90,7 @@ final class UnquotedText {
     }
 
     /** Why YAML cannot read a text; empty if it can, or if it may not be meant as a text. */
-    private static String cause(String text, boolean braces) {
+    private static String cause(String text, boolean inBraces) {
         if (text.isEmpty()) {
             return "";
         }
@@ -99,20 +99,20 @@ final class UnquotedText {
         if (first == '"' || first == '\'') {
             int end = text.indexOf(first, 1);
             boolean more = end > 0 && SyntaxRepair.endOfQuotes(text, 0) < 0 && !text.contains(": ");
-            return braces && more ? begins : "";
+            return inBraces && more ? begins : "";
         }
         if (first == '{' || first == '[') {
-            int end = closing(text, 1);
+            int end = closingBracket(text, 1);
             String more = end < text.length() ? text.substring(end + 1).strip() : "";
             return more.isEmpty() || more.matches("[,;}\\] ]*+(?:#.*)?") ? "" : begins;
         }
-        if (!braces && (first == '#' || BLOCK.matcher(text).matches())) {
+        if (!inBraces && (first == '#' || BLOCK.matcher(text).matches())) {
             return "";
         }
         if ("*&!%@`|>#,".indexOf(first) >= 0 || text.startsWith("- ") || text.startsWith("? ")) {
             return begins;
         }
-        if (!braces) {
+        if (!inBraces) {
             return "";
         }
         if (text.contains(" #")) {
@@ -125,7 +125,7 @@ final class UnquotedText {
     }
 
     /** The index of the first bracket that closes one from before an index, or else the length. */
-    private static int closing(String text, int from) {
+    private static int closingBracket(String text, int from) {
         int open = 0;
         for (int i = from; i < text.length(); i++) {
             char character = text.charAt(i);

@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An error in YAML, in the terms of scenarios. The parser notices an error only after its place,
- * and reports it in terms of its grammar; this class finds the error itself.
+ * Turns the YAML parser's error into one that an author can act on. The parser stops some way after
+ * the mistake, so this class searches the lines for the cause, such as an unclosed quote.
  *
  * @param line from 1
  * @param column from 1
@@ -51,28 +51,28 @@ record YamlSyntaxError(int line, int column, String text) {
         }
         return marks.isEmpty()
                 ? null
-                : new Diagnosis(syntax(text, marks.getLast().line()), message)
+                : new Diagnosis(linesWithoutBlocks(text, marks.getLast().line()), message)
                         .mistake(marks.getFirst(), marks.getLast());
     }
 
     /** The beginnings of the lines, without the texts in blocks, which may contain anything. */
-    private static List<String> syntax(String text, int stopped) {
+    private static List<String> linesWithoutBlocks(String text, int stopped) {
         List<String> lines = new ArrayList<>();
-        int block = -1;
+        int blockIndent = -1;
         for (String whole : text.lines().toList()) {
             String line = whole.substring(0, Math.min(whole.length(), LONGEST_LINE));
             int indent = Diagnosis.indentOf(line);
-            boolean within = block >= 0 && (line.isBlank() || indent > block);
+            boolean within = blockIndent >= 0 && (line.isBlank() || indent > blockIndent);
             // The lines next to the mistake are compared with each other.
             lines.add(within && lines.size() + 2 < stopped ? "" : line);
-            block = within ? block : SyntaxRepair.beginsBlock(line) ? indent : -1;
+            blockIndent = within ? blockIndent : SyntaxRepair.beginsBlock(line) ? indent : -1;
         }
         return lines;
     }
 
     private record Diagnosis(List<String> lines, String message) {
         @Nullable
-        YamlSyntaxError mistake(Mark begun, Mark stopped) {
+        YamlSyntaxError mistake(Mark opened, Mark stopped) {
             int line = stopped.line();
             int column = stopped.column();
             if (message.contains("(TAB)")) {
@@ -85,44 +85,44 @@ record YamlSyntaxError(int line, int column, String text) {
             }
             YamlSyntaxError mistake = escapedQuote(line);
             if (mistake == null) {
-                mistake = UnquotedText.in(lines, begun.line());
+                mistake = UnquotedText.in(lines, opened.line());
             }
             if (mistake == null) {
                 mistake = UnquotedText.in(lines, line);
             }
             if (mistake == null) {
-                mistake = quote(line);
+                mistake = quoteMistake(line);
             }
             if (mistake == null && message.contains("scanning a quoted scalar")) {
                 mistake = new YamlSyntaxError(
-                        begun.line(), begun.column(), "the quote that begins here is not closed");
+                        opened.line(), opened.column(), "the quote that begins here is not closed");
             }
             if (mistake == null) {
-                mistake = noSpace(line);
+                mistake = missingSpace(line);
             }
             if (mistake != null) {
                 return mistake;
             }
             if (message.contains("scanning an a")) { // an alias or an anchor
-                return quotesNeeded(begun);
+                return quotesNeeded(opened);
             }
             if (message.contains("are not allowed here")
                     && !message.contains("mapping values")
-                    && at(line).startsWith(" ", column)) {
+                    && lineAt(line).startsWith(" ", column)) {
                 return quotesNeeded(stopped);
             }
             if (message.contains("scanning a block scalar") || message.contains("cannot start")) {
                 boolean scalar = message.contains("scanning a block scalar");
-                return quotesNeeded(scalar ? begun : stopped);
+                return quotesNeeded(scalar ? opened : stopped);
             }
             if (message.contains("parsing a flow")) {
-                return bracket(begun, stopped);
+                return bracket(opened, stopped);
             }
             if (message.contains("could not find expected ':'")) {
-                return noColon(begun.line());
+                return missingColon(opened.line());
             }
             return message.contains("mapping values") || message.contains("<block end>")
-                    ? structure(line, column)
+                    ? colonOrIndentMistake(line, column)
                     : null;
         }
 
@@ -135,17 +135,17 @@ record YamlSyntaxError(int line, int column, String text) {
         }
 
         /** Finds a backslash that hides the closing quote of a text. */
-        private @Nullable YamlSyntaxError escapedQuote(int until) {
-            for (int i = 1; i <= Math.min(until, lines.size()); i++) {
-                Matcher text = ENDS_WITH_BACKSLASH.matcher(at(i));
+        private @Nullable YamlSyntaxError escapedQuote(int lastLine) {
+            for (int i = 1; i <= Math.min(lastLine, lines.size()); i++) {
+                Matcher text = ENDS_WITH_BACKSLASH.matcher(lineAt(i));
                 if (text.matches()) {
-                    return backslash(i, at(i).codePointCount(0, text.end(1)));
+                    return backslash(i, lineAt(i).codePointCount(0, text.end(1)));
                 }
             }
             return null;
         }
 
-        private String at(int line) {
+        private String lineAt(int line) {
             return line >= 1 && line <= lines.size() ? lines.get(line - 1) : "";
         }
 
@@ -154,14 +154,14 @@ record YamlSyntaxError(int line, int column, String text) {
         }
 
         /** Finds a text without its closing quote, if the next line begins with a key. */
-        private @Nullable YamlSyntaxError quote(int until) {
-            for (int i = 1; i <= Math.min(until, lines.size()); i++) {
-                Matcher quote = QUOTE.matcher(at(i));
+        private @Nullable YamlSyntaxError quoteMistake(int lastLine) {
+            for (int i = 1; i <= Math.min(lastLine, lines.size()); i++) {
+                Matcher quote = QUOTE.matcher(lineAt(i));
                 if (quote.matches()) {
                     String mark = quote.group(1);
                     String rest = quote.group(2).replace(mark.equals("'") ? "''" : "\\\"", "  ");
                     int end = rest.indexOf(mark);
-                    boolean next = i == lines.size() || KEY.matcher(at(i + 1)).matches();
+                    boolean next = i == lines.size() || KEY.matcher(lineAt(i + 1)).matches();
                     if (end < 0 && next) {
                         return new YamlSyntaxError(
                                 i,
@@ -170,22 +170,22 @@ record YamlSyntaxError(int line, int column, String text) {
                                         + " at the end of the text");
                     }
                     String more = end < 0 ? "" : rest.substring(end + 1).strip();
-                    if (i == until && more.matches("[,;]")) {
+                    if (i == lastLine && more.matches("[,;]")) {
                         return new YamlSyntaxError(
                                 i,
-                                at(i).lastIndexOf(more) + 1,
+                                lineAt(i).lastIndexOf(more) + 1,
                                 "'" + more
                                         + "' at the end of the line; expected nothing behind the value");
                     }
                     if (end >= 0
-                            && i == until
+                            && i == lastLine
                             && !more.startsWith(":")
                             && !rest.substring(end + 1).matches("\\s*(#.*)?")) {
-                        String twice = mark.equals("'") ? "''" : "\\\"";
+                        String escape = mark.equals("'") ? "''" : "\\\"";
                         return new YamlSyntaxError(
                                 i,
                                 quote.start(2) + end + 1,
-                                "the text in quotes ends here, and more follows; expected " + twice
+                                "the text in quotes ends here, and more follows; expected " + escape
                                         + " for a " + mark + " within the text");
                     }
                 }
@@ -193,10 +193,10 @@ record YamlSyntaxError(int line, int column, String text) {
             return null;
         }
 
-        private @Nullable YamlSyntaxError noSpace(int until) {
-            for (int i = 1; i <= Math.min(until, lines.size()); i++) {
-                Matcher colon = NO_SPACE.matcher(at(i));
-                Matcher dash = NO_SPACE_AFTER_DASH.matcher(at(i));
+        private @Nullable YamlSyntaxError missingSpace(int lastLine) {
+            for (int i = 1; i <= Math.min(lastLine, lines.size()); i++) {
+                Matcher colon = NO_SPACE.matcher(lineAt(i));
+                Matcher dash = NO_SPACE_AFTER_DASH.matcher(lineAt(i));
                 boolean afterColon = colon.matches();
                 if (afterColon || dash.matches()) {
                     Matcher found = afterColon ? colon : dash;
@@ -213,8 +213,8 @@ record YamlSyntaxError(int line, int column, String text) {
         }
 
         private YamlSyntaxError quotesNeeded(Mark place) {
-            String value = at(place.line())
-                    .substring(Math.min(place.column() - 1, at(place.line()).length()));
+            String value = lineAt(place.line())
+                    .substring(Math.min(place.column() - 1, lineAt(place.line()).length()));
             String whole = value.replaceFirst("\\s*(?:[,}\\]]|#).*$", "").strip();
             return new YamlSyntaxError(
                     place.line(),
@@ -226,8 +226,8 @@ record YamlSyntaxError(int line, int column, String text) {
         /** The last bracket in a line before a column that is still open there, by its column; 0 if there is none. */
         private int openBracket(int line, int before) {
             int closed = 0;
-            for (int column = Math.min(before - 1, at(line).length()); column > 0; column--) {
-                char character = at(line).charAt(column - 1);
+            for (int column = Math.min(before - 1, lineAt(line).length()); column > 0; column--) {
+                char character = lineAt(line).charAt(column - 1);
                 closed += character == ']' || character == '}' ? 1 : 0;
                 if ((character == '[' || character == '{') && closed-- == 0) {
                     return column;
@@ -236,51 +236,51 @@ record YamlSyntaxError(int line, int column, String text) {
             return 0;
         }
 
-        private YamlSyntaxError bracket(Mark begun, Mark stopped) {
+        private YamlSyntaxError bracket(Mark opened, Mark stopped) {
             int column = stopped.column() > LONGEST_LINE
                     ? 0
                     : openBracket(stopped.line(), stopped.column());
-            if (begun.line() == stopped.line() && column > 0) {
+            if (opened.line() == stopped.line() && column > 0) {
                 return bracket(
-                        at(begun.line()).charAt(column - 1) == '[',
-                        new Mark(begun.line(), column),
+                        lineAt(opened.line()).charAt(column - 1) == '[',
+                        new Mark(opened.line(), column),
                         stopped);
             }
-            return bracket(message.contains("flow sequence"), begun, stopped);
+            return bracket(message.contains("flow sequence"), opened, stopped);
         }
 
-        private YamlSyntaxError bracket(boolean list, Mark begun, Mark stopped) {
+        private YamlSyntaxError bracket(boolean list, Mark opened, Mark stopped) {
             String open = list ? "[" : "{";
             String close = list ? "]" : "}";
-            return begun.line() == stopped.line()
+            return opened.line() == stopped.line()
                     ? new YamlSyntaxError(
                             stopped.line(),
                             stopped.column(),
                             "expected a comma or " + close + " here, for the " + open
-                                    + " at column " + begun.column())
+                                    + " at column " + opened.column())
                     : new YamlSyntaxError(
-                            begun.line(),
-                            begun.column(),
+                            opened.line(),
+                            opened.column(),
                             "the " + open + " that begins here is not closed; expected " + close);
         }
 
-        private YamlSyntaxError noColon(int line) {
-            Matcher word = NO_COLON.matcher(at(line));
+        private YamlSyntaxError missingColon(int line) {
+            Matcher word = NO_COLON.matcher(lineAt(line));
             boolean text = word.matches() && word.group(3).strip().contains(" ");
             String hint = word.matches()
                     ? "; expected " + word.group(2) + ": " + word.group(3).strip()
                     : "; expected a key, a colon and a value";
             return new YamlSyntaxError(
                     line,
-                    indentOf(at(line)) + 1,
+                    indentOf(lineAt(line)) + 1,
                     "this line has no colon" + hint
                             + (text
                                     ? " (or spaces before it, if it goes on with the text above)"
                                     : ""));
         }
 
-        private @Nullable YamlSyntaxError structure(int line, int column) {
-            String written = at(line);
+        private @Nullable YamlSyntaxError colonOrIndentMistake(int line, int column) {
+            String written = lineAt(line);
             Matcher colon = SECOND_COLON.matcher(written);
             if (colon.matches() && column > colon.end(1)) {
                 return new YamlSyntaxError(
@@ -292,7 +292,7 @@ record YamlSyntaxError(int line, int column, String text) {
                                 + "\"");
             }
             int above = line - 1;
-            while (above > 0 && at(above).isBlank()) {
+            while (above > 0 && lineAt(above).isBlank()) {
                 above--;
             }
             int indent = indentOf(written);
@@ -306,15 +306,15 @@ record YamlSyntaxError(int line, int column, String text) {
             if (above == 0 || !KEY.matcher(written).matches()) {
                 return null;
             }
-            if (indent == indentOf(at(above)) && !KEY.matcher(at(above)).matches()) {
-                return noColon(above);
+            if (indent == indentOf(lineAt(above)) && !KEY.matcher(lineAt(above)).matches()) {
+                return missingColon(above);
             }
             return new YamlSyntaxError(
                     line,
                     indent + 1,
                     "this line is indented by " + Counts.of(indent, "space")
                             + ", the line above by "
-                            + Counts.of(indentOf(at(above)), "space")
+                            + Counts.of(indentOf(lineAt(above)), "space")
                             + "; expected the same for keys of the same map");
         }
     }

@@ -4,7 +4,7 @@ import dev.anachron.text.UnreadableFileException;
 
 import java.util.List;
 
-/** A text that may name files beside its own. */
+/** YAML text with the name of its source. If it comes from a file, it can refer to other files in that file's folder. */
 public interface YamlText {
     /** The name for messages, usually the file's path. */
     String name();
