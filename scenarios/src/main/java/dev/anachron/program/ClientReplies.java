@@ -20,20 +20,20 @@ import org.jspecify.annotations.Nullable;
 
 /** Turns a program's messages to clients into responses. */
 record ClientReplies(NodeContext context, ProgramRun run, MaelstromWorkload workload) {
-    private static final Long UNAVAILABLE = 11L;
+    private static final Long UNAVAILABLE_CODE = 11L;
 
-    /** Passes a program's answer on to its client. The node has applied its log up to {@code applied}. */
-    void answer(String client, ProgramMessage written, Version applied, Outbox out) {
+    /** Checks a program's reply and passes it on to its client. The node has applied its log up to {@code applied}. */
+    void answer(String client, ProgramMessage reply, Version applied, Outbox out) {
         Request request = run.lastOf(client);
         if (request == null) {
             throw new MisbehavedProgramException(
-                    "the program sends '" + written.type() + "' to '" + client
+                    "the program sends '" + reply.type() + "' to '" + client
                             + "'; expected a node, a client that has asked, or one of "
                             + String.join(", ", Services.NAMES) + ", " + ProgramDisk.NAME);
         }
-        Long id = written.body().number("in_reply_to");
+        Long id = reply.body().number("in_reply_to");
         if (id == null) {
-            throw new MisbehavedProgramException("the program sends '" + written.type() + "' to "
+            throw new MisbehavedProgramException("the program sends '" + reply.type() + "' to "
                     + client + " without a number in 'in_reply_to'; expected the 'msg_id' of the"
                     + " request, which was " + request.serial());
         }
@@ -41,9 +41,9 @@ record ClientReplies(NodeContext context, ProgramRun run, MaelstromWorkload work
             return; // the client has given up this request
         }
         run.answered();
-        MaelstromWorkload.End end = workload.end(request.command(), written.body(), run.names);
+        MaelstromWorkload.End end = workload.end(request.command(), reply.body(), run.names);
         if (ProgramProtocol.isOn(ProgramProtocol.AS_MAELSTROM, context.settings())) {
-            end = MaelstromReplies.counted(end, workload, request.command(), written);
+            end = MaelstromReplies.counted(end, workload, request.command(), reply);
         }
         if (end instanceof MaelstromWorkload.End.Done done) {
             if (!request.command().readsOnly()
@@ -59,10 +59,10 @@ record ClientReplies(NodeContext context, ProgramRun run, MaelstromWorkload work
             out.reply(request, request.done(done.value(), version, applied));
         } else if (end instanceof MaelstromWorkload.End.Refused refused) {
             boolean redirects = ProgramProtocol.isOn(ProgramProtocol.REDIRECTS, context.settings())
-                    && UNAVAILABLE.equals(written.body().number("code"));
+                    && UNAVAILABLE_CODE.equals(reply.body().number("code"));
             Response response = redirects
                     ? new Response.Redirect(
-                            request.serial(), request.attempt(), leader(written.body()))
+                            request.serial(), request.attempt(), leader(reply.body()))
                     : new Response.Refused(
                             request.serial(), request.attempt(), new Phrase(refused.why()));
             out.reply(request, response);

@@ -12,7 +12,11 @@ import dev.anachron.spi.NodeContext;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The messages {@code init} and {@code topology} to one process. With {@code as-maelstrom}, each waits for the answers before it (Maelstrom's db.clj). */
+/**
+ * Makes the first messages to one process, {@code init} and {@code topology}, checks its answers,
+ * and decides when it may get requests. With {@code as-maelstrom}, each step waits until all nodes
+ * have answered {@code init} (Maelstrom's db.clj).
+ */
 final class Handshake {
     /** Maelstrom gives nodes as long to answer {@code init}. */
     private static final long WITHIN_SECONDS = 10;
@@ -20,8 +24,8 @@ final class Handshake {
     private final NodeContext context;
     private final ProgramRun run;
     private final MaelstromWorkload workload;
-    private final boolean waits;
-    private final long begunNanos;
+    private final boolean asMaelstrom;
+    private final long startNanos;
     private boolean topologySent;
     private int answers;
 
@@ -29,8 +33,8 @@ final class Handshake {
         this.context = context;
         this.run = run;
         this.workload = workload;
-        this.waits = ProgramProtocol.isOn(ProgramProtocol.AS_MAELSTROM, context.settings());
-        this.begunNanos = context.clock().nowNanos();
+        this.asMaelstrom = ProgramProtocol.isOn(ProgramProtocol.AS_MAELSTROM, context.settings());
+        this.startNanos = context.clock().nowNanos();
     }
 
     JsonObject init() {
@@ -55,7 +59,7 @@ final class Handshake {
     boolean isTopologyDue() {
         return workload == MaelstromWorkload.BROADCAST
                 && !topologySent
-                && (!waits || haveAllAnswered());
+                && (!asMaelstrom || haveAllAnswered());
     }
 
     private boolean haveAllAnswered() {
@@ -64,19 +68,19 @@ final class Handshake {
 
     /** Whether the node may get requests. */
     boolean isOver() {
-        return !waits
+        return !asMaelstrom
                 || (haveAllAnswered() && (workload != MaelstromWorkload.BROADCAST || answers > 1));
     }
 
     void answered(ProgramMessage answer, String line) {
         if (answer.type().equals("error")
-                && (waits
+                && (asMaelstrom
                         || ProgramProtocol.isOn(
                                 ProgramProtocol.STRICT_START, context.settings()))) {
             throw new MisbehavedProgramException("the program refuses 'init' or 'topology': "
                     + WireValues.shown(line) + "\n  (expected 'init_ok' and 'topology_ok')");
         }
-        if (waits) {
+        if (asMaelstrom) {
             if (!Objects.equals(answer.body().number("in_reply_to"), answers + 1L)) {
                 return; // Maelstrom goes on waiting
             } else if (!answer.type().equals(awaited() + "_ok")) {
@@ -95,11 +99,11 @@ final class Handshake {
     }
 
     void checkTime() {
-        boolean open = answers == 0 || (waits && topologySent && answers == 1);
-        if (open && context.clock().nowNanos() - begunNanos > WITHIN_SECONDS * SimTime.SECOND) {
+        boolean awaiting = answers == 0 || (asMaelstrom && topologySent && answers == 1);
+        if (awaiting && context.clock().nowNanos() - startNanos > WITHIN_SECONDS * SimTime.SECOND) {
             throw new MisbehavedProgramException("the program has not answered '" + awaited()
                     + "' for " + WITHIN_SECONDS + " s; does it flush its output"
-                    + (waits ? ", and set 'in_reply_to'?" : "?"));
+                    + (asMaelstrom ? ", and set 'in_reply_to'?" : "?"));
         }
     }
 }

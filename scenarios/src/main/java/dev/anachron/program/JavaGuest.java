@@ -28,7 +28,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** One start of a {@link JavaProgram}. The public static methods are for its rewritten classes. */
+/**
+ * Runs a {@link JavaProgram} from a node's start to its crash: delivers messages and timers,
+ * collects output, and stops it if it hangs or floods. The public static methods are called by the
+ * program's rewritten classes.
+ */
 public final class JavaGuest implements Guest {
     private static final ThreadLocal<JavaGuest> CURRENT = new ThreadLocal<>();
     private static final int OUTPUT_AT_MOST = 64 << 20;
@@ -36,7 +40,7 @@ public final class JavaGuest implements Guest {
     /** Low enough that even short lines reach it long before the handler counts as hanging. */
     private static final int LOG_AT_MOST = 4 << 20;
 
-    private static final int JUMPS_PER_CHECK = 1 << 10;
+    private static final int TURNS_PER_CHECK = 1 << 10;
 
     final SortedMap<String, Long> timers = new TreeMap<>();
     final RandomStream random;
@@ -50,10 +54,10 @@ public final class JavaGuest implements Guest {
     private final PrintStream printed = new PrintStream(errors, false, StandardCharsets.UTF_8);
     private @Nullable JavaProgram program;
     private boolean woken;
-    private long begunNanos;
+    private long stepStartNanos;
     private long outputBytes;
     private long factBytes;
-    private int jumps;
+    private int loopTurns;
 
     /** Ends a handler. It is an error, so that the program's own {@code catch (Exception e)} lets it pass. */
     private static final class StopError extends Error {
@@ -91,8 +95,8 @@ public final class JavaGuest implements Guest {
             throw floods(OUTPUT_AT_MOST);
         } else if (guest.errors.size() - guest.factBytes > LOG_AT_MOST) {
             throw floods(LOG_AT_MOST);
-        } else if (++guest.jumps % JUMPS_PER_CHECK == 0
-                && LimitClock.nanos() - guest.begunNanos > guest.patienceNanos) {
+        } else if (++guest.loopTurns % TURNS_PER_CHECK == 0
+                && LimitClock.nanos() - guest.stepStartNanos > guest.patienceNanos) {
             throw new StopError("hangs: it still works after "
                     + guest.patienceNanos / SimTime.SECOND + " s of real time");
         }
@@ -120,7 +124,7 @@ public final class JavaGuest implements Guest {
     @Override
     public List<String> untilQuiet() {
         CURRENT.set(this);
-        begunNanos = LimitClock.nanos();
+        stepStartNanos = LimitClock.nanos();
         outputBytes = 0;
         factBytes = 0;
         outputs.clear();

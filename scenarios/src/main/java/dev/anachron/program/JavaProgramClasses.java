@@ -26,7 +26,7 @@ import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 
-/** The classes of a {@link JavaProgram}. If they have static fields, each start of a node loads them again. */
+/** Rewrites and loads the classes of a {@link JavaProgram}, and starts it. With static fields, each start of a node loads them again. */
 public final class JavaProgramClasses implements Sandbox.Opened {
     static final String LOADER = "program";
     private static final String GUEST = Type.getInternalName(JavaGuest.class);

@@ -26,15 +26,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Starts the processes of one run, and owns their files. */
+/** Starts the processes of one run, each with its environment, seed and virtual clock, and deletes their temporary files in the end. */
 final class ProcessStarter {
 
     private final ProgramProtocol protocol;
     private final Launcher launcher;
     private final Path folder;
     private final NodeJsRandom nodeJsRandom;
-    private final boolean ofGo;
-    private final @Nullable Path library;
+    private final boolean isGo;
+    private final @Nullable Path clockLibrary;
     private final @Nullable ForkServer server;
     private int starts;
 
@@ -53,74 +53,74 @@ final class ProcessStarter {
 
     ProcessStarter(ProgramProtocol protocol) throws IOException {
         this.protocol = protocol;
-        this.ofGo = protocol.program().isGo();
-        this.library = ofGo || protocol.stepped() != null ? null : Compiled.LIBRARY;
+        this.isGo = protocol.program().isGo();
+        this.clockLibrary = isGo || protocol.stepped() != null ? null : Compiled.LIBRARY;
         this.folder = Files.createTempDirectory("anachron-programs").toAbsolutePath();
         this.launcher = protocol.launcher();
         Path script = launcher.shared(folder, NodeJsRandom.SCRIPT);
         this.nodeJsRandom = new NodeJsRandom(script);
         launcher.handOver(script);
-        if (library != null) {
-            launcher.reveal(library.resolveSibling(""));
+        if (clockLibrary != null) {
+            launcher.reveal(clockLibrary.resolveSibling(""));
         }
-        this.server = library == null ? null : protocol.forkServers().borrow(library);
+        this.server = clockLibrary == null ? null : protocol.forkServers().borrow(clockLibrary);
     }
 
     boolean hasLibrary() {
-        return library != null;
+        return clockLibrary != null;
     }
 
     /** Whether the program is known to get no virtual time. */
     boolean lacksClock() {
-        return !ofGo
+        return !isGo
                 && protocol.stepped() == null
-                && (library == null || protocol.program().isStatic());
+                && (clockLibrary == null || protocol.program().isStatic());
     }
 
     /** Starts a node whose clocks are ahead by this much. */
     Guest start(NodeContext context, long aheadNanos) throws IOException {
         long seed = context.random().nextLong();
         String name = context.self().name() + "-" + ++starts;
-        Path own = launcher.shared(folder, name);
+        Path processFile = launcher.shared(folder, name);
         Path files = filesOf(context.self());
         if (!Files.exists(files, LinkOption.NOFOLLOW_LINKS)) {
             launcher.handOver(Files.createDirectory(files));
         }
-        boolean inPrivate = protocol.hasPrivateFolders(context.settings());
+        boolean isPrivate = protocol.hasPrivateFolders(context.settings());
         SteppedProgram stepped = protocol.stepped();
         if (stepped != null) {
             try {
-                return stepped.start(seed, inPrivate ? files : Path.of("").toAbsolutePath(), files);
+                return stepped.start(seed, isPrivate ? files : Path.of("").toAbsolutePath(), files);
             } catch (IOException e) {
                 throw notStarted(e);
             }
         }
         Map<String, String> environment = new HashMap<>(ProcessSetup.REPEATABLE);
-        environment.put(OrphanProcesses.MARK, own.toString());
+        environment.put(OrphanProcesses.MARK, processFile.toString());
         environment.put("ANACHRON_FOLDER", files.toString());
-        nodeJsRandom.putInto(environment, own, seed);
+        nodeJsRandom.putInto(environment, processFile, seed);
         VirtualClock clock = null;
-        if (library != null || ofGo) {
-            clock = new VirtualClock(own, seed);
+        if (clockLibrary != null || isGo) {
+            clock = new VirtualClock(processFile, seed);
             clock.set(
                     context.clock().nowNanos() + aheadNanos,
                     context.clock().wallNanos() + aheadNanos);
-            clock.putInto(environment, library);
-            launcher.handOver(own);
+            clock.putInto(environment, clockLibrary);
+            launcher.handOver(processFile);
         }
         if (!launcher.confines()) {
             // Ours come first, and the user's stay.
-            for (String list : List.of("LD_PRELOAD", "NODE_OPTIONS")) {
-                String others = System.getenv(list);
+            for (String variable : List.of("LD_PRELOAD", "NODE_OPTIONS")) {
+                String others = System.getenv(variable);
                 environment.computeIfPresent(
-                        list, (_, ours) -> others == null ? ours : ours + " " + others);
+                        variable, (_, ours) -> others == null ? ours : ours + " " + others);
             }
         }
-        if (inPrivate) {
+        if (isPrivate) {
             environment.put("PWD", files.toString());
         }
         ProcessSetup setup = new ProcessSetup(
-                inPrivate ? files : Path.of("").toAbsolutePath(),
+                isPrivate ? files : Path.of("").toAbsolutePath(),
                 Files.createFile(folder.resolve(name + ".log")),
                 environment);
         return new RunningProgram(process(setup), setup, protocol.patience(), clock);

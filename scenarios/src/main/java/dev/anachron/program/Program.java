@@ -25,18 +25,20 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A program that the user named on the command line.
+ * A program that the user named on the command line. Detects its kind, and builds the command that
+ * starts it.
  *
  * @param file the file that the user named
- * @param command the command that starts it; empty for WebAssembly, which runs in a sandbox, and for sources in Go
+ * @param command the command that starts it; empty for WebAssembly, which runs in a sandbox, and
+ *     for sources in Go
  * @param arguments the user's further words for that command
  */
 public record Program(Path file, List<String> command, List<String> arguments) {
     private static final String WEB_ASSEMBLY = "\0asm";
-    private static final String ENV = "#!/usr/bin/env ";
+    private static final String ENV_SHEBANG = "#!/usr/bin/env ";
     private static final Pattern SHEBANG =
             Pattern.compile("#!.*[/ ](python|node|ruby|perl)[\\d.]*((?: .*)?)");
-    private static final int SHOWN = 80;
+    private static final int FIRST_LINE_BYTES = 80;
     private static final int CODE_AT_MOST = 1 << 25;
 
     private static final Map<String, String> INTERPRETERS = Map.of(
@@ -61,13 +63,13 @@ public record Program(Path file, List<String> command, List<String> arguments) {
         if (!Files.isRegularFile(file) || path.endsWith(".jar")) {
             return null;
         }
-        String begin = FileStart.begin(file);
-        if (begin.equals(WEB_ASSEMBLY)) {
+        String magic = FileStart.begin(file);
+        if (magic.equals(WEB_ASSEMBLY)) {
             return new Program(file, List.of());
         }
-        if (Files.isExecutable(file) && startsLikeProgram(begin)) {
+        if (Files.isExecutable(file) && startsLikeProgram(magic)) {
             String line = firstLine(file);
-            String named = line.startsWith(ENV) ? line.substring(ENV.length()) : "";
+            String named = line.startsWith(ENV_SHEBANG) ? line.substring(ENV_SHEBANG.length()) : "";
             String found = Interpreters.behind(named.strip());
             // Windows ignores the first line, and Unix takes its carriage return for a part of the
             // name.
@@ -137,7 +139,7 @@ public record Program(Path file, List<String> command, List<String> arguments) {
             return List.of();
         }
         List<String> words = new ArrayList<>(command);
-        words.addFirst(line.startsWith(ENV) ? "python3" : line.substring(2));
+        words.addFirst(line.startsWith(ENV_SHEBANG) ? "python3" : line.substring(2));
         return Collections.unmodifiableList(words);
     }
 
@@ -156,7 +158,7 @@ public record Program(Path file, List<String> command, List<String> arguments) {
         return !head.contains("/ld-") || head.contains("\4\0\0\0Go\0\0");
     }
 
-    /** Why the system did not start the program: mostly since its first line names what is not there. */
+    /** Explains why the program did not start. Mostly its first line names an interpreter that is not installed. */
     String obstacle(IOException refusal) {
         String named = firstLine(file);
         return named.startsWith("#!")
@@ -167,16 +169,16 @@ public record Program(Path file, List<String> command, List<String> arguments) {
     }
 
     private static String firstLine(Path file) {
-        return FileStart.head(file, SHOWN).split("\n", 2)[0];
+        return FileStart.head(file, FIRST_LINE_BYTES).split("\n", 2)[0];
     }
 
     /** Checks the first bytes, since some systems call every file executable. */
-    private static boolean startsLikeProgram(String begin) {
-        return begin.startsWith("#!")
-                || begin.equals("\u007fELF")
-                || begin.startsWith("MZ")
-                || begin.startsWith("\u00cf") // Mach-O
-                || begin.startsWith("\u00ca");
+    private static boolean startsLikeProgram(String magic) {
+        return magic.startsWith("#!")
+                || magic.equals("\u007fELF")
+                || magic.startsWith("MZ")
+                || magic.startsWith("\u00cf") // Mach-O
+                || magic.startsWith("\u00ca");
     }
 
     /**

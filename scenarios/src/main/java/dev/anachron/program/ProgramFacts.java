@@ -20,14 +20,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Turns the lines of one process into facts and reasons, and keeps the state that they describe. */
+/** Turns the {@code @anachron} lines of one process into facts for the trace, and tracks the role, commit index and state that they report. */
 final class ProgramFacts implements ConsensusState {
     private static final Described NO_OP = new Phrase("no-op");
 
     private final NodeContext context;
     private final ProgramRun run;
-    private final boolean ofRaft;
-    private final SortedMap<NodeId, Long> matches = new TreeMap<>();
+    private final boolean checksRaft;
+    private final SortedMap<NodeId, Long> matchIndexes = new TreeMap<>();
     private Fact.@Nullable Role role;
     private long committed;
     private Version applied = Version.NONE;
@@ -36,7 +36,7 @@ final class ProgramFacts implements ConsensusState {
     ProgramFacts(NodeContext context, ProgramRun run) {
         this.context = context;
         this.run = run;
-        this.ofRaft = context.settings().has(ProgramProtocol.RULES)
+        this.checksRaft = context.settings().has(ProgramProtocol.RULES)
                 && context.settings().choice(ProgramProtocol.RULES).equals("raft");
     }
 
@@ -47,9 +47,9 @@ final class ProgramFacts implements ConsensusState {
                 note(out, new Fact.Voted(node(line, "candidate"), "term", line.number("term")));
             case PROMISE ->
                 note(out, new Fact.Voted(node(line, "proposer"), "ballot", line.number("ballot")));
-            case APPEND -> note(out, new Fact.Append(entry(line, "term"), stored(line, "term")));
+            case APPEND -> note(out, new Fact.Append(entry(line, "term"), store(line, "term")));
             case ACCEPT ->
-                note(out, new Fact.Accepted(entry(line, "ballot"), stored(line, "ballot")));
+                note(out, new Fact.Accepted(entry(line, "ballot"), store(line, "ballot")));
             case CHOSEN -> note(out, chosen(line));
             case TRUNCATE -> note(out, new Fact.Truncate(line.index(1)));
             case RECOVER -> note(out, new Fact.Recover(line.index(0)));
@@ -61,10 +61,10 @@ final class ProgramFacts implements ConsensusState {
                 }
             }
             case APPLY ->
-                note(out, run.logs.applied(context.self(), reached(line), line.flag("duplicate")));
+                note(out, run.logs.applied(context.self(), apply(line), line.flag("duplicate")));
             case SNAPSHOT -> note(out, new Fact.Snapshot(lastIncluded(line), false));
-            case INSTALL -> note(out, new Fact.Snapshot(reached(line), true));
-            case MATCH -> matches.put(node(line, "node"), line.index(0));
+            case INSTALL -> note(out, new Fact.Snapshot(apply(line), true));
+            case MATCH -> matchIndexes.put(node(line, "node"), line.index(0));
             case READ -> note(out, served(line));
             case REFUSE -> out.refuses(party(line), new Phrase(line.text("why")));
             case WAIT -> out.waits(party(line), new Phrase(line.text("what")));
@@ -74,7 +74,7 @@ final class ProgramFacts implements ConsensusState {
     private Fact chosen(FactLine line) {
         return new Fact.Chosen(
                 entry(line, "ballot"),
-                stored(line, "ballot"),
+                store(line, "ballot"),
                 line.has("client") ? request(line).command() : null);
     }
 
@@ -92,36 +92,36 @@ final class ProgramFacts implements ConsensusState {
                 : new Fact.Role(word, line.number("term"));
         if (!next.equals(role)) {
             role = next;
-            matches.clear();
+            matchIndexes.clear();
             note(out, next);
         }
     }
 
-    private static Version entry(FactLine line, String era) {
-        return new Version(line.number(era), line.index(1));
+    private static Version entry(FactLine line, String epochField) {
+        return new Version(line.number(epochField), line.index(1));
     }
 
     /** Elections compare the term of a snapshot in place of its last entry's (Raft, section 7). */
     private Version lastIncluded(FactLine line) {
         Version last = entry(line, "term");
-        if (ofRaft && last.position() == applied.position() && !last.equals(applied)) {
+        if (checksRaft && last.position() == applied.position() && !last.equals(applied)) {
             throw line.malformed("the snapshot ends with an entry of term " + applied.epoch()
                     + "; expected that as 'term'");
         }
         return last;
     }
 
-    private Version reached(FactLine line) {
+    private Version apply(FactLine line) {
         applied = entry(line, "term");
         state = line.value("state");
         return applied;
     }
 
-    private Described stored(FactLine line, String era) {
+    private Described store(FactLine line, String epochField) {
         Described content = line.has("client")
                 ? request(line)
                 : Objects.requireNonNullElse(line.value("entry"), NO_OP);
-        run.logs.stored(context.self(), entry(line, era), content);
+        run.logs.stored(context.self(), entry(line, epochField), content);
         return content;
     }
 
@@ -160,7 +160,7 @@ final class ProgramFacts implements ConsensusState {
 
     @Override
     public long matchIndex(NodeId follower) {
-        return matches.getOrDefault(follower, UNKNOWN);
+        return matchIndexes.getOrDefault(follower, UNKNOWN);
     }
 
     @Override
@@ -178,20 +178,20 @@ final class ProgramFacts implements ConsensusState {
                 .epoch(role.era(), role.epoch())
                 .count("commit", committed)
                 .count("applied", applied.position());
-        matches.forEach(fields::match);
+        matchIndexes.forEach(fields::match);
         return new NodeState(role.role(), role.epoch(), role.leads(), fields.list());
     }
 
     /** The node gets an input with this vector clock. */
     void begins(Map<NodeId, Long> clock) {
-        if (ofRaft) {
+        if (checksRaft) {
             run.evidence.begins(context.self(), clock);
         }
     }
 
     private void note(Outbox out, Fact fact) {
         out.note(fact);
-        if (ofRaft) {
+        if (checksRaft) {
             run.evidence.take(context.self(), fact, context.nodes().size());
         }
     }

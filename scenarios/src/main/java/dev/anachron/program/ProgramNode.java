@@ -36,12 +36,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node that is a process of the user's program. It receives one message at a time. Everything
- * that it writes until it waits again is its answer. Otherwise it runs only when virtual time
- * reaches the end of one of its waits.
+ * The simulated node for one process of the user's program. It passes each message to the process
+ * as a JSON line, lets it run until it waits, and routes its output to nodes, clients, services or
+ * its disk. When a wait of the process ends in virtual time, a timer wakes it.
  */
 final class ProgramNode implements Node {
-    /** Each node starts this much before the previous one, since programs seed their random numbers with the time. */
+    /** Each node's clock starts this much behind the previous node's, since programs seed their random numbers with the time. */
     private static final long START_GAP_NANOS = 1_013_007;
 
     private static final long HANDSHAKE_POLL_NANOS = SimTime.MILLI;
@@ -62,7 +62,7 @@ final class ProgramNode implements Node {
     private final Deque<Local> toSelf = new ArrayDeque<>();
 
     /** Requests that came before the handshake was over. */
-    private final List<Request> early = new ArrayList<>();
+    private final List<Request> earlyRequests = new ArrayList<>();
 
     /** How far the program's clocks are ahead of the node's. */
     private long aheadNanos;
@@ -71,12 +71,12 @@ final class ProgramNode implements Node {
     private long wakesAtNanos = Long.MAX_VALUE;
     private boolean ready;
     private Wake wake = new Wake(false);
-    private long handled;
-    private long lookedAt;
-    private long written;
-    private long served;
+    private long received;
+    private long lastChecked;
+    private long sentCount;
+    private long serviceAnswers;
 
-    /** A wait of the program ends. Many waits do nothing, so only programs with facts, whose stories need them, have them traced. */
+    /** The timer for the end of a program's wait. Many waits do nothing, so it is traced only for programs that note facts. */
     private record Wake(boolean traced) implements Timer {
         @Override
         public boolean isTraced() {
@@ -130,63 +130,63 @@ final class ProgramNode implements Node {
         aheadNanos = -START_GAP_NANOS * context.nodes().indexOf(context.self());
         program = run.start(context, aheadNanos);
         handle(out, () -> {
-            tell(WireNames.STARTER, handshake.init(), out);
-            act(program().untilQuiet(), out);
+            deliver(WireNames.STARTER, handshake.init(), out);
+            routeOutput(program().untilQuiet(), out);
             aheadNanos = 0;
             continueHandshake(0, out);
         });
         run.protocol.refuseUnseenTimers(program());
     }
 
-    private void continueHandshake(long againNanos, Outbox out) {
+    private void continueHandshake(long retryNanos, Outbox out) {
         JsonObject topology = handshake.topology();
         if (topology != null) {
-            tell(WireNames.STARTER, topology, out);
-            act(program().untilQuiet(), out);
+            deliver(WireNames.STARTER, topology, out);
+            routeOutput(program().untilQuiet(), out);
         }
         ready = handshake.isOver();
         run.handshakeLasted(context.clock().nowNanos());
         if (!ready) {
-            out.setTimer(new HandshakePoll(), againNanos);
+            out.setTimer(new HandshakePoll(), retryNanos);
             return;
         }
 
-        for (Request request : early) {
-            ask(request, out);
-            act(program().untilQuiet(), out);
+        for (Request request : earlyRequests) {
+            passRequest(request, out);
+            routeOutput(program().untilQuiet(), out);
         }
-        early.clear();
+        earlyRequests.clear();
     }
 
     /** Maelstrom has no instructions of operators, so they are ignored. */
     @Override
     public void onMessage(NodeId from, Message message, Outbox out) {
         switch (message) {
-            case Request request when !ready -> early.add(request);
-            case Request request -> handle(out, () -> ask(request, out));
+            case Request request when !ready -> earlyRequests.add(request);
+            case Request request -> handle(out, () -> passRequest(request, out));
             case ProgramMessage sent -> {
                 facts.begins(sent.clock());
                 String source = Objects.requireNonNullElse(sent.source(), from.name());
-                handle(out, () -> tell(source, sent.body(), out));
+                handle(out, () -> deliver(source, sent.body(), out));
             }
             default -> {}
         }
     }
 
-    private void ask(Request request, Outbox out) {
+    private void passRequest(Request request, Outbox out) {
         JsonObject body = workload.ask(request.command(), run.names);
         if (body == null) {
             throw new MisbehavedProgramException("Maelstrom's workload '" + workload.text
                     + "' has no request for '" + request.command().text()
                     + "'; expected clients with workload: " + workload.example());
         }
-        tell(run.asks(request), body.put("msg_id", request.serial()), out);
+        deliver(run.asks(request), body.put("msg_id", request.serial()), out);
     }
 
     @Override
     public void onTimer(Timer timer, Outbox out) {
         switch (timer) {
-            case Served answer -> handle(out, () -> tell(answer.service(), answer.body(), out));
+            case Served answer -> handle(out, () -> deliver(answer.service(), answer.body(), out));
             case HandshakePoll _
             when !handshake.isOver() && !handshake.isTopologyDue() -> {
                 handshake.checkTime();
@@ -234,8 +234,8 @@ final class ProgramNode implements Node {
         return Objects.requireNonNull(program);
     }
 
-    private void tell(String from, JsonValue body, Outbox out) {
-        handled++;
+    private void deliver(String from, JsonValue body, Outbox out) {
+        received++;
         String line = new JsonObject()
                 .put("src", from)
                 .put("dest", context.self().name())
@@ -249,15 +249,15 @@ final class ProgramNode implements Node {
 
     /** Lets the program run until it waits, and sends its messages. */
     private void runUntilIdle(Outbox out) {
-        act(program().untilQuiet(), out);
-        for (int told = 0; !toSelf.isEmpty(); told++) {
-            if (told == TO_SELF_AT_MOST) {
+        routeOutput(program().untilQuiet(), out);
+        for (int delivered = 0; !toSelf.isEmpty(); delivered++) {
+            if (delivered == TO_SELF_AT_MOST) {
                 throw new MisbehavedProgramException("the program sends itself messages without"
-                        + " end; so far " + told + " at this moment");
+                        + " end; so far " + delivered + " at this moment");
             }
             Local message = toSelf.remove();
-            tell(message.from(), message.body(), out);
-            act(program().untilQuiet(), out);
+            deliver(message.from(), message.body(), out);
+            routeOutput(program().untilQuiet(), out);
         }
         checkProcess();
         handshake.checkTime();
@@ -265,16 +265,16 @@ final class ProgramNode implements Node {
     }
 
     private void checkProcess() {
-        boolean looks = Long.bitCount(handled) == 1 && handled > lookedAt; // these checks are slow
-        lookedAt = handled;
-        if ((looks || run.lacksClock) && run.realTime() == null && program().keepsTime()) {
+        boolean checkDue = Long.bitCount(received) == 1 && received > lastChecked; // slow checks
+        lastChecked = received;
+        if ((checkDue || run.lacksClock) && run.realTime() == null && program().keepsTime()) {
             run.keepsTime(context.clock().nowNanos());
         }
-        if (looks && program().isMute()) {
+        if (checkDue && program().isMute()) {
             throw new MisbehavedProgramException(
                     "the program has closed its standard output, and can send nothing more");
         }
-        if (looks) {
+        if (checkDue) {
             disk.checkLimit(() -> run.fileBytes(context.self()));
         }
     }
@@ -283,10 +283,10 @@ final class ProgramNode implements Node {
         long now = context.clock().nowNanos();
         long next = program().wakesAtNanos();
         next -= next == Long.MAX_VALUE ? 0 : aheadNanos;
-        String half = program().unfinished();
-        if (next == Long.MAX_VALUE && run.realTime() == null && !half.isEmpty()) {
+        String partialLine = program().unfinished();
+        if (next == Long.MAX_VALUE && run.realTime() == null && !partialLine.isEmpty()) {
             throw new MisbehavedProgramException(
-                    "the program waits after half a line: " + WireValues.shown(half)
+                    "the program waits after half a line: " + WireValues.shown(partialLine)
                             + "\n  (expected a line break after each message, and a flush)");
         }
         if (run.realTime() != null) {
@@ -306,7 +306,7 @@ final class ProgramNode implements Node {
         }
     }
 
-    private void act(List<String> lines, Outbox out) {
+    private void routeOutput(List<String> lines, Outbox out) {
         for (String line : program().errorLines()) {
             if (FactLine.is(line)) {
                 facts.take(new FactLine(line), out);
@@ -316,13 +316,13 @@ final class ProgramNode implements Node {
         }
         for (String line : lines) {
             if (!line.isBlank()) {
-                act(line, out);
+                routeOutput(line, out);
             }
         }
     }
 
-    private void act(String line, Outbox out) {
-        written++;
+    private void routeOutput(String line, Outbox out) {
+        sentCount++;
         if (logsMessages) {
             log(ProgramProtocol.SEND, line, out);
         }
@@ -345,7 +345,7 @@ final class ProgramNode implements Node {
                     to == null ? "'dest' is missing or no text" : "'type' is missing in 'body'");
         }
         String self = context.self().name();
-        ProgramMessage written = new ProgramMessage(
+        ProgramMessage message = new ProgramMessage(
                 type,
                 source == null || source.equals(self) ? null : source,
                 body,
@@ -355,7 +355,7 @@ final class ProgramNode implements Node {
             run.sentLocally(1);
             toSelf.add(new Local(self, body));
         } else if (node != null) {
-            out.send(node, written);
+            out.send(node, message);
         } else if (Services.NAMES.contains(to)) {
             if (context.settings().has(ProgramProtocol.SERVICES)
                     && !context.settings().flag(ProgramProtocol.SERVICES)) {
@@ -365,14 +365,14 @@ final class ProgramNode implements Node {
             run.sentLocally(2);
             serve(to, body, out);
         } else if (to.equals(WireNames.STARTER)) {
-            handshake.answered(written, line);
+            handshake.answered(message, line);
         } else if (to.equals(ProgramDisk.NAME) && run.lastOf(to) == null) {
-            JsonObject answer = disk.serve(written, out);
+            JsonObject answer = disk.serve(message, out);
             if (answer != null) {
                 toSelf.add(new Local(to, answer));
             }
         } else {
-            replies.answer(to, written, facts.applied(), out);
+            replies.answer(to, message, facts.applied(), out);
         }
     }
 
@@ -397,7 +397,7 @@ final class ProgramNode implements Node {
             answer.set("in_reply_to", JsonValue.raw(id));
         }
         out.setTimer(
-                new Served(++served, service, RawObject.of(answer)),
+                new Served(++serviceAnswers, service, RawObject.of(answer)),
                 context.settings().duration(ProgramProtocol.SERVICE_LATENCY));
     }
 
@@ -413,7 +413,7 @@ final class ProgramNode implements Node {
             return noted;
         }
         NodeState.Fields fields =
-                new NodeState.Fields().put("received", handled).put("sent", written);
+                new NodeState.Fields().put("received", received).put("sent", sentCount);
         return new NodeState("program", 0, false, fields.list(), List.of(), RoleKind.OTHER);
     }
 }

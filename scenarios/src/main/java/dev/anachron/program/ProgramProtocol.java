@@ -35,8 +35,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Nodes that are processes of the user's program, which uses Maelstrom's protocol on its standard
- * input and output. A scenario cannot name the program, so a scenario from elsewhere can never
+ * The protocol {@code program}, whose nodes are processes of the user's program and speak
+ * Maelstrom's JSON on standard input and output. It declares the settings, holds what all runs
+ * share, and collects remarks for the user. A scenario cannot name the program, so it can never
  * start one.
  */
 public final class ProgramProtocol implements Protocol {
@@ -226,7 +227,7 @@ public final class ProgramProtocol implements Protocol {
         return inRealTime ? Repeatability.NONE : Repeatability.LIKELY;
     }
 
-    /** A node has waited by the machine's clock. */
+    /** Records that a node has waited by the machine's clock, so that runs are not repeatable. */
     void followsRealTime(String remark) {
         inRealTime = true;
         remark(remark);
@@ -255,7 +256,7 @@ public final class ProgramProtocol implements Protocol {
         remarks.add(sentence);
     }
 
-    /** The end of the latest run's log, by the nodes' clocks. A run that a program ends leaves no trace to read it from. */
+    /** The last log lines of the latest run. They are kept here, since a run that a failing program aborts leaves no trace. */
     public List<LogLine> lastLines() {
         return lastLines;
     }
@@ -360,7 +361,7 @@ public final class ProgramProtocol implements Protocol {
                 .findFirst();
     }
 
-    /** Where waits cannot be seen, each step takes so long that a program's timers would outrun the simulation for ever. */
+    /** Refuses a program with timers of its own if there is no {@code /proc}. Each step is then so slow that the timers would outrun the simulation. */
     void refuseUnseenTimers(Guest started) {
         if (!hasNoTimers
                 && !Threads.canBeSeen()

@@ -29,28 +29,25 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The processes of one run with the data that they share: the services, and the requests of
- * clients.
- */
+/** One run of a user's program. Starts and ends the nodes' processes, and holds what they share: services, clients' requests and noted facts. */
 final class ProgramRun implements Protocol {
     private static final int LAST_LINES = 1000;
 
     /** All runs of this Java process. When it ends, it ends their programs. */
-    private static final Set<ProgramRun> ALL = ConcurrentHashMap.newKeySet();
+    private static final Set<ProgramRun> OPEN_RUNS = ConcurrentHashMap.newKeySet();
 
     private static volatile boolean javaEnds;
 
     static {
         ShutdownHook.add(() -> {
             javaEnds = true;
-            ALL.forEach(ProgramRun::end);
+            OPEN_RUNS.forEach(ProgramRun::end);
         });
     }
 
     final ProgramProtocol protocol;
     private final Map<NodeId, Guest> running = new ConcurrentHashMap<>();
-    private final Map<String, Request> asked = new HashMap<>();
+    private final Map<String, Request> lastRequests = new HashMap<>();
     private final Deque<LogLine> lastLines = new ArrayDeque<>();
     private final Set<NodeId> initialized = new HashSet<>();
     private @Nullable ProcessStarter processes;
@@ -67,11 +64,11 @@ final class ProgramRun implements Protocol {
     private @Nullable RealTime realTime;
     private long readyNanos;
     private long localMessages;
-    private long localUntilAnswer;
+    private long localAtLastAnswer;
 
     ProgramRun(ProgramProtocol protocol) {
         this.protocol = protocol;
-        ALL.add(this);
+        OPEN_RUNS.add(this);
     }
 
     @Override
@@ -84,7 +81,7 @@ final class ProgramRun implements Protocol {
         return new ProgramNode(context, this);
     }
 
-    /** Ends the process of before a crash, and starts the program with clocks that are ahead by this much. */
+    /** Ends the node's previous process, if any, and starts the program with clocks that are ahead by this much. */
     Guest start(NodeContext context, long aheadNanos) {
         stop(context.self());
         Guest fresh = startUnlessEnding(context, aheadNanos);
@@ -130,7 +127,7 @@ final class ProgramRun implements Protocol {
         }
     }
 
-    /** After Ctrl-C a run must neither start a program, nor blame one for having ended. */
+    /** Blocks for ever if Java is shutting down. After Ctrl-C, a run must neither start a program nor blame one for having ended. */
     static void awaitEndOfJava() {
         while (javaEnds) {
             LockSupport.park();
@@ -155,10 +152,10 @@ final class ProgramRun implements Protocol {
         readyNanos = Math.max(readyNanos, nowNanos);
     }
 
-    /** Returns the name under which programs know its client. */
+    /** Records a request, and returns the name under which programs know its client. */
     String asks(Request request) {
         String client = names.client(request.client().name());
-        asked.put(client, request);
+        lastRequests.put(client, request);
         logs.asked(client, request);
         return client;
     }
@@ -166,7 +163,7 @@ final class ProgramRun implements Protocol {
     /** The last request of this client; null if there is none. */
     @Nullable
     Request lastOf(String client) {
-        return asked.get(client);
+        return lastRequests.get(client);
     }
 
     /** From now on the run is no faster than the machine's clock, by which a program waits. */
@@ -198,12 +195,12 @@ final class ProgramRun implements Protocol {
     }
 
     void answered() {
-        localUntilAnswer = localMessages;
+        localAtLastAnswer = localMessages;
     }
 
     @Override
     public long localMessages() {
-        return localUntilAnswer;
+        return localAtLastAnswer;
     }
 
     @Override
@@ -226,7 +223,7 @@ final class ProgramRun implements Protocol {
             processes.end();
             processes = null;
         }
-        ALL.remove(this);
+        OPEN_RUNS.remove(this);
     }
 
     static boolean javaEnds() {

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Lock;
 import org.jspecify.annotations.Nullable;
 
-/** Calls that wait only sometimes. They are refused when they would. */
+/** Replaces Java's blocking calls in a rewritten library. A call goes through if it need not wait, and is refused if it would block the simulation. */
 public final class BlockingCalls {
     private static final long LOCK_SECONDS = 5;
 
@@ -30,7 +30,7 @@ public final class BlockingCalls {
         }
     }
 
-    /** A future of the library itself waits by a call that is rewritten, too. */
+    /** Whether a future of Java's would block. A library's own future blocks by some other call, which is rewritten, too. */
     private static boolean waits(Future<?> future) {
         return (future instanceof CompletableFuture
                         || future instanceof FutureTask

@@ -9,14 +9,18 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
-/** Rewrites the calls of one method, and counts its loops. It adds no jump, so the method's stack map frames stay right. */
+/**
+ * Rewrites one method of a library: calls for time, randomness, threads and logs go to simulated
+ * substitutes, and each loop turn is counted. It adds no jump, so the method's stack map frames
+ * stay right.
+ */
 final class CallRewriter extends MethodVisitor {
     private static final String CONSTRUCTOR = "<init>";
     private static final Set<String> LOGGERS =
             Set.of("org/slf4j/LoggerFactory", "org/apache/logging/log4j/LogManager");
 
     private final BiPredicate<String, Class<?>> isSubtype;
-    private final Set<Label> passed = new HashSet<>();
+    private final Set<Label> seenLabels = new HashSet<>();
 
     /** A lambda may be the body of a loop of Java's, such as that of a stream. */
     private final boolean isLambda;
@@ -42,13 +46,13 @@ final class CallRewriter extends MethodVisitor {
 
     @Override
     public void visitLabel(Label label) {
-        passed.add(label);
+        seenLabels.add(label);
         super.visitLabel(label);
     }
 
     @Override
     public void visitJumpInsn(int opcode, Label target) {
-        if (passed.contains(target)) {
+        if (seenLabels.contains(target)) {
             call(Environment.class, "iterate", "()V");
         }
         super.visitJumpInsn(opcode, target);
@@ -84,22 +88,22 @@ final class CallRewriter extends MethodVisitor {
             return;
         }
         // A subclass of Thread calls sleep under its own name.
-        boolean ofThread = isStatic && name.equals("sleep") && isSubtype.test(owner, Thread.class);
-        String refusal = Refusals.of(ofThread ? "java/lang/Thread" : owner, name, descriptor);
+        boolean isSleep = isStatic && name.equals("sleep") && isSubtype.test(owner, Thread.class);
+        String refusal = Refusals.of(isSleep ? "java/lang/Thread" : owner, name, descriptor);
         if (refusal != null) {
             super.visitLdcInsn(refusal);
             call(Environment.class, "refuse", "(Ljava/lang/String;)V");
         }
         if (name.equals(CONSTRUCTOR)) {
             super.visitMethodInsn(
-                    opcode, Substitutes.subclass(owner), name, completed(owner, descriptor), false);
+                    opcode, Substitutes.subclass(owner), name, pushDefault(owner, descriptor), false);
         } else if (!isStatic || !replacedFactory(owner, name, descriptor)) {
             super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
         }
     }
 
     /** Pushes the argument without which a constructor would ask the machine, and returns the descriptor with it. */
-    private String completed(String owner, String descriptor) {
+    private String pushDefault(String owner, String descriptor) {
         if (descriptor.equals("()V") && owner.equals("java/util/Date")) {
             call(ClockCalls.class, "currentTimeMillis", "()J");
         } else if (descriptor.equals("()V") && owner.equals("java/util/SplittableRandom")) {
@@ -117,7 +121,7 @@ final class CallRewriter extends MethodVisitor {
         if (name.equals("of")
                 && arguments > 1
                 && (owner.equals("java/util/Set") || owner.equals("java/util/Map"))) {
-            collect(arguments);
+            packIntoArray(arguments);
             call(
                     OrderCalls.class,
                     owner.endsWith("Set") ? "setOf" : "mapOf",
@@ -154,7 +158,7 @@ final class CallRewriter extends MethodVisitor {
     }
 
     /** Moves this many objects from the stack into an array. */
-    private void collect(int objects) {
+    private void packIntoArray(int objects) {
         super.visitIntInsn(Opcodes.BIPUSH, objects);
         super.visitTypeInsn(Opcodes.ANEWARRAY, "java/lang/Object");
         for (int i = objects - 1; i >= 0; i--) {

@@ -12,7 +12,7 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.commons.ClassRemapper;
 import org.objectweb.asm.commons.SimpleRemapper;
 
-/** Rewrites one class: its calls, its initializer, and the hash code that it would inherit from {@code Object}. */
+/** Makes one class of a library deterministic: redirects its calls, isolates its static initializer, and replaces its identity hash code. */
 final class ClassRewriter extends ClassVisitor {
     private static final String OBJECT = "java/lang/Object";
     private static final String ENVIRONMENT = Substitutes.name(Environment.class);
@@ -124,7 +124,7 @@ final class ClassRewriter extends ClassVisitor {
         super.visitEnd();
     }
 
-    /** Sets the hash code right after {@code super()}. Set at its first use, that of a static object would depend on earlier runs. */
+    /** Sets the hash code right after {@code super()}. If it were set at first use, a static object's would depend on earlier runs. */
     private final class Constructor extends MethodVisitor {
         private int otherObjects;
 
@@ -161,7 +161,7 @@ final class ClassRewriter extends ClassVisitor {
         }
     }
 
-    /** Only the first run of a process initializes a class, so that must take nothing from its node. */
+    /** Isolates a static initializer from the node. Only the first run executes it, so it must not use up the node's random numbers. */
     private final class Initializer extends MethodVisitor {
         private final Label start = new Label();
 

@@ -9,7 +9,7 @@ import java.util.Calendar;
 import java.util.Locale;
 import java.util.TimeZone;
 
-/** The clocks of the running node. Its time zone is UTC. */
+/** Replaces Java's clocks in a rewritten library by those of the running node. The time zone is UTC. */
 public final class ClockCalls {
     private ClockCalls() {}
 

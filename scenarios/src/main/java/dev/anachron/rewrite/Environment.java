@@ -9,9 +9,13 @@ import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What rewritten code has around it on this thread: the node whose handler runs, or else the real machine. */
+/**
+ * Connects a rewritten library to the node whose handler runs on this thread: its clock, random
+ * numbers, hash codes and log. It also ends a handler that makes a refused call or loops endlessly.
+ * Outside a handler, the library sees the real machine.
+ */
 public final class Environment {
-    /** Counted rather than timed, so that a run that spins ends at the same place on every machine. */
+    /** The most loop turns in one handler. They are counted, not timed, so that a spinning run ends at the same place on every machine. */
     static final int ITERATIONS = 20_000_000;
 
     /** The day on which wall clocks start, since libraries take the time 0 for "never". */

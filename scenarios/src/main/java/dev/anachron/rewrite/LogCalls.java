@@ -18,7 +18,7 @@ import java.util.logging.SimpleFormatter;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Loggers that write to the running node, from the level {@code info} up. */
+/** Redirects a rewritten library's logging (SLF4J, Log4j 2, Java's loggers and {@code System.out}) to the running node, from {@code info} up. */
 public final class LogCalls {
     private static final List<String> LEVELS = List.of("info", "warn", "error", "fatal");
 
@@ -96,11 +96,11 @@ public final class LogCalls {
             last = rest[rest.length - 1];
         }
         Environment.log(
-                level, () -> filled(arguments), last instanceof Throwable thrown ? thrown : null);
+                level, () -> format(arguments), last instanceof Throwable thrown ? thrown : null);
     }
 
-    /** The first text is the pattern; a marker may stand before it. */
-    private static String filled(Object[] arguments) {
+    /** Fills the braces of the pattern with the arguments after it. The pattern is the first argument, or the second after a marker. */
+    private static String format(Object[] arguments) {
         List<Object> all = Stream.of(arguments)
                 .flatMap(argument -> argument instanceof Object[] rest
                         ? Arrays.stream(rest)
@@ -154,7 +154,7 @@ public final class LogCalls {
 
             @Override
             public boolean isLoggable(System.Logger.Level level) {
-                return logger.isLoggable(of(level));
+                return logger.isLoggable(julLevel(level));
             }
 
             @Override
@@ -163,7 +163,7 @@ public final class LogCalls {
                     ResourceBundle bundle,
                     String text,
                     Throwable thrown) {
-                logger.log(of(level), text, thrown);
+                logger.log(julLevel(level), text, thrown);
             }
 
             @Override
@@ -172,13 +172,13 @@ public final class LogCalls {
                     ResourceBundle bundle,
                     String pattern,
                     Object... arguments) {
-                logger.log(of(level), pattern, arguments);
+                logger.log(julLevel(level), pattern, arguments);
             }
         };
     }
 
-    /** Both kinds of levels have the same numbers. */
-    private static Level of(System.Logger.Level level) {
+    /** The level of {@code java.util.logging} with the same severity. */
+    private static Level julLevel(System.Logger.Level level) {
         return Level.parse(Integer.toString(level.getSeverity()));
     }
 }

@@ -10,7 +10,7 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
-/** Turns each method or constructor reference into a lambda that makes the call, so that all rules for calls apply to it. */
+/** Turns each method or constructor reference in a class into a generated lambda, so that {@link CallRewriter} sees its call, too. */
 final class MethodReferences extends ClassVisitor {
     private static final int GENERATED =
             Opcodes.ACC_PRIVATE | Opcodes.ACC_STATIC | Opcodes.ACC_SYNTHETIC;

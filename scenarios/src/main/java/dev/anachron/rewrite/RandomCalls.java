@@ -8,7 +8,7 @@ import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.random.RandomGenerator;
 
-/** The random numbers of the running node. Its generators ask the node for each number, so static fields may keep them. */
+/** Replaces Java's randomness in a rewritten library by the running node's. The generators ask the node each time, so static fields may keep them. */
 public final class RandomCalls {
     private RandomCalls() {}
 
@@ -42,7 +42,7 @@ public final class RandomCalls {
             return seeded ? super.next(bits) : (int) (seed() >>> (Long.SIZE - bits));
         }
 
-        /** Java's keeps every second number for the next call, which could come from another run. */
+        /** Java's generator caches every second number for the next call, which could come from another run. */
         @Override
         public synchronized double nextGaussian() {
             return seeded ? super.nextGaussian() : new Random(seed()).nextGaussian();

@@ -30,7 +30,7 @@ public final class RewritingClassLoader extends URLClassLoader {
         synchronized (getClassLoadingLock(name)) {
             Class<?> type = findLoadedClass(name);
             if (type == null) {
-                type = ofJava(name);
+                type = platformClass(name);
             }
             if (type == null) {
                 type = isOfAnachron(name) ? getParent().loadClass(name) : findClass(name);
@@ -45,7 +45,7 @@ public final class RewritingClassLoader extends URLClassLoader {
                 && getParent().getResource(name.replace('.', '/') + ".class") != null;
     }
 
-    private static @Nullable Class<?> ofJava(String name) {
+    private static @Nullable Class<?> platformClass(String name) {
         try {
             return Class.forName(name, false, getPlatformClassLoader());
         } catch (ClassNotFoundException e) {
@@ -77,10 +77,10 @@ public final class RewritingClassLoader extends URLClassLoader {
     }
 
     /** Reads the library's classes instead of loading them, since one of them is being loaded. */
-    private boolean isSubtype(String internalName, Class<?> ofJava) {
-        Class<?> known = ofJava(internalName.replace('/', '.'));
+    private boolean isSubtype(String internalName, Class<?> javaType) {
+        Class<?> known = platformClass(internalName.replace('/', '.'));
         if (known != null) {
-            return ofJava.isAssignableFrom(known);
+            return javaType.isAssignableFrom(known);
         }
         byte[] bytes = bytes(internalName);
         if (bytes == null) {
@@ -88,6 +88,6 @@ public final class RewritingClassLoader extends URLClassLoader {
         }
         ClassReader type = new ClassReader(bytes);
         return Stream.concat(Stream.of(type.getSuperName()), Stream.of(type.getInterfaces()))
-                .anyMatch(parent -> isSubtype(parent, ofJava));
+                .anyMatch(parent -> isSubtype(parent, javaType));
     }
 }

@@ -10,7 +10,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** Refuses threads. A pool is refused at its first task, since libraries often make one that they never use. */
+/** Keeps a rewritten library from starting threads. A pool is refused only at its first task, since libraries often make one that they never use. */
 public final class ThreadCalls {
     private ThreadCalls() {}
 

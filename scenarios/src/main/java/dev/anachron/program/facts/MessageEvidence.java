@@ -10,8 +10,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Checks with vector clocks that the votes and copies in the facts of a Raft came by messages. A quorum that the facts
- * themselves lack is left to the rules of steps.
+ * Catches a Raft program that notes a majority without having exchanged the messages: vector clocks
+ * must link each vote or copy to the leader. If the facts themselves show no majority, Raft's step
+ * rules report that instead.
  */
 public final class MessageEvidence {
     private final Map<NodeId, Map<NodeId, Long>> clocks = new HashMap<>();
@@ -45,13 +46,13 @@ public final class MessageEvidence {
         return clocks.getOrDefault(node, Map.of());
     }
 
-    public void take(NodeId node, Fact fact, int nodes) {
+    public void take(NodeId node, Fact fact, int size) {
         switch (fact) {
             case Fact.Voted vote -> support(new Candidacy(vote.candidate(), vote.epoch()), node);
             case Fact.Role role
             when role.leads() || role.stands() -> {
                 support(new Candidacy(node, role.epoch()), node);
-                if (role.leads() && lacksMessages(new Candidacy(node, role.epoch()), node, nodes)) {
+                if (role.leads() && lacksMessages(new Candidacy(node, role.epoch()), node, size)) {
                     throw new MisbehavedProgramException(
                             "the program leads in term " + role.epoch()
                                     + " before a majority was asked for votes and has answered, by messages");
@@ -67,7 +68,7 @@ public final class MessageEvidence {
                 committed = commit.index();
                 Version entry =
                         logs.getOrDefault(node, Map.of()).getOrDefault(committed, Version.NONE);
-                if (lacksMessages(entry, node, nodes)) {
+                if (lacksMessages(entry, node, size)) {
                     throw new MisbehavedProgramException(
                             "the program commits index " + committed
                                     + " before a majority has got that entry and confirmed it, by messages");
@@ -83,20 +84,20 @@ public final class MessageEvidence {
         supporters.computeIfAbsent(subject, _ -> new HashMap<>()).putIfAbsent(node, step);
     }
 
-    private boolean lacksMessages(Object subject, NodeId leader, int nodes) {
+    private boolean lacksMessages(Object subject, NodeId leader, int size) {
         Step origin = origins.get(subject);
         Collection<Step> steps = supporters.getOrDefault(subject, Map.of()).values();
         // A program need not note its candidacy, and then a vote comes first.
-        boolean unasked =
+        boolean voteFirst =
                 origin != null && subject instanceof Candidacy && !origin.node.equals(leader);
-        lackedQuorum |= steps.size() <= nodes / 2;
+        lackedQuorum |= steps.size() <= size / 2;
         if (origin == null || lackedQuorum) {
             return false;
         }
         long byMessages = steps.stream()
                 .filter(step ->
-                        (unasked || origin.precedes(step.clock)) && step.precedes(clock(leader)))
+                        (voteFirst || origin.precedes(step.clock)) && step.precedes(clock(leader)))
                 .count();
-        return byMessages <= nodes / 2;
+        return byMessages <= size / 2;
     }
 }

@@ -19,7 +19,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The entries that the programs of a run have noted, with the clients' requests in them. It gives answers the versions that Maelstrom's protocol lacks. */
+/**
+ * Rebuilds the replicated log from the facts that a run's programs note. From it, a reply gets the
+ * version (log entry) that it read or wrote, which checkers need and Maelstrom's messages lack.
+ */
 public final class NotedLogs {
     private static final Described UNKNOWN = new Phrase("an entry that was never appended");
 
@@ -76,7 +79,7 @@ public final class NotedLogs {
         boolean effective = !duplicate && !command.readsOnly();
         if (!duplicate && isOfRegister(command)) {
             Version earlier = executed.putIfAbsent(request, entry);
-            Value before = upTo(command, entry.position() - 1)
+            Value before = cellsUpTo(command, entry.position() - 1)
                     .findFirst()
                     .map(Store.Cell::value)
                     .orElse(Value.NIL);
@@ -99,7 +102,7 @@ public final class NotedLogs {
     }
 
     /** The states of a command's key up to a position, the latest first. */
-    private Stream<Store.Cell> upTo(Command command, long position) {
+    private Stream<Store.Cell> cellsUpTo(Command command, long position) {
         NavigableMap<Long, Store.Cell> all =
                 states.getOrDefault(command.key(), Collections.emptyNavigableMap());
         return Stream.iterate(
@@ -124,8 +127,8 @@ public final class NotedLogs {
             return executed.getOrDefault(entry, appended.getOrDefault(entry, Version.NONE));
         }
         Stream<Store.Cell> fitting = command.readsOnly()
-                ? upTo(command, applied.position()).filter(cell -> cell.value().equals(answer))
-                : upTo(command, executed.getOrDefault(entry, applied).position())
+                ? cellsUpTo(command, applied.position()).filter(cell -> cell.value().equals(answer))
+                : cellsUpTo(command, executed.getOrDefault(entry, applied).position())
                         .limit(1)
                         .filter(cell -> !command.matches(cell.value()));
         return fitting.findFirst().map(Store.Cell::version).orElse(Version.NONE);

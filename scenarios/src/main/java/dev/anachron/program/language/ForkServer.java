@@ -20,9 +20,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A started Python that forks the nodes of one run at a time; see {@code fork_server.py}. It never runs the program, so it holds no state of a run. */
+/** A running Python that forks the nodes' processes, which is quicker than starting each; see {@code fork_server.py}. It holds no state of a run. */
 public final class ForkServer {
-    private static final int NAME_BYTES = 4096;
+    private static final int MARK_BYTES = 4096;
 
     private final Process server;
     private final BufferedReader answers;
@@ -46,7 +46,7 @@ public final class ForkServer {
         ProcessBuilder builder =
                 new ProcessBuilder(words).redirectError(ProcessBuilder.Redirect.DISCARD);
         builder.environment().putAll(ProcessSetup.REPEATABLE);
-        builder.environment().put(OrphanProcesses.MARK, "-".repeat(NAME_BYTES));
+        builder.environment().put(OrphanProcesses.MARK, "-".repeat(MARK_BYTES));
         // Otherwise glibc maps and unmaps memory for each read with a large buffer (mallopt(3)).
         builder.environment().putIfAbsent("MALLOC_MMAP_THRESHOLD_", "8000000");
         builder.environment().putIfAbsent("MALLOC_TRIM_THRESHOLD_", "16000000");
@@ -113,7 +113,7 @@ public final class ForkServer {
         }
     }
 
-    /** A child of the server. Its number is not used again before the server has asked for its exit code. */
+    /** A process that the server has forked. Its pid is not reused until the server has fetched its exit code. */
     private final class Forked extends Process {
         private static final int KILLED = 137;
 

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** The fork servers of a program that no run uses at present. They end when no further run has come for a moment. */
+/** A pool of {@link ForkServer}s for one Python program. Runs borrow them, and idle ones end when no run has begun for two seconds. */
 public final class ForkServers {
     private static final long IDLE_SECONDS = 2;
 

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The changes to Go's runtime that put a program into virtual time, derived from the sources of the user's own Go. */
+/** Writes patched copies of files of the user's Go runtime for {@code go build -overlay}, so that a program gets virtual time and seeded randomness. */
 public final class GoOverlay {
     private static final String NETPOLL = "runtime/netpoll_epoll.go";
     private static final String SYSCALLS = "syscall/syscall_unix.go";
@@ -21,7 +21,7 @@ public final class GoOverlay {
     /** Go has moved this package twice. */
     private static final Pattern SYSCALL_PACKAGE = Pattern.compile("\"([\\w/]*syscall[\\w/]*)\"");
 
-    /** The text must occur once. What replaces it has no line break, so stack traces keep their lines. */
+    /** A patch of one file. The text must occur once in it. The replacement has no line break, so stack traces keep their line numbers. */
     private record Change(String file, String text, String replacement) {
         /** Puts code at the start of a function. */
         static Change first(String file, String head, String code) {

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The sources of a program in Go: a folder with a package, or one file. The user's own {@code go} builds them. */
+/** Builds a program in Go (a folder with a package, or one file) with the user's own {@code go}, and patches its runtime for virtual time. */
 public record GoPackage(Path place, Launcher launcher) {
     /** The releases of Go with which virtual time was tested. */
     static final String KNOWN = "1.23 to 1.26";
@@ -50,35 +50,36 @@ public record GoPackage(Path place, Launcher launcher) {
             throws IOException {
         Path folder = Files.createDirectory(launcher.shared(temporary, "build"));
         Path toolchain = launcher.confines() ? offeredToolchain(temporary) : null;
-        List<String> question = List.of(
+        List<String> envCommand = List.of(
                 "env", "GOROOT", "GOVERSION", "GOHOSTOS", "GOHOSTARCH", "GOMOD", "GOMODCACHE");
-        List<String> facts = go(toolchain, question).lines().toList();
-        String version = facts.get(1);
-        Path executable = folder.resolve(facts.get(2).equals("windows") ? "node.exe" : "node");
+        List<String> goEnv = go(toolchain, envCommand).lines().toList();
+        // goEnv has one line for each variable of envCommand, in that order.
+        String version = goEnv.get(1);
+        Path executable = folder.resolve(goEnv.get(2).equals("windows") ? "node.exe" : "node");
         // Go links again each time, and faster without data for debuggers.
         List<String> words = new ArrayList<>(
                 List.of("build", "-buildvcs=false", "-ldflags=-w", "-o", executable.toString()));
-        Path link = toolchain;
+        Path goRoot = toolchain;
         if (!stepped) {
-            if (!facts.get(2).equals("linux") || !Set.of("amd64", "arm64").contains(facts.get(3))) {
+            if (!goEnv.get(2).equals("linux") || !Set.of("amd64", "arm64").contains(goEnv.get(3))) {
                 throw new MissingToolException(
                         "Go gets virtual time only on Linux with amd64 or arm64; "
                                 + VirtualClock.REMEDY);
             }
-            Path root = Path.of(facts.get(0));
+            Path root = Path.of(goEnv.get(0));
             // Go refuses to overlay files in its module cache, where it keeps downloaded
             // toolchains.
-            link = facts.size() > 5 && root.startsWith(facts.get(5))
+            goRoot = goEnv.size() > 5 && root.startsWith(goEnv.get(5))
                     ? Files.createSymbolicLink(folder.resolve("root"), root)
                     : toolchain;
-            Path overlay = new GoOverlay(link == null ? root : link, version).writeTo(folder);
+            Path overlay = new GoOverlay(goRoot == null ? root : goRoot, version).writeTo(folder);
             words.addAll(List.of("-tags=faketime", "-overlay=" + overlay));
             if (!version.matches(KNOWN_VERSIONS)) {
                 remarks.accept("virtual time was tested with Go " + KNOWN + ", and this is "
                         + version + "; 'anachron verify' shows whether runs repeat");
             }
         }
-        boolean inModule = facts.size() > 4 && facts.get(4).endsWith("go.mod");
+        boolean inModule = goEnv.size() > 4 && goEnv.get(4).endsWith("go.mod");
         words.addAll(
                 inModule && Files.isDirectory(place)
                         ? List.of(".")
@@ -86,7 +87,7 @@ public record GoPackage(Path place, Launcher launcher) {
                                 .map(file -> "./" + file.getFileName())
                                 .toList());
         launcher.handOver(folder);
-        go(link, words);
+        go(goRoot, words);
         if (FileStart.begin(executable).equals("!<ar")) {
             throw new MisbehavedProgramException("it is a library in Go; expected package main");
         } else if (!Files.isExecutable(executable)) {
@@ -140,7 +141,7 @@ public record GoPackage(Path place, Launcher launcher) {
                     "it is written in Go, and the command 'go' cannot be started; install Go "
                             + KNOWN);
         }
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (process.onExit().join().exitValue() != 0) {
             if (!builds) {
                 throw new MissingToolException("'go env' has failed; expected Go " + KNOWN
@@ -148,8 +149,8 @@ public record GoPackage(Path place, Launcher launcher) {
                         + ", and at least the version in go.mod");
             }
             throw new MisbehavedProgramException("'go build' has failed"
-                    + (said.isBlank() ? "" : ":\n" + said.indent(2).stripTrailing()));
+                    + (output.isBlank() ? "" : ":\n" + output.indent(2).stripTrailing()));
         }
-        return said;
+        return output;
     }
 }

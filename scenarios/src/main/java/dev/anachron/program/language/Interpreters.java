@@ -23,7 +23,7 @@ public final class Interpreters {
     private static final String PYTHON = "python3";
 
     /** The arguments with which an interpreter prints its own path. */
-    private static final Map<String, List<String>> QUESTIONS = Map.of(
+    private static final Map<String, List<String>> PATH_ARGUMENTS = Map.of(
             PYTHON,
             List.of("-c", "import os, sys; sys.stdout.buffer.write(os.fsencode(sys.executable))"),
             "node",
@@ -31,7 +31,7 @@ public final class Interpreters {
             "ruby",
             List.of("-e", "puts RbConfig.ruby"));
 
-    private static final int SECONDS = 20;
+    private static final int TIMEOUT_SECONDS = 20;
 
     private static final Map<String, String> FOUND = new ConcurrentHashMap<>();
 
@@ -43,33 +43,33 @@ public final class Interpreters {
     }
 
     private static String find(String name) {
-        List<String> question = QUESTIONS.get(name);
+        List<String> arguments = PATH_ARGUMENTS.get(name);
         Predicate<Path> isBinary = file -> !FileStart.begin(file).startsWith("#!");
-        if (question == null || onPath(name).filter(isBinary).isPresent()) {
+        if (arguments == null || onPath(name).filter(isBinary).isPresent()) {
             return name;
         }
         // On Windows, python3 is at best a link to the store (docs.python.org, "Using Python on
         // Windows").
         return (name.equals(PYTHON) ? Stream.of(name, "py", "python") : Stream.of(name))
-                .flatMap(alias -> ask(alias, question).stream())
+                .flatMap(alias -> askForPath(alias, arguments).stream())
                 .findFirst()
                 .orElse(name);
     }
 
     /** Whether this command starts Python 3. */
     public static boolean isPython(String command) {
-        return ask(command, Objects.requireNonNull(QUESTIONS.get(PYTHON))).isPresent();
+        return askForPath(command, Objects.requireNonNull(PATH_ARGUMENTS.get(PYTHON))).isPresent();
     }
 
-    private static Optional<String> ask(String name, List<String> question) {
+    private static Optional<String> askForPath(String name, List<String> arguments) {
         try {
-            Process asked = new ProcessBuilder(name, question.get(0), question.get(1))
+            Process probe = new ProcessBuilder(name, arguments.get(0), arguments.get(1))
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
-            String path = new String(asked.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
+            String path = new String(probe.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
                     .trim();
-            return asked.waitFor(SECONDS, TimeUnit.SECONDS)
-                            && asked.exitValue() == 0
+            return probe.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                            && probe.exitValue() == 0
                             && !path.isEmpty()
                             && new File(path).canExecute()
                     ? Optional.of(path)
@@ -98,11 +98,11 @@ public final class Interpreters {
         Process trial = launcher.start(
                 new ProcessBuilder(tool.toString()).redirectErrorStream(true), Map.of());
         trial.getOutputStream().close();
-        String said = new String(trial.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String output = new String(trial.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (trial.onExit().join().exitValue() != 0) {
             throw new MissingToolException("a confined program cannot start " + tool
                     + "; put one from /usr first on the PATH"
-                    + ("\n" + said).indent(2).stripTrailing());
+                    + ("\n" + output).indent(2).stripTrailing());
         }
         return tool;
     }

@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** How Maelstrom's clients check and count replies (its client.clj, and the schemas of its workloads.md). */
+/** Checks and counts a program's replies as strictly as Maelstrom's clients do (its client.clj and workloads.md), for {@code as-maelstrom}. */
 public final class MaelstromReplies {
-    private static final Map<String, String> RESULTS = Map.of(
+    private static final Map<String, String> RESULT_FIELDS = Map.of(
             "echo_ok",
             "echo",
             "generate_ok",
@@ -31,7 +31,7 @@ public final class MaelstromReplies {
 
     private MaelstromReplies() {}
 
-    /** The result in Maelstrom of a reply that has this result in a scenario. */
+    /** Converts {@code end}, Anachron's usual reading of a reply, into the result that Maelstrom would record. */
     public static End counted(
             End end, MaelstromWorkload workload, Command command, ProgramMessage reply) {
         if (!reply.type().equals("error")) {
@@ -47,7 +47,7 @@ public final class MaelstromReplies {
 
     public static void checkFields(MaelstromWorkload workload, ProgramMessage reply) {
         String result =
-                reply.type().equals("read_ok") ? workload.field() : RESULTS.get(reply.type());
+                reply.type().equals("read_ok") ? workload.field() : RESULT_FIELDS.get(reply.type());
         List<String> allowed = Stream.concat(
                         Stream.of("type", "in_reply_to", "msg_id"), Stream.ofNullable(result))
                 .toList();

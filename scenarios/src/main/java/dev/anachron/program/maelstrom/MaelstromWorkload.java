@@ -13,10 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A workload of Maelstrom (its workloads.md): its requests, and the commands to which they
- * correspond.
- */
+/** Translates a client's command into the JSON request of a Maelstrom workload (its workloads.md), and the program's reply into a result. */
 public enum MaelstromWorkload {
     /** Registers. */
     LIN_KV("lin-kv", "register", "") {
@@ -52,7 +49,7 @@ public enum MaelstromWorkload {
 
         @Override
         Value read(RawObject answer) {
-            return set(answer, field());
+            return readSet(answer, field());
         }
     },
     /** A set that only grows. */
@@ -66,7 +63,7 @@ public enum MaelstromWorkload {
 
         @Override
         Value read(RawObject answer) {
-            return set(answer, field());
+            return readSet(answer, field());
         }
     },
     /** A counter that only grows. */
@@ -155,13 +152,13 @@ public enum MaelstromWorkload {
         @Override
         public @Nullable JsonObject ask(Command command, WireNames names) {
             return command instanceof Command.Write write
-                    ? body("echo").set("echo", said(write))
+                    ? body("echo").set("echo", echoText(write))
                     : null;
         }
 
         @Override
         Value result(Command command, RawObject answer, WireNames names) {
-            String said = command instanceof Command.Write write ? said(write).line() : "";
+            String said = command instanceof Command.Write write ? echoText(write).line() : "";
             if (!said.equals(RawObject.canonical(String.valueOf(answer.raw("echo"))))) {
                 throw new MisbehavedProgramException(
                         "the program answered " + answer.raw("echo") + " to the echo " + said);
@@ -170,7 +167,7 @@ public enum MaelstromWorkload {
         }
 
         // Maelstrom sends texts, even for numbers.
-        private static JsonValue said(Command.Write write) {
+        private static JsonValue echoText(Command.Write write) {
             return JsonValue.of("Please echo " + write.value().text());
         }
     };
@@ -179,7 +176,7 @@ public enum MaelstromWorkload {
     private static final List<Long> DEFINITE = List.of(1L, 10L, 11L, 12L, 14L, 20L, 21L, 22L, 30L);
 
     private static final long NO_KEY = 20;
-    private static final long NOT_EXPECTED = 22;
+    private static final long PRECONDITION_FAILED = 22;
 
     /** The name of Maelstrom's workload, as scenarios write it. */
     public final String text;
@@ -269,7 +266,7 @@ public enum MaelstromWorkload {
         if (code == NO_KEY && command instanceof Command.Read) {
             return new End.Done(Value.NIL);
         }
-        if (command.conditional() && (code == NO_KEY || code == NOT_EXPECTED)) {
+        if (command.conditional() && (code == NO_KEY || code == PRECONDITION_FAILED)) {
             return new End.Done(Value.of(false));
         }
         String said = answer.text("text");
@@ -287,7 +284,7 @@ public enum MaelstromWorkload {
         return command instanceof Command.Read ? body("read") : null;
     }
 
-    private static Value set(RawObject answer, String field) {
+    private static Value readSet(RawObject answer, String field) {
         List<String> items = WireValues.items(answer, field, answer.raw(field));
         return items.isEmpty()
                 ? Value.NIL

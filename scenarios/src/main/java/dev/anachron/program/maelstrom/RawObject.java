@@ -42,7 +42,7 @@ public record RawObject(Map<String, String> values) implements JsonValue {
             while (in.nextToken() != JsonToken.END_OBJECT) {
                 String key = in.currentName();
                 in.nextToken();
-                values.put(key, value(in, text));
+                values.put(key, rawValue(in, text));
             }
             if (in.nextToken() != null) {
                 throw new MalformedException("expected one object in a line");
@@ -72,7 +72,7 @@ public record RawObject(Map<String, String> values) implements JsonValue {
                 return null;
             }
             while (in.nextToken() != JsonToken.END_ARRAY) {
-                items.add(value(in, text));
+                items.add(rawValue(in, text));
             }
             return items;
         } catch (JacksonException e) {
@@ -80,7 +80,7 @@ public record RawObject(Map<String, String> values) implements JsonValue {
         }
     }
 
-    private static String value(JsonParser in, String text) {
+    private static String rawValue(JsonParser in, String text) {
         int begin = (int) in.currentTokenLocation().getCharOffset();
         in.skipChildren();
         in.finishToken();

@@ -10,9 +10,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The services that Maelstrom gives to nodes (its services.md). They never fail, and faults do not reach them.
- */
+/** Answers nodes' requests to Maelstrom's services (its services.md): three key-value stores and a timestamp source. Faults do not reach them. */
 public final class Services {
     public static final List<String> NAMES = List.of("lin-kv", "seq-kv", "lww-kv", "lin-tso");
 
@@ -29,16 +27,16 @@ public final class Services {
 
     /** The body of the answer to a request. */
     public JsonObject answer(
-            String service, String asking, RawObject request, RandomStream random) {
+            String service, String node, RawObject request, RandomStream random) {
         return switch (service) {
-            case "lin-kv" -> onStore(linearizable, request);
-            case "seq-kv" -> sequential.answer(asking, request, random);
+            case "lin-kv" -> execute(linearizable, request);
+            case "seq-kv" -> sequential.answer(node, request, random);
             case "lww-kv" -> eventual.answer(request, random);
             default -> MaelstromWorkload.body("ts_ok").put("ts", timestamp++);
         };
     }
 
-    private static JsonObject onStore(Map<String, String> store, RawObject request) {
+    private static JsonObject execute(Map<String, String> store, RawObject request) {
         String key = key(request);
         String held = store.get(key);
         String type = String.valueOf(request.text("type"));
@@ -88,30 +86,30 @@ public final class Services {
     /** A store in which each node sees the changes in the same order, but possibly late. */
     private static final class Sequential {
         private final List<Map<String, String>> states = new ArrayList<>(List.of(Map.of()));
-        private long dropped;
+        private long droppedStates;
         /** The number of the state that each node saw last. */
         private final Map<String, Long> seen = new HashMap<>();
 
-        JsonObject answer(String asking, RawObject request, RandomStream random) {
-            long newest = dropped + states.size() - 1;
-            long oldest = Math.max(dropped, seen.getOrDefault(asking, 0L));
+        JsonObject answer(String node, RawObject request, RandomStream random) {
+            long newest = droppedStates + states.size() - 1;
+            long oldest = Math.max(droppedStates, seen.getOrDefault(node, 0L));
             long chosen = oldest + random.nextLong(newest - oldest + 1);
-            Map<String, String> past = states.get((int) (chosen - dropped));
+            Map<String, String> past = states.get((int) (chosen - droppedStates));
             Map<String, String> after = new HashMap<>(past);
-            JsonObject answer = onStore(after, request);
+            JsonObject answer = execute(after, request);
             if (after.equals(past)) {
-                seen.put(asking, chosen);
+                seen.put(node, chosen);
                 return answer;
             }
             Map<String, String> next = new HashMap<>(states.getLast());
-            JsonObject now = onStore(next, request); // changes always apply to the newest state
+            JsonObject redone = execute(next, request); // changes always apply to the newest state
             states.add(next);
-            seen.put(asking, newest + 1);
+            seen.put(node, newest + 1);
             if (states.size() > PAST_STATES) {
                 states.removeFirst();
-                dropped++;
+                droppedStates++;
             }
-            return now;
+            return redone;
         }
     }
 
@@ -131,15 +129,15 @@ public final class Services {
                 Stream.generate(Replica::new).limit(REPLICAS).toList();
 
         JsonObject answer(RawObject request, RandomStream random) {
-            merge(any(random), any(random));
-            Replica replica = any(random);
+            merge(randomReplica(random), randomReplica(random));
+            Replica replica = randomReplica(random);
             Map<String, String> store = new HashMap<>();
             String key = key(request);
             Stamped before = replica.held.get(key);
             if (before != null) {
                 store.put(key, before.value);
             }
-            JsonObject answer = onStore(store, request);
+            JsonObject answer = execute(store, request);
             @Nullable String after = store.get(key);
             if (after != null && !"read".equals(request.text("type"))) {
                 replica.held.put(key, new Stamped(replica.clock++, after));
@@ -147,7 +145,7 @@ public final class Services {
             return answer;
         }
 
-        private Replica any(RandomStream random) {
+        private Replica randomReplica(RandomStream random) {
             return replicas.get((int) random.nextLong(REPLICAS));
         }
 

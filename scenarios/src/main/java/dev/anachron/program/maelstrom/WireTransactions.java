@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The messages of Maelstrom's workloads with transactions: lists of {@code [function, key, value]}. */
+/** Builds the JSON requests of Maelstrom's transaction workloads, lists of {@code [function, key, value]}, and checks and parses the replies. */
 enum WireTransactions {
     REGISTERS,
     LISTS;
@@ -55,25 +55,25 @@ enum WireTransactions {
     }
 
     Value result(Command.Transaction transaction, RawObject answer, WireNames names) {
-        List<String> done = WireValues.items(answer, FIELD, WireValues.required(answer, FIELD));
+        List<String> answers = WireValues.items(answer, FIELD, WireValues.required(answer, FIELD));
         List<Statement> statements = transaction.statements();
         List<Action> actions = new ArrayList<>();
         for (int i = 0; i < statements.size(); i++) {
             Statement statement = statements.get(i);
             List<String> asked = Objects.requireNonNull(parts(statement, names));
-            List<String> told =
-                    done.size() == statements.size() ? RawObject.items(done.get(i)) : null;
-            int same = statement.writes() ? 3 : 2;
-            if (told == null
-                    || told.size() != 3
-                    || !told.subList(0, same).equals(asked.subList(0, same))) {
+            List<String> answered =
+                    answers.size() == statements.size() ? RawObject.items(answers.get(i)) : null;
+            int echoedParts = statement.writes() ? 3 : 2;
+            if (answered == null
+                    || answered.size() != 3
+                    || !answered.subList(0, echoedParts).equals(asked.subList(0, echoedParts))) {
                 RawObject request = RawObject.of(Objects.requireNonNull(ask(transaction, names)));
                 throw WireValues.malformed(
                         answer,
                         FIELD,
                         "the request's " + request.raw(FIELD) + " with the values that were read");
             }
-            actions.add(action(statement, told.get(2), answer, names));
+            actions.add(action(statement, answered.get(2), answer, names));
         }
         return new Value.Actions(actions);
     }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Translates between values and the JSON of programs. */
 public final class WireValues {
-    private static final int SHOWN = 80;
+    private static final int MAX_SHOWN = 80;
 
     private WireValues() {}
 
@@ -64,7 +64,7 @@ public final class WireValues {
 
     /** The beginning of a line for a message. Control characters, which a terminal would obey, are replaced. */
     public static String shown(String line) {
-        String begin = line.length() > SHOWN ? line.substring(0, SHOWN) + "…" : line;
+        String begin = line.length() > MAX_SHOWN ? line.substring(0, MAX_SHOWN) + "…" : line;
         return begin.replaceAll("\\p{Cntrl}", "\ufffd");
     }
 }

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * into a link.
  */
 public final class Confinement implements Launcher {
-    private static final List<String> SYSTEM =
+    private static final List<String> SYSTEM_FILES =
             List.of("/usr", "/bin", "/lib", "/lib64", "/etc/ld.so.cache", "/etc/alternatives");
     private static final String SYSTEM_PATH = "/usr/local/bin:/usr/bin:/bin";
     private static final String BUBBLEWRAP =
@@ -97,7 +97,7 @@ public final class Confinement implements Launcher {
 
     private static List<String> bubblewrap() {
         List<String> words = new ArrayList<>(List.of(BUBBLEWRAP.split(" ")));
-        SYSTEM.forEach(path -> Collections.addAll(words, "--ro-bind-try", path, path));
+        SYSTEM_FILES.forEach(path -> Collections.addAll(words, "--ro-bind-try", path, path));
         return words;
     }
 
@@ -134,7 +134,7 @@ public final class Confinement implements Launcher {
         return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
 
-    /** Checks that programs can enter their own folder and none of these. It compares the numbers of folders, since bubblewrap may have empty ones of the same names. */
+    /** Checks that programs can enter their own folder and none of these. It compares inodes, since bubblewrap may have empty folders of the same names. */
     private void probe(List<Path> folders) throws IOException {
         List<String> find = new ArrayList<>(List.of("find", nodes.toString()));
         for (Path folder : folders) {
@@ -143,12 +143,12 @@ public final class Confinement implements Launcher {
         Collections.addAll(find, "-maxdepth 0 -executable -printf %D:%i\\n".split(" "));
         Process search = start(new ProcessBuilder(find).redirectErrorStream(true), Map.of());
         List<String> entered = output(search).lines().toList();
-        if (!entered.contains(number(nodes))) {
+        if (!entered.contains(fileId(nodes))) {
             throw new IOException("confined programs cannot use " + home.getParent()
                     + "; name another folder with ANACHRON_JAVA_OPTS=-Djava.io.tmpdir=DIR");
         }
         for (Path folder : folders) {
-            if (entered.contains(number(folder))) {
+            if (entered.contains(fileId(folder))) {
                 throw new IOException("programs could read " + folder + "; "
                         + (inBubblewrap
                                 ? "move it out of the folders of the system and its tools"
@@ -157,7 +157,7 @@ public final class Confinement implements Launcher {
         }
     }
 
-    private static String number(Path file) throws IOException {
+    private static String fileId(Path file) throws IOException {
         return Files.getAttribute(file, "unix:dev") + ":" + Files.getAttribute(file, "unix:ino");
     }
 
@@ -190,11 +190,11 @@ public final class Confinement implements Launcher {
         // Folder and variables apply only inside, since both can lead to the program's files.
         File folder = builder.directory();
         Collections.addAll(words, "/usr/bin/env", "-i", "-C");
-        words.add(inside(folder == null ? nodes.toString() : folder.toString()));
+        words.add(pathInside(folder == null ? nodes.toString() : folder.toString()));
         Collections.addAll(
                 words, "PATH=" + searchPath, "LANG=C.UTF-8", "HOME=" + nodes, "TMPDIR=" + nodes);
         variables.forEach((name, value) -> words.add(name + "=" + value));
-        builder.command().forEach(word -> words.add(inside(word)));
+        builder.command().forEach(word -> words.add(pathInside(word)));
         builder.command(words).directory(home.toFile()).environment().clear();
         try {
             Process process = CompletableFuture.supplyAsync(() -> started(builder), PARENT)
@@ -214,7 +214,7 @@ public final class Confinement implements Launcher {
         }
     }
 
-    private String inside(String word) {
+    private String pathInside(String word) {
         return inBubblewrap ? word.replace(code.toString(), CODE) : word;
     }
 
@@ -226,7 +226,7 @@ public final class Confinement implements Launcher {
     @Override
     public void handOver(Path shared) throws IOException {
         if (!inBubblewrap) {
-            for (Path file : all(shared)) {
+            for (Path file : filesBelow(shared)) {
                 Files.setAttribute(file, "unix:uid", USER, LinkOption.NOFOLLOW_LINKS);
             }
         }
@@ -234,7 +234,7 @@ public final class Confinement implements Launcher {
 
     @Override
     public void reveal(Path folder) throws IOException {
-        for (Path file : all(folder)) {
+        for (Path file : filesBelow(folder)) {
             Files.setPosixFilePermissions(
                     file,
                     PosixFilePermissions.fromString(
@@ -245,13 +245,13 @@ public final class Confinement implements Launcher {
         }
     }
 
-    private static List<Path> all(Path folder) throws IOException {
+    private static List<Path> filesBelow(Path folder) throws IOException {
         try (Stream<Path> all = Files.walk(folder)) {
             return all.toList();
         }
     }
 
-    /** Of the folder above {@code bin} only the libraries are shown, since it can be the teacher's home. */
+    /** Makes a tool and its libraries readable, but not the whole folder above its {@code bin}, which can be the teacher's home. */
     @Override
     public void offer(Path tool) throws IOException {
         for (Path path : List.of(tool.toRealPath(), tool.toAbsolutePath())) {
@@ -259,14 +259,14 @@ public final class Confinement implements Launcher {
             Stream.of("lib", "lib64", "pyvenv.cfg")
                     .map(bin::resolveSibling)
                     .filter(part -> Files.isRegularFile(path) && Files.exists(part))
-                    .forEach(this::show);
-            show(path);
+                    .forEach(this::makeReadable);
+            makeReadable(path);
         }
         searchPath = tool.toAbsolutePath().getParent() + ":" + SYSTEM_PATH;
     }
 
-    private void show(Path part) {
-        if (SYSTEM.stream().noneMatch(part::startsWith)) {
+    private void makeReadable(Path part) {
+        if (SYSTEM_FILES.stream().noneMatch(part::startsWith)) {
             readable.add(part);
         }
     }

@@ -10,30 +10,30 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Processes that a program has left to themselves, as daemons are, so that they are no longer its children. They are
- * known by a variable of their environment, which each process hands on.
+ * Kills the processes that a program has detached, such as daemons. They are no longer its
+ * children, so they are found in {@code /proc} by an environment variable that they inherit.
  */
 public final class OrphanProcesses {
     /** The environment variable whose value names the node of a process. */
     public static final String MARK = "ANACHRON_NODE";
 
     private static final int TRIES = 100;
-    private static final long DIES_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
     private OrphanProcesses() {}
 
     /**
      * Ends all processes whose {@link #MARK} has this value. They may be starting others meanwhile.
      *
-     * @param program the number of the process that left them, which is smaller than theirs
+     * @param programPid the number of the process that left them, which is smaller than theirs
      * @param livedNanos for how long that process has run
      */
-    public static void end(String value, long program, long livedNanos) {
-        // Numbers start again at their end, but do not come round within a second.
-        long first =
-                livedNanos < TimeUnit.SECONDS.toNanos(1) && lastStarted() >= program ? program : 0;
-        for (int i = 0; i < TRIES && mayHaveMore(MARK + "=" + value + "\0", program, first); i++) {
-            LockSupport.parkNanos(DIES_NANOS);
+    public static void end(String value, long programPid, long livedNanos) {
+        // Pids wrap around, but not all the way within a second.
+        long minPid =
+                livedNanos < TimeUnit.SECONDS.toNanos(1) && lastStarted() >= programPid ? programPid : 0;
+        for (int i = 0; i < TRIES && killMarked(MARK + "=" + value + "\0", programPid, minPid); i++) {
+            LockSupport.parkNanos(PAUSE_NANOS);
         }
     }
 
@@ -47,16 +47,16 @@ public final class OrphanProcesses {
     }
 
     /** Ends the marked processes that it finds; false if there were none for certain. */
-    private static boolean mayHaveMore(String mark, long program, long first) {
+    private static boolean killMarked(String mark, long programPid, long minPid) {
         boolean more = false;
         try (DirectoryStream<Path> all = Files.newDirectoryStream(Path.of("/proc"), "[0-9]*")) {
             for (Path process : all) {
-                long number = Long.parseLong(process.getFileName().toString());
-                String environment = number < first ? "" : environment(process);
+                long pid = Long.parseLong(process.getFileName().toString());
+                String environment = pid < minPid ? "" : environment(process);
                 if (environment.contains(mark)) {
                     more = true;
-                    ProcessHandle.of(number).ifPresent(ProcessHandle::destroyForcibly);
-                } else if (environment.isEmpty() && number > program) {
+                    ProcessHandle.of(pid).ifPresent(ProcessHandle::destroyForcibly);
+                } else if (environment.isEmpty() && pid > programPid) {
                     more |= isStarting(process);
                 }
             }

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** The process of one node. */
+/** Drives one node's process: writes its input, reads its output until all its threads wait, and reports if it hangs, floods or ends. */
 public final class RunningProgram implements Guest {
     /**
      * If its threads cannot be observed, a program that has written nothing for this long counts as
@@ -39,10 +39,10 @@ public final class RunningProgram implements Guest {
     private static final long PAUSE_NANOS = 50_000;
     private static final long START_PAUSE_NANOS = 200_000;
     private static final long START_LOOK_NANOS = 2_000_000;
-    private static final int LOOKS_WITHOUT_PAUSE = 200;
+    private static final int POLLS_WITHOUT_PAUSE = 200;
 
     /** A program that waits until there is room for its output has written more than this. */
-    private static final int PIPE_HOLDS = 4096;
+    private static final int PIPE_BYTES = 4096;
 
     private static final ScheduledExecutorService WATCH =
             Executors.newSingleThreadScheduledExecutor(
@@ -57,10 +57,10 @@ public final class RunningProgram implements Guest {
     private final @Nullable VirtualClock clock;
     private final @Nullable Mailbox mailbox;
     private final LineBuffer unread = new LineBuffer();
-    private final String name;
+    private final String orphanMark;
     private final ScheduledFuture<?> watch;
-    private volatile long tellsSince;
-    private volatile boolean deaf;
+    private volatile long writingSince;
+    private volatile boolean ignoresInput;
     private boolean hasSpoken;
     private final long startedNanos = System.nanoTime();
 
@@ -76,13 +76,13 @@ public final class RunningProgram implements Guest {
         this.clock = clock;
         this.mailbox = clock == null ? null : clock.mailbox();
         this.patience = patience;
-        this.name = setup.environment().getOrDefault(OrphanProcesses.MARK, "");
+        this.orphanMark = setup.environment().getOrDefault(OrphanProcesses.MARK, "");
         this.errors = new StandardError(setup.errors(), mailbox);
         this.process = process;
         this.input = process.getOutputStream();
         this.output = process.getInputStream();
         this.threads = Threads.canBeSeen() ? new Threads(process.pid()) : null;
-        this.watch = WATCH.scheduleWithFixedDelay(this::killIfDeaf, 1, 1, TimeUnit.SECONDS);
+        this.watch = WATCH.scheduleWithFixedDelay(this::killIfNotReading, 1, 1, TimeUnit.SECONDS);
     }
 
     @Override
@@ -115,10 +115,10 @@ public final class RunningProgram implements Guest {
             mailbox.sent(bytes.length);
         }
         try {
-            tellsSince = LimitClock.nanos() | 1; // 0 means that nothing is being written
+            writingSince = LimitClock.nanos() | 1; // 0 means that nothing is being written
             input.write(bytes);
             input.flush();
-            tellsSince = 0;
+            writingSince = 0;
         } catch (IOException e) {
             throw ended();
         }
@@ -126,7 +126,7 @@ public final class RunningProgram implements Guest {
 
     @Override
     public List<String> untilQuiet() {
-        if (!hasSpoken && !speaks()) {
+        if (!hasSpoken && !awaitFirstOutput()) {
             return List.of();
         }
         if (mailbox != null && mailbox.becomesIdle()) {
@@ -134,33 +134,33 @@ public final class RunningProgram implements Guest {
             return lines();
         }
         long since = System.nanoTime();
-        long begunNanos = LimitClock.nanos();
-        int looks = 0;
+        long startNanos = LimitClock.nanos();
+        int polls = 0;
         while (true) {
             Threads.letProgramRun();
             if (threads == null && readMore() > 0) {
                 since = System.nanoTime();
-                begunNanos = LimitClock.nanos();
+                startNanos = LimitClock.nanos();
             }
-            // Only now, since each look at the output takes as long as one at the thread.
-            if (isQuiet(since) && readMore() <= PIPE_HOLDS) {
+            // Read only once it is quiet, since a read costs as much as a check of a thread.
+            if (isQuiet(since) && readMore() <= PIPE_BYTES) {
                 return lines();
             }
-            if (looks > LOOKS_WITHOUT_PAUSE && !process.isAlive() && readMore() == 0) {
+            if (polls > POLLS_WITHOUT_PAUSE && !process.isAlive() && readMore() == 0) {
                 List<String> last = lines();
                 if (last.isEmpty()) {
                     throw ended();
                 }
                 return last;
             }
-            if (patience.isOverSince(begunNanos)) {
+            if (patience.isOverSince(startNanos)) {
                 if (unread.length() > SLOW_FLOOD_BYTES) {
                     throw floods(SLOW_FLOOD_BYTES);
                 }
                 throw new MisbehavedProgramException(
                         "the program " + patience.exhausted() + errors.lastWords());
             }
-            if (++looks > LOOKS_WITHOUT_PAUSE) {
+            if (++polls > POLLS_WITHOUT_PAUSE) {
                 if (errors.fileBytes() > ERRORS_AT_MOST) {
                     throw new MisbehavedProgramException(
                             "the program floods: it wrote more than " + (ERRORS_AT_MOST >> 20)
@@ -172,9 +172,9 @@ public final class RunningProgram implements Guest {
     }
 
     /** Waits for the first line after the program's start, which takes longer; false if the program first waits for virtual time. */
-    private boolean speaks() {
-        long begunNanos = LimitClock.nanos();
-        long silentSince = begunNanos;
+    private boolean awaitFirstOutput() {
+        long startNanos = LimitClock.nanos();
+        long silentSince = startNanos;
         long since = System.nanoTime();
         long asleepSince = since;
         long lookedAt = since;
@@ -184,9 +184,9 @@ public final class RunningProgram implements Guest {
             long now = System.nanoTime();
             if (now - lookedAt > START_LOOK_NANOS) { // a look at processes that start is slow
                 lookedAt = now;
-                boolean slept = asleep;
+                boolean wasAsleep = asleep;
                 asleep = threads != null && threads.areAsleep();
-                if (asleep && !slept) {
+                if (asleep && !wasAsleep) {
                     asleepSince = System.nanoTime();
                     silentSince = LimitClock.nanos();
                 }
@@ -203,7 +203,7 @@ public final class RunningProgram implements Guest {
             if ((idle || settled) && wakesAtNanos() != Long.MAX_VALUE) {
                 return false;
             }
-            boolean endless = patience.isOverForStartSince(begunNanos);
+            boolean endless = patience.isOverForStartSince(startNanos);
             if (endless
                     || (settled
                             && LimitClock.nanos() - silentSince
@@ -279,7 +279,7 @@ public final class RunningProgram implements Guest {
 
     /** The error for a closed input or output, usually because the program has ended. */
     private MisbehavedProgramException ended() {
-        if (deaf) {
+        if (ignoresInput) {
             return new MisbehavedProgramException("the program does not read its input: after "
                     + patience.left().toSeconds() + " s there was still no room for more"
                     + errors.lastWords());
@@ -298,15 +298,15 @@ public final class RunningProgram implements Guest {
     }
 
     /** Ends a program that leaves its input unread, since telling it more would wait without end. */
-    private void killIfDeaf() {
-        long since = tellsSince;
+    private void killIfNotReading() {
+        long since = writingSince;
         if (since != 0 && patience.isOverSince(since)) {
-            deaf = true;
+            ignoresInput = true;
             kill();
         }
     }
 
-    /** Ends the process, its child processes, and those that it has left to themselves. */
+    /** Ends the process, its child processes, and those that it has detached. */
     private void kill() {
         if (threads != null) {
             threads.processes().stream()
@@ -320,7 +320,7 @@ public final class RunningProgram implements Guest {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        OrphanProcesses.end(name, process.pid(), System.nanoTime() - startedNanos);
+        OrphanProcesses.end(orphanMark, process.pid(), System.nanoTime() - startedNanos);
     }
 
     @Override

@@ -17,7 +17,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
-/** A process that gets its time with each line of input, and ends each step with a line. It needs nothing but two pipes. */
+/** Drives a process that works in steps: it gets its time with each input line, and ends its output with {@code @anachron step}. */
 public final class SteppedProcess {
     /** Begins the last line of a step. A program whose code contains this text works in steps. */
     public static final String STEP = "@anachron step";
@@ -35,10 +35,10 @@ public final class SteppedProcess {
     private final ScheduledFuture<?> watch;
     private final LineBuffer unread = new LineBuffer();
 
-    private volatile long begunNanos;
+    private volatile long stepStartNanos;
     private volatile boolean busy;
     private volatile boolean started;
-    private volatile String killedFor = "";
+    private volatile String killReason = "";
     private volatile boolean reusable;
 
     /**
@@ -53,22 +53,22 @@ public final class SteppedProcess {
         this.errorFile = errorFile;
         this.errors = new StandardError(errorFile, null);
         this.patience = patience;
-        this.watch = WATCH.scheduleWithFixedDelay(this::check, 1, 1, TimeUnit.SECONDS);
+        this.watch = WATCH.scheduleWithFixedDelay(this::killIfHanging, 1, 1, TimeUnit.SECONDS);
     }
 
-    private void check() {
+    private void killIfHanging() {
         if (busy
                 && (started
-                        ? patience.isOverSince(begunNanos)
-                        : patience.isOverForStartSince(begunNanos))) {
-            killedFor = patience.exhausted();
+                        ? patience.isOverSince(stepStartNanos)
+                        : patience.isOverForStartSince(stepStartNanos))) {
+            killReason = patience.exhausted();
             process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.toHandle().destroyForcibly();
         }
     }
 
     public Step step(String input) {
-        begunNanos = LimitClock.nanos();
+        stepStartNanos = LimitClock.nanos();
         busy = true;
         try {
             process.getOutputStream().write((input + "\n").getBytes(StandardCharsets.UTF_8));
@@ -80,7 +80,7 @@ public final class SteppedProcess {
         } catch (IOException e) {
             int code = exitCode();
             throw new MisbehavedProgramException("the program "
-                    + (killedFor.isEmpty() ? "has ended with exit code " + code : killedFor)
+                    + (killReason.isEmpty() ? "has ended with exit code " + code : killReason)
                     + errors.lastWords());
         }
     }

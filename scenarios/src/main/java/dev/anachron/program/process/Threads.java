@@ -15,9 +15,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Observes the threads of a program and of its child processes in Linux's {@code /proc}. If all of
- * them wait at the same moment, and no input is left for them, they wait until they receive
- * something.
+ * Finds out from Linux's {@code /proc} whether all threads of a program and its child processes
+ * sleep. If they do and no input is left, the program has finished its step, and the simulation can
+ * go on.
  */
 public final class Threads implements AutoCloseable {
     private static final Path PROC = Path.of("/proc");
@@ -25,12 +25,12 @@ public final class Threads implements AutoCloseable {
     /**
      * The last field of this file is the number of the process or thread that was started last on this machine.
      */
-    private final FileChannel load = FileChannel.open(PROC.resolve("loadavg"));
+    private final FileChannel loadAverage = FileChannel.open(PROC.resolve("loadavg"));
 
-    /** The process or thread that had been started last when all were found. */
-    private String lastKnown = "";
+    /** The machine's newest pid at the last complete scan. While it is unchanged, no new thread can exist. */
+    private String lastPidAtScan = "";
 
-    private final List<Watched> all = new ArrayList<>();
+    private final List<Watched> watched = new ArrayList<>();
     private final long program;
     private volatile List<Long> processes = List.of();
     private final ByteBuffer buffer = ByteBuffer.allocateDirect(2048);
@@ -106,7 +106,7 @@ public final class Threads implements AutoCloseable {
         forget();
         for (Path thread : living()) {
             try {
-                all.add(new Watched(thread));
+                watched.add(new Watched(thread));
             } catch (IOException e) {
                 // The thread has just ended.
             }
@@ -167,59 +167,56 @@ public final class Threads implements AutoCloseable {
      */
     boolean areAsleep() {
         try {
-            for (Watched thread : all) {
+            for (Watched thread : watched) {
                 if (!isAsleep(thread)) {
                     return false;
                 }
             }
             String lastStarted = lastStarted();
-            boolean complete = lastStarted.equals(lastKnown);
-            if (complete && all.size() == 1) {
+            boolean complete = lastStarted.equals(lastPidAtScan);
+            if (complete && watched.size() == 1) {
                 return true;
             }
             if (!complete) {
                 find();
             }
-            for (Watched thread : all) {
+            for (Watched thread : watched) {
                 thread.before = read(thread.schedule);
             }
             if (!complete
                     && !living().equals(
-                                    all.stream().map(thread -> thread.folder).toList())) {
+                                    watched.stream().map(thread -> thread.folder).toList())) {
                 return false;
             }
-            for (Watched thread : all) {
+            for (Watched thread : watched) {
                 if (!isAsleep(thread) || !thread.before.equals(read(thread.schedule))) {
                     return false;
                 }
             }
-            if (all.isEmpty() || !lastStarted().equals(lastStarted)) {
+            if (watched.isEmpty() || !lastStarted().equals(lastStarted)) {
                 return false; // the program has ended, or a process was started
             }
-            lastKnown = lastStarted;
+            lastPidAtScan = lastStarted;
             return true;
         } catch (IOException e) {
             find(); // the files of an ended thread cannot be read
-            lastKnown = "";
+            lastPidAtScan = "";
             return false;
         }
     }
 
     private String lastStarted() throws IOException {
-        String line = read(load);
+        String line = read(loadAverage);
         return line.substring(line.lastIndexOf(' '));
     }
 
-    /**
-     * A thread that is about to sleep, or to go on, is called asleep before it is, and may stay so
-     * for long on a busy machine. Only its system call tells it from one that sleeps.
-     */
+    /** Whether a thread sleeps. Its state can be S while it still runs, even for long on a busy machine, so its current system call is checked, too. */
     private boolean isAsleep(Watched thread) throws IOException {
         String state = state(thread);
         return state.equals("S")
                 ? thread.call == null || !read(thread.call).startsWith("running")
                 : state.equals("Z")
-                        && !thread.isOf(program); // its parent has not asked for its end
+                        && !thread.isOf(program); // a child that has ended
     }
 
     /** The state in {@code stat}, such as S for sleeping. The name before it may contain spaces. */
@@ -248,7 +245,7 @@ public final class Threads implements AutoCloseable {
 
     /** Whether a thread waits for a time of the real clock. */
     boolean keepTime() {
-        for (Watched thread : all) {
+        for (Watched thread : watched) {
             try {
                 if (TimedWait.is(Files.readString(thread.folder.resolve("syscall")))) {
                     return true;
@@ -262,12 +259,12 @@ public final class Threads implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        load.close();
+        loadAverage.close();
         forget();
     }
 
     private void forget() {
-        all.forEach(Watched::close);
-        all.clear();
+        watched.forEach(Watched::close);
+        watched.clear();
     }
 }

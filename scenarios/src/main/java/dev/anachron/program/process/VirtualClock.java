@@ -18,23 +18,23 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The clock of one program: a page of memory that a small library inside the program reads
- * ({@code clock.c} defines its layout). The library also writes the end of each thread's wait
- * there, and the pipe that wakes the thread.
+ * Gives one process virtual time through a page of shared memory, which a preloaded C library reads
+ * ({@code clock.c} defines the layout). Each waiting thread has a slot there, with the end of its
+ * wait and the number of its bell: the pipe that wakes it.
  */
 public final class VirtualClock {
     /** The advice for a machine that cannot give a program virtual time. */
     public static final String REMEDY =
             "let the program work in steps, as the Raft lab's starters do (see 'Programs as nodes' in the manual), or use Linux with cc, as in WSL or a container";
 
-    private static final int SEED = 16;
-    private static final int STEP = 32;
+    private static final int SEED_OFFSET = 16;
+    private static final int STEP_OFFSET = 32;
     private static final int FIRST_SLOT = 40;
     private static final int SLOT_BYTES = 16;
-    private static final int USED = 24;
-    private static final int BELL = 12;
-    private static final int MAILBOX = 8192;
-    private static final int SIZE = MAILBOX + Mailbox.SIZE;
+    private static final int SLOT_COUNT_OFFSET = 24;
+    private static final int BELL_IN_SLOT = 12;
+    private static final int MAILBOX_OFFSET = 8192;
+    private static final int SIZE = MAILBOX_OFFSET + Mailbox.SIZE;
 
     private static final long COMPILE_SECONDS = 60;
 
@@ -50,8 +50,8 @@ public final class VirtualClock {
             this.page = fresh.map(FileChannel.MapMode.READ_WRITE, 0, SIZE);
         }
         page.order(ByteOrder.nativeOrder());
-        page.putLong(SEED, seed);
-        this.mailbox = new Mailbox(page.slice(MAILBOX, Mailbox.SIZE));
+        page.putLong(SEED_OFFSET, seed);
+        this.mailbox = new Mailbox(page.slice(MAILBOX_OFFSET, Mailbox.SIZE));
     }
 
     /** Opens a file to read and write. The program can write to the folder, so no link is followed. */
@@ -90,10 +90,10 @@ public final class VirtualClock {
                     .redirectErrorStream(true)
                     .redirectOutput(folder.resolve("clock.log").toFile())
                     .start();
-            boolean good = compiler.waitFor(COMPILE_SECONDS, TimeUnit.SECONDS)
+            boolean compiled = compiler.waitFor(COMPILE_SECONDS, TimeUnit.SECONDS)
                     && compiler.exitValue() == 0;
             compiler.destroyForcibly();
-            return good && loads(library) ? library : null;
+            return compiled && loads(library) ? library : null;
         } catch (IOException e) {
             return null; // there is no C compiler
         } catch (InterruptedException e) {
@@ -120,7 +120,7 @@ public final class VirtualClock {
 
     /** Sets both clocks of the node before the program receives a message. */
     public void set(long monotonicNanos, long wallNanos) {
-        page.putLong(STEP, page.getLong(STEP) + 1);
+        page.putLong(STEP_OFFSET, page.getLong(STEP_OFFSET) + 1);
         page.putLong(0, Guest.UP_NANOS + monotonicNanos);
         page.putLong(Long.BYTES, Guest.EPOCH_NANOS + wallNanos);
     }
@@ -131,7 +131,7 @@ public final class VirtualClock {
     long nextNanos() {
         long next = Long.MAX_VALUE;
         for (int slot = 0; slot < slots(); slot++) {
-            long until = until(slot);
+            long until = waitEnd(slot);
             if (until != 0) {
                 next = Math.min(next, until);
             }
@@ -143,20 +143,20 @@ public final class VirtualClock {
     void ring() throws IOException {
         long now = page.getLong(0);
         for (int slot = 0; slot < slots(); slot++) {
-            long until = until(slot);
+            long until = waitEnd(slot);
             if (until != 0 && until <= now) {
                 mailbox.sent(1);
-                bell(page.getInt(FIRST_SLOT + slot * SLOT_BYTES + BELL))
+                bell(page.getInt(FIRST_SLOT + slot * SLOT_BYTES + BELL_IN_SLOT))
                         .write(ByteBuffer.wrap(new byte[] {1}));
             }
         }
     }
 
     private int slots() {
-        return (int) page.getLong(USED);
+        return (int) page.getLong(SLOT_COUNT_OFFSET);
     }
 
-    private long until(int slot) {
+    private long waitEnd(int slot) {
         return page.getLong(FIRST_SLOT + slot * SLOT_BYTES);
     }
 
