@@ -46,9 +46,9 @@ import java.util.stream.Stream;
 /** Judges and measures a run, real or simulated, by what its clients saw and nothing else. */
 public final class ClientJudgement {
     private static final List<Measure> COUNTS = List.of(new Aborts(), new OkFraction(false));
-    private static final List<Measure> OF_ORDER =
+    private static final List<Measure> ORDER_MEASURES =
             List.of(new LostWrites(), new StaleReads(), new StaleVersions());
-    private static final List<Measure> OF_WAITS = Stream.concat(
+    private static final List<Measure> WAIT_MEASURES = Stream.concat(
                     OperationLatency.ALL.stream(), Stream.of(new UnavailableFor()))
             .toList();
 
@@ -60,7 +60,7 @@ public final class ClientJudgement {
                     "How many reads missed a change that had been acknowledged before they began.",
             "unavailable-for", "The longest time in which the requests of one client were missed.");
 
-    /** A set-up needs a protocol, and that of a recorded system is not known. */
+    /** A placeholder, since a set-up needs a protocol and that of a recorded system is not known. */
     private record UnknownProtocol(String name) implements Protocol {
         @Override
         public Node create(NodeContext context) {
@@ -103,11 +103,11 @@ public final class ClientJudgement {
                     checker -> checker.judge(dossier));
         }
         List<Finding> findings = new ArrayList<>(HistoryJudgement.of(history, List.of(), null));
-        NothingLost kept = history.circumstances().finalReadsNanos() == SimTime.NEVER
+        NothingLost lossChecker = history.circumstances().finalReadsNanos() == SimTime.NEVER
                 ? NothingLost.ofSets(history)
                 : NothingLost.BY_FINAL_READS;
-        if (kept != null) {
-            findings.add(0, HistoryJudgement.kept(history, kept));
+        if (lossChecker != null) {
+            findings.add(0, HistoryJudgement.kept(history, lossChecker));
         }
         return findings;
     }
@@ -128,12 +128,12 @@ public final class ClientJudgement {
         History sent = history.with(history.operations().stream()
                 .filter(operation -> operation.process() != Operation.BEFORE_ALL)
                 .toList());
-        Dossier ofSent = Dossier.ofClients(sent);
+        Dossier withoutInitial = Dossier.ofClients(sent);
         Dossier withInitial = Dossier.ofClients(history);
         List<Measured> measures = Stream.of(
-                        measures(COUNTS, ofSent, true),
-                        measures(OF_WAITS, ofSent, timed),
-                        measures(OF_ORDER, withInitial, ordered),
+                        measures(COUNTS, withoutInitial, true),
+                        measures(WAIT_MEASURES, withoutInitial, timed),
+                        measures(ORDER_MEASURES, withInitial, ordered),
                         measures(StalenessTime.ALL, withInitial, timed))
                 .flatMap(some -> some)
                 .sorted(Comparator.comparing(Measured::measure))

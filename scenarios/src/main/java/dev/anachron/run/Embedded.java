@@ -28,10 +28,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * Creates the data with which a page can run its scenario: the request that created the page, and
- * its knobs, as JSON.
- */
+/** Builds the JSON that a report page embeds to run its scenario again: the "request", with YAML, changes, seed, knobs and a lesson's exercises. */
 public final class Embedded {
     private Embedded() {}
 
@@ -88,7 +85,7 @@ public final class Embedded {
         return request;
     }
 
-    /** The request of a stored page, with today's text. If that gives other settings, the result's scenario takes its place. Empty if that is refused. */
+    /** Migrates a stored page's request to today's format. If its settings then differ from the result's, uses the result's scenario; empty if refused. */
     public static String ofStored(String request, StoredResult result)
             throws DamagedResultException {
         int format = ScenarioHeader.format(result.scenarioText());
@@ -96,24 +93,24 @@ public final class Embedded {
             return request;
         }
         ObjectNode stored = (ObjectNode) JsonTree.of(request);
-        Source ofResult =
+        Source resultSource =
                 StoredScenario.of(new Source(ResultFiles.SCENARIO, result.scenarioText()));
-        Source ofPage = StoredScenario.of(
+        Source pageSource = StoredScenario.of(
                 new Source(ResultFiles.SCENARIO, stored.path("yaml").asString()), format);
         Overrides changes = new Overrides(
                 texts(stored.path("sets")), result.seed(), texts(stored.path("variants")));
-        Optional<List<Object>> settings = settings(ofResult, Overrides.NONE);
-        if (ofPage.notices().isEmpty()
+        Optional<List<Object>> settings = settings(resultSource, Overrides.NONE);
+        if (pageSource.notices().isEmpty()
                 && settings.isPresent()
-                && settings.equals(settings(ofPage, changes))) {
-            return stored.put("yaml", ofPage.text()).without("written").toString();
+                && settings.equals(settings(pageSource, changes))) {
+            return stored.put("yaml", pageSource.text()).without("written").toString();
         }
         if (settings.isEmpty()) {
             return "";
         }
         try {
             String name = stored.path("name").asString();
-            return of(ofResult, Overrides.NONE, name, result.version(), result.seed());
+            return of(resultSource, Overrides.NONE, name, result.version(), result.seed());
         } catch (InvalidScenarioException refused) {
             return "";
         }

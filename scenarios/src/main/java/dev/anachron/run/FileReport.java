@@ -29,7 +29,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Turns a history from a file and its verdicts into the content of a report. */
+/** Builds the report of the {@code check} command from a recorded history and its verdicts. It shifts the times for the charts and adds measures. */
 public record FileReport(
         History history, List<FaultReport> faults, KnownOrder order, HistoryReport.Source source) {
     /** A file's transactions may have any values, so their text comes from the file and not from statements. */
@@ -58,10 +58,10 @@ public record FileReport(
     }
 
     public static FileReport of(ReadTransactions read, List<String> notes) {
-        Transactions all = read.transactions();
-        List<Operation> operations = IntStream.range(0, all.size())
+        Transactions transactions = read.transactions();
+        List<Operation> operations = IntStream.range(0, transactions.size())
                 .mapToObj(transaction ->
-                        operation(all, transaction, read.records().call(transaction)))
+                        operation(transactions, transaction, read.records().call(transaction)))
                 .toList();
         return new FileReport(
                 new History(operations),
@@ -152,20 +152,20 @@ public record FileReport(
             notes.add("Pictures and faults count time from the first call, at "
                     + SimTime.moment(originNanos) + ".");
         }
-        LongUnaryOperator shown =
+        LongUnaryOperator shift =
                 source.timed() && !timed ? eventNumbers() : nanos -> nanos - originNanos;
-        long endNanos = Math.max(1, shown.applyAsLong(lastNanos));
+        long endNanos = Math.max(1, shift.applyAsLong(lastNanos));
         List<NodeId> nodes = sent().flatMap(operation -> Stream.ofNullable(operation.servedBy()))
                 .distinct()
                 .sorted()
                 .toList();
         Judged judged = ClientJudgement.measured(
                 ClientJudgement.variant(name, nodes, endNanos),
-                moved(shown),
+                retimed(shift),
                 faults.stream()
                         .filter(fault ->
                                 fault.atNanos() <= lastNanos && fault.untilNanos() >= originNanos)
-                        .map(fault -> moved(fault, shown, lastNanos))
+                        .map(fault -> retimed(fault, shift, lastNanos))
                         .toList(),
                 findings,
                 order.realTime(),
@@ -203,8 +203,8 @@ public record FileReport(
         };
     }
 
-    private History moved(LongUnaryOperator shown) {
-        LongUnaryOperator time = nanos -> nanos == SimTime.NEVER ? nanos : shown.applyAsLong(nanos);
+    private History retimed(LongUnaryOperator shift) {
+        LongUnaryOperator time = nanos -> nanos == SimTime.NEVER ? nanos : shift.applyAsLong(nanos);
         return new History(
                 history.operations().stream()
                         .map(operation -> operation.at(
@@ -217,10 +217,10 @@ public record FileReport(
                         time.applyAsLong(history.circumstances().finalReadsNanos())));
     }
 
-    private static FaultReport moved(FaultReport fault, LongUnaryOperator shown, long lastNanos) {
+    private static FaultReport retimed(FaultReport fault, LongUnaryOperator shift, long lastNanos) {
         return new FaultReport(
-                Math.max(0, shown.applyAsLong(fault.atNanos())),
-                shown.applyAsLong(Math.min(lastNanos, fault.untilNanos())),
+                Math.max(0, shift.applyAsLong(fault.atNanos())),
+                shift.applyAsLong(Math.min(lastNanos, fault.untilNanos())),
                 fault.what(),
                 fault.parties(),
                 fault.nobody(),

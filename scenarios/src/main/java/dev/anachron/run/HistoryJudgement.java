@@ -27,14 +27,14 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Judges histories with the checkers that need no run. */
+/** Checks a history of single operations against the consistency models that need no trace, and picks the findings that decide the exit code. */
 public final class HistoryJudgement {
     /** The model that decides the exit code by default. */
     public static final String USUAL = "linearizable";
 
     private static final String SEQUENTIAL = "sequential";
 
-    /** With a process for each operation, the work for the models about processes grows with the cube of their number. */
+    /** Without recorded processes, each operation counts as one. Models about processes are skipped above this number, since their work is cubic. */
     private static final int MOST_WITHOUT_PROCESSES = 200;
 
     private static final Verdict NO_COLLECTIONS = Verdict.unknown(
@@ -42,13 +42,13 @@ public final class HistoryJudgement {
                     + " counters that were read once more in the end; here is none.");
 
     /** The promises that decide instead of {@link #USUAL} if a history has their objects. */
-    private static final List<String> OF_WORKLOADS = List.of(NothingLost.NAME, UniqueIds.NAME);
+    private static final List<String> BY_WORKLOAD = List.of(NothingLost.NAME, UniqueIds.NAME);
 
     private HistoryJudgement() {}
 
     /** The names of the checkers that need no run, in the order of the catalogue. */
     public static List<String> levels() {
-        return Stream.concat(checkers(List.of()).stream().map(Checker::name), OF_WORKLOADS.stream())
+        return Stream.concat(checkers(List.of()).stream().map(Checker::name), BY_WORKLOAD.stream())
                 .toList();
     }
 
@@ -79,7 +79,7 @@ public final class HistoryJudgement {
      */
     public static List<Finding> of(ReadHistory read, List<String> levels, @Nullable Long budget) {
         List<String> models =
-                levels.stream().filter(level -> !OF_WORKLOADS.contains(level)).toList();
+                levels.stream().filter(level -> !BY_WORKLOAD.contains(level)).toList();
         List<Finding> findings = new ArrayList<>();
         if (levels.isEmpty() ? read.kept() != null : levels.contains(NothingLost.NAME)) {
             findings.add(
@@ -90,8 +90,8 @@ public final class HistoryJudgement {
                                     NothingLost.PROMISE,
                                     Verdict.unknown(KnownOrder.NO_REAL_TIME)));
         }
-        boolean ids = read.type() == ObjectType.UNIQUE_IDS;
-        if (levels.isEmpty() ? ids : levels.contains(UniqueIds.NAME)) {
+        boolean hasIds = read.type() == ObjectType.UNIQUE_IDS;
+        if (levels.isEmpty() ? hasIds : levels.contains(UniqueIds.NAME)) {
             findings.add(RecordedIds.unique(read));
         }
         if (levels.isEmpty() || !models.isEmpty()) {
@@ -100,7 +100,7 @@ public final class HistoryJudgement {
                             ? of(read.history(), models, budget)
                             : withoutOrder(read, models, budget));
         }
-        return ids ? RecordedIds.withTests(findings, read.history()) : findings;
+        return hasIds ? RecordedIds.withTests(findings, read.history()) : findings;
     }
 
     /**
@@ -136,7 +136,7 @@ public final class HistoryJudgement {
                         name -> judged.putIfAbsent(name, Verdict.unknown(KnownOrder.NO_PROCESSES)));
         Map<String, Verdict> verdicts = CheckerRunner.closed(judged);
         return Judgement.findings(
-                checkers(levels), checker -> certain(checker.name(), verdicts, order));
+                checkers(levels), checker -> provable(checker.name(), verdicts, order));
     }
 
     /** Whether a model is about the order of each process, and not about real time. */
@@ -144,7 +144,7 @@ public final class HistoryJudgement {
         return model.equals(SEQUENTIAL) || Lattice.implied(SEQUENTIAL).contains(model);
     }
 
-    private static Verdict certain(String model, Map<String, Verdict> verdicts, KnownOrder order) {
+    private static Verdict provable(String model, Map<String, Verdict> verdicts, KnownOrder order) {
         Verdict verdict = verdicts.get(model);
         if (verdict == null) {
             Verdict weaker = Objects.requireNonNull(verdicts.get(SEQUENTIAL));
@@ -159,10 +159,10 @@ public final class HistoryJudgement {
             return verdict;
         }
         // Convergence is about the last read of each process, so not even a violation is certain.
-        boolean open = ofProcesses(model)
+        boolean uncertain = ofProcesses(model)
                 ? verdict.status() != Status.INVALID
                 : model.equals("convergence");
-        return open ? Verdict.unknown(KnownOrder.NO_PROCESSES) : verdict;
+        return uncertain ? Verdict.unknown(KnownOrder.NO_PROCESSES) : verdict;
     }
 
     /**
@@ -185,7 +185,7 @@ public final class HistoryJudgement {
     public static List<Finding> deciding(List<Finding> findings, List<String> asked) {
         String usual = findings.stream()
                 .map(Finding::checker)
-                .filter(OF_WORKLOADS::contains)
+                .filter(BY_WORKLOAD::contains)
                 .findFirst()
                 .orElse(USUAL);
         return findings.stream()

@@ -46,13 +46,10 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * Judges a run with every checker and every measure, and compares the results with the
- * expectations.
- */
+/** Judges a run: picks the checkers that apply, computes the measures, and compares both with the expectations. It also formats the measured numbers. */
 public final class Judgement {
 
-    private static final double MILLIS = 1000;
+    private static final double MS_PER_S = 1000;
 
     /** The result of a measure without a value. It meets no expectation. */
     public static final String NOTHING = "nothing to measure";
@@ -62,18 +59,18 @@ public final class Judgement {
             .sorted(Comparator.comparing(Checker::name))
             .toList();
 
-    private static final Judgement WHOLE = new Judgement(Judgement::checkers, Measures.ALL);
+    private static final Judgement DEFAULT = new Judgement(Judgement::checkers, Measures.ALL);
 
     private final Function<Simulated, List<Checker>> checkers;
     private final List<Measure> measures;
-    /** The names of all measures, computed once, since this takes as long as many measures do. */
-    private final List<Measured> names;
+    /** Each measure's name, summary and unit without a value. They are computed once, since that takes as long as many measures do. */
+    private final List<Measured> templates;
 
     /** @param checkers chooses the checkers for a run */
     public Judgement(Function<Simulated, List<Checker>> checkers, List<Measure> measures) {
         this.checkers = checkers;
         this.measures = measures;
-        this.names = measures.stream().map(Judgement::withoutValue).toList();
+        this.templates = measures.stream().map(Judgement::withoutValue).toList();
     }
 
     /** Judges each run with the whole catalogue. */
@@ -83,12 +80,12 @@ public final class Judgement {
 
     /** @param selected whether a command chose these runs from the scenario's variants */
     static List<Judged> check(List<Simulated> runs, boolean selected) {
-        return WithstoodFaults.mark(runs.parallelStream().map(WHOLE::judge).toList(), selected);
+        return WithstoodFaults.mark(runs.parallelStream().map(DEFAULT::judge).toList(), selected);
     }
 
     /** Judges a run with the whole catalogue, but leaves a promise undecided if its search needs more than these steps. */
     public static Judged within(long budget, Simulated run) {
-        return WHOLE.judge(
+        return DEFAULT.judge(
                 run,
                 (checkers, dossier) -> CheckerRunner.judge(
                         checkers.stream().map(checker -> checker.within(budget)).toList(),
@@ -97,11 +94,11 @@ public final class Judgement {
 
     /** Judges a run for statistics, which need no reasons for the promises that follow from others. */
     public static Judged inShort(Simulated run) {
-        return WHOLE.judge(
-                run, (checkers, dossier) -> CheckerRunner.judge(checkers, dossier, asked(run)));
+        return DEFAULT.judge(
+                run, (checkers, dossier) -> CheckerRunner.judge(checkers, dossier, subjects(run)));
     }
 
-    private static List<String> asked(Simulated run) {
+    private static List<String> subjects(Simulated run) {
         return Stream.concat(
                         Stream.of(run.variant().setup().measuring().about()),
                         run.variant().expectations().stream().map(Expectation::subject))
@@ -116,7 +113,7 @@ public final class Judgement {
     /** The checkers that apply to the clients' operations, or that are requested. */
     private static List<Checker> checkers(Simulated simulated) {
         Variant variant = simulated.variant();
-        List<Checker> checkers = new ArrayList<>(ofOperations(simulated));
+        List<Checker> checkers = new ArrayList<>(operationCheckers(simulated));
         if (variant.setup().cluster().work().exceptionsCrash()
                 || isAsked(variant, NoExceptions.NAME)) {
             checkers.add(Checkers.NO_EXCEPTIONS);
@@ -147,7 +144,7 @@ public final class Judgement {
                 : written;
     }
 
-    private static List<Checker> ofOperations(Simulated simulated) {
+    private static List<Checker> operationCheckers(Simulated simulated) {
         Cluster cluster = simulated.variant().setup().cluster();
         Predicate<Checker> isAsked = checker -> isAsked(simulated.variant(), checker.name());
         Predicate<Checker> applies =
@@ -160,13 +157,13 @@ public final class Judgement {
         List<Checker> models = cluster.protocol().keepsSessions(cluster.settings())
                 ? WITH_SESSIONS
                 : Checkers.GENERAL;
-        List<Checker> own = Checkers.OF_WORKLOADS.stream().filter(applies).toList();
-        // The question alone adds its promise, and takes none away.
-        boolean instead = own.stream()
+        List<Checker> specific = Checkers.OF_WORKLOADS.stream().filter(applies).toList();
+        // Such a checker replaces the models, unless only the question names it.
+        boolean replaces = specific.stream()
                 .anyMatch(checker -> simulated.variant().expects(checker.name())
                         || checker.concerns(simulated.run().history()));
         boolean logs = simulated.variant().setup().usesLogs();
-        return Stream.concat(own.stream(), models.stream().filter(isAsked.or(model -> !instead)))
+        return Stream.concat(specific.stream(), models.stream().filter(isAsked.or(model -> !replaces)))
                 .filter(checker -> !logs || Checkers.appliesToLogs(checker.name()))
                 .toList();
     }
@@ -192,7 +189,7 @@ public final class Judgement {
         return judge(
                 simulated,
                 (checkers, dossier) ->
-                        CheckerRunner.withReasons(checkers, dossier, asked(simulated)));
+                        CheckerRunner.withReasons(checkers, dossier, subjects(simulated)));
     }
 
     private Judged judge(
@@ -210,7 +207,7 @@ public final class Judgement {
                 findings(chosen, checker -> Objects.requireNonNull(shown.get(checker.name())));
         List<Measured> numbers = new ArrayList<>();
         for (int i = 0; i < measures.size(); i++) {
-            numbers.add(names.get(i).with(measures.get(i).measurement(dossier)));
+            numbers.add(templates.get(i).with(measures.get(i).measurement(dossier)));
         }
         Measures.beyond(measures, namedMeasures(simulated.variant()))
                 .forEach(more -> numbers.add(withoutValue(more).with(more.measurement(dossier))));
@@ -229,7 +226,7 @@ public final class Judgement {
                 simulated.variant(), run, measured.dossier(), findings, numbers, expectations);
     }
 
-    /** A story needs the events of its evidence, so a violation in the later trials of a probe has only its reason. */
+    /** Merges the verdicts on a whole run with those on its kept excerpt. A violation beyond the excerpt keeps its reason, but no evidence. */
     private static Map<String, Verdict> withKeptEvidence(
             Map<String, Verdict> all, Map<String, Verdict> kept) {
         Map<String, Verdict> shown = new TreeMap<>(kept);
@@ -301,7 +298,7 @@ public final class Judgement {
         return new Met(expectation, status == demanded, Findings.word(status));
     }
 
-    /** A latency that falls on a request without a result says what became of the requests. */
+    /** A measure's value as text. An infinite latency comes with what became of the requests without a result. */
     private static String number(Judged judged, String measure) {
         double number = judged.measure(measure);
         return ShownLatency.of(measure, judged.dossier())
@@ -340,7 +337,7 @@ public final class Judgement {
     /** The number for readers: from one second on, a time is in seconds. */
     public static String shown(double number, String unit) {
         return isShownInSeconds(number, unit)
-                ? Digits.text(number / MILLIS, 2) + " s"
+                ? Digits.text(number / MS_PER_S, 2) + " s"
                 : number(number, unit);
     }
 
@@ -357,12 +354,12 @@ public final class Judgement {
         }
         return result.marked(
                 expectation.demand() instanceof Compares demand
-                        ? Digits.textBeside(number / MILLIS, demand.bound() / MILLIS, 2) + " s"
+                        ? Digits.textBeside(number / MS_PER_S, demand.bound() / MS_PER_S, 2) + " s"
                         : shown(number, "ms"));
     }
 
     private static boolean isShownInSeconds(double number, String unit) {
-        return unit.equals("ms") && Double.isFinite(number) && Math.abs(number) >= MILLIS;
+        return unit.equals("ms") && Double.isFinite(number) && Math.abs(number) >= MS_PER_S;
     }
 
     private static String unit(Judged judged, String measure) {

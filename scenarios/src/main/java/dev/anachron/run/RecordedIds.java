@@ -14,7 +14,7 @@ import dev.anachron.report.Judged.Finding;
 
 import java.util.List;
 
-/** Judges a history of ids from a file, in which each id has become an object that only one client may create. */
+/** Checks that a recorded history gives no id twice. The file's reader has turned each id into an object that only one client may create. */
 final class RecordedIds {
     private static final UniqueIds CHECKER = new UniqueIds();
 
@@ -40,7 +40,7 @@ final class RecordedIds {
                         : new Value.Text(id));
     }
 
-    /** A model was tested if a repeated id would have broken it. Its own checker looks only for other answers to reads. */
+    /** Marks as tested each kept model that a repeated id would have broken. The model's own checker only tries other answers to reads. */
     static List<Finding> withTests(List<Finding> findings, History history) {
         List<Operation> two = twoIds(history);
         if (two.size() < 2) {

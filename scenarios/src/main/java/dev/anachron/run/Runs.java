@@ -23,8 +23,9 @@ import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 
 /**
- * The steps from a scenario to a report. {@link Judgement} is the step in the middle. No step
- * writes a file, so a browser can use the same ones. {@link ResultWriter} follows.
+ * Turns a scenario into a report: simulates its variants, has {@link Judgement} judge them, adds
+ * causes, and composes the result. No step writes a file, so a browser can use them, too.
+ * {@link ResultWriter} writes the report.
  */
 public final class Runs {
     private Runs() {}
@@ -43,10 +44,7 @@ public final class Runs {
             return new Prepared(simulation -> simulation.into(stores.store()));
         }
 
-        /**
-         * Keeps the events, and for a page of so many variants also the states of nodes, unless the page cannot show the
-         * whole run.
-         */
+        /** Keeps the events, and for a page of this many variants also the states of nodes, unless the page cannot show the whole run. */
         static Simulator watching(TraceStores stores, int variants) {
             return new Prepared(simulation ->
                     simulation.into(stores.store()).watchedUpTo(PageView.eventsOfEach(variants)));
@@ -58,7 +56,7 @@ public final class Runs {
         }
     }
 
-    /** Spares short runs their repetition. The states of a longer run would be recorded in vain, up to the limit. */
+    /** Records the nodes' states during short runs, so that these need no repetition. After one long run, it stops recording. */
     private static final class WatchingShort implements Simulator {
         private static final long EVENTS_AT_MOST = 20_000;
 
@@ -106,16 +104,16 @@ public final class Runs {
      * Takes all steps up to the report. A page also needs {@link #shown}.
      *
      * @param simulator runs each variant
-     * @param further adds explanations that need more runs
-     * @param made the version and the command
+     * @param explain adds explanations that need more runs
+     * @param maker the version and the command
      */
     public static Report report(
             Scenario scenario,
             Simulator simulator,
             Progress progress,
-            UnaryOperator<Judged> further,
-            Maker made) {
-        return report(scenario, simulate(scenario, simulator, progress), progress, further, made);
+            UnaryOperator<Judged> explain,
+            Maker maker) {
+        return report(scenario, simulate(scenario, simulator, progress), progress, explain, maker);
     }
 
     /** Takes the steps after the simulation. */
@@ -123,17 +121,17 @@ public final class Runs {
             Scenario scenario,
             List<Simulated> simulated,
             Progress progress,
-            UnaryOperator<Judged> further,
-            Maker made) {
+            UnaryOperator<Judged> explain,
+            Maker maker) {
         progress.judges();
         try {
-            List<Judged> checked = Judgement.check(simulated, made.selectsVariants());
+            List<Judged> checked = Judgement.check(simulated, maker.selectsVariants());
             RunSummary summary = RunSummary.of(scenario, checked);
             progress.blames();
             List<Judged> judged = summary.applyTo(checked).parallelStream()
                     .map(variant -> StoryCauses.of(variant, scenario))
                     .toList();
-            return compose(scenario, judged.stream().map(further).toList(), summary, made);
+            return compose(scenario, judged.stream().map(explain).toList(), summary, maker);
         } finally {
             progress.judged();
         }
@@ -203,24 +201,24 @@ public final class Runs {
     /**
      * Creates the report.
      *
-     * @param made the version and the command
+     * @param maker the version and the command
      */
-    public static Report compose(Scenario scenario, List<Judged> variants, Maker made) {
-        return compose(scenario, variants, RunSummary.of(scenario, variants), made);
+    public static Report compose(Scenario scenario, List<Judged> variants, Maker maker) {
+        return compose(scenario, variants, RunSummary.of(scenario, variants), maker);
     }
 
     private static Report compose(
-            Scenario scenario, List<Judged> variants, RunSummary summary, Maker made) {
+            Scenario scenario, List<Judged> variants, RunSummary summary, Maker maker) {
         return new Report(
                 scenario,
                 scenario.seed(),
-                made.version(),
-                made.command(),
-                made.commandOfAll(),
+                maker.version(),
+                maker.command(),
+                maker.commandOfAll(),
                 variants,
                 scenario.variants(),
                 List.of(),
-                made.jars(),
+                maker.jars(),
                 summary,
                 new Derived());
     }

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Quotes words for a POSIX shell. */
+/** Builds the commands that repeat a run, with their words quoted for a POSIX shell. */
 public final class Shell {
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_./=:,%+@-]+");
 

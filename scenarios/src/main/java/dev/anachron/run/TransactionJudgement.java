@@ -18,7 +18,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Judges a history of transactions. */
+/** Checks a history of transactions against isolation levels, or a bank's balances, and picks the findings that decide the exit code. */
 public final class TransactionJudgement {
     /**
      * The level that decides the exit code by default. For single operations it is equivalent to
@@ -37,7 +37,7 @@ public final class TransactionJudgement {
      */
     private static final String KEEPS_TOTALS = "parallel-snapshot-isolation";
 
-    private static final String COVERED = "No account holds less than nothing.";
+    private static final String COVERED_PROMISE = "No account holds less than nothing.";
 
     private TransactionJudgement() {}
 
@@ -123,10 +123,10 @@ public final class TransactionJudgement {
         Verdict total = balances.total();
         List<Finding> findings = new ArrayList<>();
         findings.add(new Finding(Balances.TOTAL, Balances.TOTAL_PROMISE, total));
-        findings.add(new Finding(Balances.COVERED, COVERED, balances.covered()));
+        findings.add(new Finding(Balances.COVERED, COVERED_PROMISE, balances.covered()));
         for (String level : levels) {
             if (Isolation.MAP.has(level)) {
-                findings.add(new Finding(level, promise(level), ofTotal(level, total)));
+                findings.add(new Finding(level, promise(level), verdictFromTotal(level, total)));
             }
         }
         return findings.stream()
@@ -134,7 +134,7 @@ public final class TransactionJudgement {
                 .toList();
     }
 
-    private static Verdict ofTotal(String level, Verdict total) {
+    private static Verdict verdictFromTotal(String level, Verdict total) {
         boolean keeps =
                 level.equals(KEEPS_TOTALS) || Isolation.MAP.implied(level).contains(KEEPS_TOTALS);
         return keeps && total.status() == Status.INVALID

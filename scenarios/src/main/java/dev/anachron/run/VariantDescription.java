@@ -9,7 +9,7 @@ import dev.anachron.scenario.Scenario.Variant;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** What the legend of a run or a sweep says that a variant is: its own settings and faults, or else its changes. */
+/** Describes each variant for the legend of a run or sweep: by the settings and faults that set it apart, or else by its changes. */
 public final class VariantDescription {
     private VariantDescription() {}
 
@@ -27,15 +27,15 @@ public final class VariantDescription {
 
     /** Empty for the scenario as written, if nothing sets it apart. */
     public static String of(Variant variant, List<Variant> all, Predicate<String> fits) {
-        String own = own(variant, all, fits);
-        boolean distinct = !own.isEmpty()
+        String traits = traits(variant, all, fits);
+        boolean distinct = !traits.isEmpty()
                 && all.stream()
                         .takeWhile(other -> !other.name().equals(variant.name()))
-                        .noneMatch(earlier -> own(earlier, all, fits).equals(own));
-        return ControlCharacters.escaped(distinct ? own : String.join("; ", variant.changes()));
+                        .noneMatch(earlier -> traits(earlier, all, fits).equals(traits));
+        return ControlCharacters.escaped(distinct ? traits : String.join("; ", variant.changes()));
     }
 
-    private static String own(Variant variant, List<Variant> all, Predicate<String> fits) {
+    private static String traits(Variant variant, List<Variant> all, Predicate<String> fits) {
         return FaultLine.joined(
                 SetUpLine.inLegend(variant, all).text(fits), FaultLine.inLegend(variant, all));
     }

@@ -49,13 +49,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out whether other set-ups have the same kind of violation with the same seed.
+ * Repeats a run with a changed set-up, such as fewer faults, and answers whether the same violation
+ * happens again. The {@code ofTheSame…} methods narrow what counts as the same.
  *
  * @param symptom the kind of the violation
  * @param limit the promise if it is about a number; otherwise null
  * @param asBad whether a number that breaks the promise is about as bad as in the original run
  * @param alike whether a run that breaks the promise does so for the same reason
- * @param proof the operations of the violation. A run that has them all has it, too, whatever its verdict shows first.
+ * @param proof the operations of the violation. A run with all of these counts as having the same
+ *     violation.
  * @param seed the seed of all runs
  * @param events the greatest number of events; a run with more gives no answer
  */
@@ -73,10 +75,10 @@ public record Counterfactual(
     private static final long EVENTS_AT_LEAST = 100_000;
     private static final long QUIET_NANOS = 500 * SimTime.MILLI;
 
-    /** Smaller differences than this part of a number may be chance. */
+    /** A difference below one fifth of a number may be chance. */
     private static final int FIFTH = 5;
 
-    /** Prepares the question for a violation in this run. */
+    /** The comparison for a violation in this run. */
     public static Counterfactual of(Finding finding, Judged judged) {
         Run run = judged.run();
         long events = Math.max(EVENTS_AT_LEAST, run.events() * EVENTS_FACTOR);
@@ -95,31 +97,33 @@ public record Counterfactual(
     }
 
     /**
-     * Prepares the question so that a number has to be nearer to this one than to that of a run without any disturbance: a failover may take
-     * longer than a limit, and the outage of this run ten times as long. Of elections, each has its own cause.
+     * A stricter comparison for blame: a measure must be nearer to this run's value than to that of
+     * a run without any disturbance. A plain failover may exceed the limit, too, but not explain an
+     * outage ten times as long. A count of elections must be at least as bad.
      */
     static Counterfactual of(Finding finding, Judged judged, Disturbed disturbed) {
-        Counterfactual plain = of(finding, judged).ofTheSameOutage(judged).ofTheSameExtent(judged);
-        if (plain.limit == null || disturbed.size() == 0) {
-            return plain;
+        Counterfactual base = of(finding, judged).ofTheSameOutage(judged).ofTheSameExtent(judged);
+        if (base.limit == null || disturbed.size() == 0) {
+            return base;
         }
-        double actual = plain.limit.measure().measure(judged.dossier());
-        if (plain.limit.measure() instanceof Elections) {
-            return plain.asBadAs(
-                    number -> number == actual || isFurther(plain.limit, number, actual));
+        double actual = base.limit.measure().measure(judged.dossier());
+        if (base.limit.measure() instanceof Elections) {
+            return base.asBadAs(
+                    number -> number == actual || isFurther(base.limit, number, actual));
         }
-        double anyway = plain.number(plain.limit.measure(), disturbed.with(new BitSet()));
-        boolean worse = !Double.isNaN(anyway)
-                && isFurther(plain.limit, actual, anyway)
-                && FIFTH * Math.abs(actual - anyway) > Math.max(Math.abs(actual), Math.abs(anyway));
+        double calm = base.measureIn(base.limit.measure(), disturbed.with(new BitSet()));
+        boolean worse = !Double.isNaN(calm)
+                && isFurther(base.limit, actual, calm)
+                && FIFTH * Math.abs(actual - calm) > Math.max(Math.abs(actual), Math.abs(calm));
         return worse
-                ? plain.asBadAs(number -> Math.abs(number - actual) < Math.abs(number - anyway))
-                : plain;
+                ? base.asBadAs(number -> Math.abs(number - actual) < Math.abs(number - calm))
+                : base;
     }
 
     /**
-     * Another run must have this outage, not one at another time. Half of it is enough, since timeouts are random; but
-     * if a further fault struck during it, it must go on well beyond that.
+     * Demands the same outage, not one at another time. An overlap of half is enough, since
+     * timeouts are random. If a further fault struck during the outage, it must last well beyond
+     * that fault.
      */
     private Counterfactual ofTheSameOutage(Judged judged) {
         String subject = symptom.promise();
@@ -152,7 +156,7 @@ public record Counterfactual(
         Measure extent = MeasureWords.countOf(symptom.promise())
                 .map(count -> judged.shown()
                         .map(Finding::checker)
-                        .filter(told -> MeasureWords.isOfStaleness(told)
+                        .filter(shownName -> MeasureWords.isOfStaleness(shownName)
                                 && MeasureWords.isOfStaleness(count))
                         .orElse(count))
                 .flatMap(Measures::named)
@@ -162,8 +166,8 @@ public record Counterfactual(
             return this;
         }
         double least = extent.measure(judged.dossier()) / Findings.CLEARLY_WORSE;
-        double anyway = number(extent, disturbed.with(new BitSet()));
-        return anyway > 0 && anyway < least ? alikeIf(run -> extent.measure(run) >= least) : this;
+        double calm = measureIn(extent, disturbed.with(new BitSet()));
+        return calm > 0 && calm < least ? alikeIf(run -> extent.measure(run) >= least) : this;
     }
 
     private Counterfactual asBadAs(DoublePredicate other) {
@@ -183,33 +187,30 @@ public record Counterfactual(
     }
 
     /** A measure in a run of another set-up; NaN if it is not known. */
-    private double number(Measure measure, Setup setup) {
+    private double measureIn(Measure measure, Setup setup) {
         return ask(setup, List.of(), Recording::whole, ended -> measure.measure(ended.dossier()))
                 .orElse(Double.NaN);
     }
 
-    /** Asks the same question for another seed. */
+    /** The same comparison with another seed. */
     public Counterfactual withSeed(long other) {
         return new Counterfactual(symptom, limit, asBad, alike, proof, other, events);
     }
 
-    /**
-     * Asks the same question, for which a run does not count that only ends too soon. Clients have to wait as long as before or
-     * half a second, and for the same kind of reason.
-     */
+    /** Demands that clients wait as long as before, or half a second, and for the same kind of reason. A run that merely ends too soon does not count. */
     public Counterfactual ofTheSameKind(Judged judged) {
         String subject = symptom.promise();
         if (!Waits.isAbout(subject) || !Waits.hasStory(subject, judged.dossier())) {
             return this;
         }
         long waitedNanos = Math.min(QUIET_NANOS, Waits.longestNanos(subject, judged.dossier()));
-        Set<Object> kinds = kinds(subject, judged.dossier());
+        Set<Object> kinds = outageKinds(subject, judged.dossier());
         return alikeIf(run -> Waits.longestNanos(subject, run) >= waitedNanos
-                && (kinds.isEmpty() || !Collections.disjoint(kinds, kinds(subject, run))));
+                && (kinds.isEmpty() || !Collections.disjoint(kinds, outageKinds(subject, run))));
     }
 
     /** What the longest outage of a run mostly consists of, without parties and times. */
-    private static Set<Object> kinds(String subject, Dossier run) {
+    private static Set<Object> outageKinds(String subject, Dossier run) {
         return new Claims(Explanation.of(
                         Verdict.invalid("", List.of()).with(new Violation.Exceeded(subject)), run))
                 .all(OutageClaim.Outage.class)

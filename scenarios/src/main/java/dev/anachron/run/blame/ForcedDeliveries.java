@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets messages arrive that were lost or late, with the usual latency.
+ * An artificial fault for repeated runs: chosen messages that were lost or late arrive in time.
  *
  * @param places the messages, each with its greatest latency
  */

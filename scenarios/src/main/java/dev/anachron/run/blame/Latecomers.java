@@ -27,13 +27,13 @@ final class Latecomers {
 
     private final Run run;
     private final long endNanos;
-    private final Function<Sent, String> alike;
-    private final SortedMap<String, Long> usual = new TreeMap<>();
+    private final Function<Sent, String> keyOf;
+    private final SortedMap<String, Long> medianNanos = new TreeMap<>();
 
-    private Latecomers(Run run, long endNanos, Function<Sent, String> alike) {
+    private Latecomers(Run run, long endNanos, Function<Sent, String> keyOf) {
         this.run = run;
         this.endNanos = endNanos;
-        this.alike = alike;
+        this.keyOf = keyOf;
     }
 
     /** A message that was late or lost. */
@@ -63,7 +63,7 @@ final class Latecomers {
                     underWay.put(sent.id(), new UnderWay(sent, counter.next(sent)));
                 case Delivered delivered -> {
                     UnderWay gone = underWay.remove(delivered.id());
-                    if (gone != null && late(gone.sent, delivered.arrivedNanos())) {
+                    if (gone != null && isLate(gone.sent, delivered.arrivedNanos())) {
                         long nanos = delivered.arrivedNanos() - gone.sent.atNanos();
                         found.add(latecomer(gone, "took " + SimTime.span(nanos)));
                     }
@@ -79,19 +79,19 @@ final class Latecomers {
             }
         }
         underWay.values().stream()
-                .filter(left -> late(left.sent, run.simulatedNanos()))
-                .forEach(left -> found.add(latecomer(left, "never came")));
+                .filter(pending -> isLate(pending.sent, run.simulatedNanos()))
+                .forEach(pending -> found.add(latecomer(pending, "never came")));
         found.removeIf(latecomer -> latecomer.message().sentNanos() >= endNanos);
         found.sort(Comparator.comparingLong(latecomer -> latecomer.message().number()));
         return found;
     }
 
-    private boolean late(Sent sent, long arrivedNanos) {
+    private boolean isLate(Sent sent, long arrivedNanos) {
         return arrivedNanos - sent.atNanos() > LATE_FACTOR * usual(sent);
     }
 
     private long usual(Sent sent) {
-        return usual.getOrDefault(alike.apply(sent), SimTime.MILLI);
+        return medianNanos.getOrDefault(keyOf.apply(sent), SimTime.MILLI);
     }
 
     private Latecomer latecomer(UnderWay gone, String fate) {
@@ -119,10 +119,10 @@ final class Latecomers {
                 case Delivered delivered -> {
                     Sent sent = underWay.remove(delivered.id());
                     if (sent != null) {
-                        List<Long> known =
-                                times.computeIfAbsent(alike.apply(sent), any -> new ArrayList<>());
-                        if (known.size() < SAMPLE) {
-                            known.add(delivered.arrivedNanos() - sent.atNanos());
+                        List<Long> latencies =
+                                times.computeIfAbsent(keyOf.apply(sent), any -> new ArrayList<>());
+                        if (latencies.size() < SAMPLE) {
+                            latencies.add(delivered.arrivedNanos() - sent.atNanos());
                         }
                     }
                 }
@@ -130,9 +130,9 @@ final class Latecomers {
                 default -> {}
             }
         }
-        times.forEach((like, known) -> {
-            Collections.sort(known);
-            usual.put(like, known.get(known.size() / 2));
+        times.forEach((group, latencies) -> {
+            Collections.sort(latencies);
+            medianNanos.put(group, latencies.get(latencies.size() / 2));
         });
     }
 }

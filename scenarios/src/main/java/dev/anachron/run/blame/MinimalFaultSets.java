@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the smallest sets of faults that are enough for a violation. A set has the indexes of {@link Disturbed}.
+ * Finds the smallest sets of faults that are enough for a violation. A set holds indexes of faults,
+ * as {@link Disturbed} numbers them.
  *
  * <p>The smallest sets that are enough for the violation, and the smallest sets without which it
  * does not happen, determine each other: a set that has one fault of each of the former prevents
@@ -20,16 +21,16 @@ import org.jspecify.annotations.Nullable;
  * 1987).
  */
 final class MinimalFaultSets {
-    private static final int WAYS_AT_MOST = 8;
+    private static final int SETS_AT_MOST = 8;
 
     private final int size;
     private final Function<BitSet, Answer> run;
     private final Map<BitSet, Answer> answers = new LinkedHashMap<>();
 
-    /** The sets, in the order of their faults. */
+    /** The minimal sets that cause the violation, in the order of their faults. */
     final List<BitSet> enough = new ArrayList<>();
 
-    /** Whether there is no other set. */
+    /** Whether the search has shown that no other such set exists. */
     final boolean complete;
 
     /**
@@ -41,15 +42,15 @@ final class MinimalFaultSets {
         this.size = size;
         this.run = run;
         askAtFirst();
-        @Nullable BitSet left = all();
-        while (left != null
-                && enough.size() < WAYS_AT_MOST
+        @Nullable BitSet unexplained = all();
+        while (unexplained != null
+                && enough.size() < SETS_AT_MOST
                 && (enough.isEmpty() || answers.size() < runsAtMost)) {
-            enough.add(smallest(left));
-            left = unexplained();
+            enough.add(smallest(unexplained));
+            unexplained = unexplained();
         }
         enough.sort(MinimalFaultSets::compare);
-        this.complete = left == null && !answers.containsValue(Answer.UNDECIDED);
+        this.complete = unexplained == null && !answers.containsValue(Answer.UNDECIDED);
     }
 
     /** Makes the runs that are always needed: one without any fault, and one without each. */
@@ -82,15 +83,15 @@ final class MinimalFaultSets {
             return new BitSet();
         }
         // Often the violation needs exactly the faults without each of which it does not happen.
-        BitSet each = new BitSet();
-        some.stream().filter(fault -> !happens(without(some, fault))).forEach(each::set);
-        if (happens(each)) {
-            return each;
+        BitSet necessary = new BitSet();
+        some.stream().filter(fault -> !happens(without(some, fault))).forEach(necessary::set);
+        if (happens(necessary)) {
+            return necessary;
         }
         BitSet smallest = (BitSet) some.clone();
         for (int fault = some.nextSetBit(0); fault >= 0; fault = some.nextSetBit(fault + 1)) {
             BitSet fewer = without(smallest, fault);
-            if (!each.get(fault) && happens(fewer)) {
+            if (!necessary.get(fault) && happens(fewer)) {
                 smallest = fewer;
             }
         }
@@ -109,13 +110,13 @@ final class MinimalFaultSets {
     /** The smallest sets that have a fault in common with each sufficient set. */
     List<BitSet> preventing() {
         List<BitSet> preventing = List.of(new BitSet());
-        for (BitSet way : enough) {
+        for (BitSet cause : enough) {
             List<BitSet> longer = new ArrayList<>();
             for (BitSet set : preventing) {
-                if (set.intersects(way)) {
+                if (set.intersects(cause)) {
                     longer.add(set);
                 } else {
-                    way.stream().mapToObj(fault -> with(set, fault)).forEach(longer::add);
+                    cause.stream().mapToObj(fault -> with(set, fault)).forEach(longer::add);
                 }
             }
             preventing = longer.stream()
@@ -127,7 +128,7 @@ final class MinimalFaultSets {
         return preventing;
     }
 
-    /** The single faults without which the others prevent a violation that needs no fault. */
+    /** For a violation that also happens without any fault: each single fault whose removal from the full set makes the promise hold. */
     List<BitSet> prevented() {
         return all().stream()
                 .mapToObj(fault -> with(new BitSet(), fault))

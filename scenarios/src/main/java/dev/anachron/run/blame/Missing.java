@@ -20,14 +20,14 @@ import java.util.TreeMap;
 
 /**
  * Finds the messages that would have prevented a violation if they had arrived in time, by
- * repeating the run with them. A run often breaks a promise several times. The question is about
- * the violation that the verdict proves, so the runs end with it.
+ * repeating the run with them. A run often breaks a promise several times, so the repeated runs end
+ * right after the violation that the verdict proves.
  */
 public final class Missing {
-    /** This many events take a few seconds. */
+    /** The events of all repeated runs together. This many take a few seconds. */
     private static final long EVENTS_AT_MOST = 5_000_000;
     /** A set of more messages is no useful explanation. */
-    private static final int FEW = 4;
+    private static final int MESSAGES_AT_MOST = 4;
 
     private final Counterfactual counterfactual;
     private final Setup setup;
@@ -35,7 +35,7 @@ public final class Missing {
      * If there are at most this many messages, each is tried alone. Sets of messages have as many
      * tries.
      */
-    private final long patience;
+    private final long runBudget;
 
     private int runs;
 
@@ -43,7 +43,7 @@ public final class Missing {
         this.counterfactual = counterfactual;
         this.setup = setup;
         double share = (double) setup.durationNanos() / run.simulatedNanos();
-        this.patience = (long) (EVENTS_AT_MOST / Math.max(1, run.events() * share));
+        this.runBudget = (long) (EVENTS_AT_MOST / Math.max(1, run.events() * share));
     }
 
     /**
@@ -64,18 +64,18 @@ public final class Missing {
         Run run = judged.run();
         Setup whole = judged.setup();
         Counterfactual counterfactual = Counterfactual.of(finding, judged);
-        long provedNanos = Math.min(proved(run, finding), whole.durationNanos());
-        Setup until = whole.lasting(provedNanos);
-        boolean early = counterfactual.answerFor(until) == Answer.BROKEN;
-        Missing missing = new Missing(counterfactual, early ? until : whole, run);
-        long endNanos = early ? provedNanos : whole.durationNanos();
+        long provedNanos = Math.min(proofEndNanos(run, finding), whole.durationNanos());
+        Setup shortened = whole.lasting(provedNanos);
+        boolean breaksEarly = counterfactual.answerFor(shortened) == Answer.BROKEN;
+        Missing missing = new Missing(counterfactual, breaksEarly ? shortened : whole, run);
+        long endNanos = breaksEarly ? provedNanos : whole.durationNanos();
 
         List<Latecomer> befallen = Latecomers.befallen(run, endNanos);
-        Missed found = missing.among(befallen);
+        Missed found = missing.searchAmong(befallen);
         if (found.messages().size() == 1) {
             return found;
         }
-        Missed slow = missing.among(Latecomers.slow(run, endNanos));
+        Missed slow = missing.searchAmong(Latecomers.slow(run, endNanos));
         int fewest = slow.messages().size();
         int known = found.messages().size();
         boolean better = fewest == 0
@@ -85,7 +85,7 @@ public final class Missing {
     }
 
     /** The first moment at which the evidence is complete. */
-    private static long proved(Run run, Finding finding) {
+    private static long proofEndNanos(Run run, Finding finding) {
         long last = 0;
         for (Evidence evidence : finding.verdict().evidence()) {
             long at = evidence.operation() < 0
@@ -96,22 +96,22 @@ public final class Missing {
         return last + 1;
     }
 
-    private Missed among(List<Latecomer> all) {
+    private Missed searchAmong(List<Latecomer> all) {
         if (all.isEmpty() || !prevents(all)) {
             return new Missed(List.of(), 0, all.size(), false, runs);
         }
-        if (all.size() <= patience) {
-            List<Latecomer> each = all.parallelStream()
+        if (all.size() <= runBudget) {
+            List<Latecomer> sufficient = all.parallelStream()
                     .filter(latecomer -> answer(List.of(latecomer)) == Answer.KEPT)
                     .toList();
             runs += all.size();
-            if (!each.isEmpty()) {
+            if (!sufficient.isEmpty()) {
                 // If several messages are possible, the last one is closest to the violation.
-                return missed(List.of(each.getLast()), each.size() - 1, all);
+                return missed(List.of(sufficient.getLast()), sufficient.size() - 1, all);
             }
         }
         List<Latecomer> fewest = fewest(all);
-        return missed(fewest.size() <= FEW ? fewest : List.of(), 0, all);
+        return missed(fewest.size() <= MESSAGES_AT_MOST ? fewest : List.of(), 0, all);
     }
 
     private Missed missed(List<Latecomer> needed, int others, List<Latecomer> all) {
@@ -123,31 +123,31 @@ public final class Missing {
      * Removes as many messages as possible: first halves, then quarters, and finally single ones.
      */
     private List<Latecomer> fewest(List<Latecomer> all) {
-        List<Latecomer> left = all;
-        long last = runs + patience;
+        List<Latecomer> remaining = all;
+        long last = runs + runBudget;
         for (int size = (all.size() + 1) / 2; size > 0; size = size == 1 ? 0 : (size + 1) / 2) {
             int from = 0;
-            while (from < left.size() && left.size() > 1 && runs < last) {
-                List<Latecomer> fewer = new ArrayList<>(left);
-                fewer.subList(from, Math.min(left.size(), from + size)).clear();
+            while (from < remaining.size() && remaining.size() > 1 && runs < last) {
+                List<Latecomer> fewer = new ArrayList<>(remaining);
+                fewer.subList(from, Math.min(remaining.size(), from + size)).clear();
                 if (!fewer.isEmpty() && prevents(fewer)) {
-                    left = fewer;
+                    remaining = fewer;
                 } else {
                     from += size;
                 }
             }
         }
-        return left;
+        return remaining;
     }
 
-    private boolean prevents(List<Latecomer> returned) {
+    private boolean prevents(List<Latecomer> forced) {
         runs++;
-        return answer(returned) == Answer.KEPT;
+        return answer(forced) == Answer.KEPT;
     }
 
-    private Answer answer(List<Latecomer> returned) {
+    private Answer answer(List<Latecomer> forced) {
         SortedMap<MessageOnLink, Long> places = new TreeMap<>();
-        returned.forEach(
+        forced.forEach(
                 latecomer -> places.put(latecomer.place(), latecomer.message().usualNanos()));
         List<PlannedFault> faults = new ArrayList<>(setup.faults());
         faults.add(new PlannedFault(0, SimTime.NEVER, new ForcedDeliveries(places)));

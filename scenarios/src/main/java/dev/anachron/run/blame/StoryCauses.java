@@ -29,7 +29,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Repeats a run without each of its faults, and without all, for the sentences that follow its stories. */
+/** Repeats a run without each fault or wrong clock, and without all, so that a story can say whether its violation would still have happened. */
 public final class StoryCauses {
     /** With more disturbances, or in longer runs, the further runs would take too long. */
     private static final int DISTURBANCES_AT_MOST = 16;
@@ -57,14 +57,14 @@ public final class StoryCauses {
     private static Judged of(Judged judged, List<Finding> findings) {
         Disturbed disturbed = Disturbed.of(judged);
         Run run = judged.run();
-        long runs = EVENTS_AT_MOST / Math.max(1, run.events());
+        long affordableRuns = EVENTS_AT_MOST / Math.max(1, run.events());
         boolean repeats =
                 judged.setup().cluster().protocol().repeatability() != Protocol.Repeatability.NONE;
         if (!repeats
                 || findings.isEmpty()
                 || disturbed.size() == 0
                 || disturbed.size() > DISTURBANCES_AT_MOST
-                || disturbed.size() >= runs) {
+                || disturbed.size() >= affordableRuns) {
             return judged;
         }
         List<FaultChanged> strikes =
@@ -73,7 +73,7 @@ public final class StoryCauses {
                 .boxed()
                 .toList()
                 .parallelStream()
-                .map(omitted -> without(omitted, disturbed, strikes, findings, judged))
+                .map(omitted -> rerunWithout(omitted, disturbed, strikes, findings, judged))
                 .flatMap(Optional::stream)
                 .toList();
         Map<String, Causes> found = new LinkedHashMap<>();
@@ -83,19 +83,19 @@ public final class StoryCauses {
                     results.stream().map(result -> result.get(index)).toList();
             found.put(
                     findings.get(i).checker(),
-                    new Causes(measure(findings.get(i), judged), reruns));
+                    new Causes(measureName(findings.get(i), judged), reruns));
         }
         return judged.with(found);
     }
 
-    private static String measure(Finding finding, Judged judged) {
+    private static String measureName(Finding finding, Judged judged) {
         return judged.findings().contains(finding)
                 ? MeasureWords.countOf(finding.checker()).orElse("")
                 : finding.checker();
     }
 
     /** The result for each finding without one disturbance, or with -1 without any; empty if that run does not end. */
-    private static Optional<List<Rerun>> without(
+    private static Optional<List<Rerun>> rerunWithout(
             int omitted,
             Disturbed all,
             List<FaultChanged> strikes,
@@ -124,7 +124,7 @@ public final class StoryCauses {
                     Dossier other = ended.dossier();
                     List<Rerun> reruns = new ArrayList<>();
                     for (Finding finding : findings) {
-                        String measure = measure(finding, judged);
+                        String measure = measureName(finding, judged);
                         double number = Measures.named(measure)
                                 .map(limited -> limited.measure(other))
                                 .orElse(Double.NaN);
@@ -132,14 +132,14 @@ public final class StoryCauses {
                         Status status = status(
                                 limit, number, other, ended.verdicts().get(finding.checker()));
                         reruns.add(
-                                new Rerun(faults, clocks, status, shown(measure, number, other)));
+                                new Rerun(faults, clocks, status, marked(measure, number, other)));
                     }
                     return reruns;
                 })
                 .filter(_ -> faults.size() + clocks.size() > 0);
     }
 
-    private static Measurement shown(String measure, double number, Dossier run) {
+    private static Measurement marked(String measure, double number, Dossier run) {
         double compared = RerunSentences.compared(measure, number, run);
         return Measures.named(measure)
                 .map(limited -> limited.marking(compared, run))

@@ -16,7 +16,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * What went wrong in a run.
+ * Classifies the failure of a run, so that a search can tell whether another run fails in the same
+ * way.
  *
  * @param subject the name of the promise; for an exception its type
  * @param line the line of an exception; empty if it is not known, and for other kinds

@@ -18,8 +18,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks for an order of steps in which bags give their answers, as Wing and Gong (1993) do, and remembers the states that led
- * nowhere. It tries the step with the earliest answer first.
+ * Searches for an order of operations that explains the answers of unordered queues (bags). It
+ * backtracks as Wing and Gong (1993) do, remembers dead ends, and tries the step with the earliest
+ * answer first.
  */
 final class BagSearch {
     private static final long LAST_CHOICE = Long.MAX_VALUE;
@@ -27,8 +28,8 @@ final class BagSearch {
     private final List<BagStep> steps;
     private final boolean realTime;
     private final Bags bags;
-    private final List<List<Integer>> next = new ArrayList<>();
-    private final int[] waitsFor;
+    private final List<List<Integer>> successors = new ArrayList<>();
+    private final int[] openPredecessors;
     private final int[] placeByAnswer;
 
     /** The steps that wait for no other one of their client, in the order of their calls. */
@@ -47,18 +48,18 @@ final class BagSearch {
         this.steps = steps;
         this.realTime = realTime;
         this.bags = new Bags(steps);
-        this.waitsFor = new int[steps.size()];
+        this.openPredecessors = new int[steps.size()];
         this.placeByAnswer = new int[steps.size()];
         Map<Integer, List<Integer>> nextById = new HashMap<>();
         for (BagStep step : steps) {
-            next.add(nextById.computeIfAbsent(step.id(), _ -> new ArrayList<>()));
+            successors.add(nextById.computeIfAbsent(step.id(), _ -> new ArrayList<>()));
         }
         for (int i = 0; i < steps.size(); i++) {
             for (int before : steps.get(i).after()) {
                 nextById.computeIfAbsent(before, _ -> new ArrayList<>()).add(i);
-                waitsFor[i]++;
+                openPredecessors[i]++;
             }
-            if (waitsFor[i] == 0) {
+            if (openPredecessors[i] == 0) {
                 ready.add(i);
             }
         }
@@ -73,15 +74,15 @@ final class BagSearch {
 
     /** @param budget the number of dead ends after which it gives up */
     SearchResult run(long budget) {
-        long tried = -1;
+        long triedRank = -1;
         while (order.size() < steps.size()) {
             if (deadEnds.size() > budget || work / 100 > budget + steps.size()) {
                 return SearchResult.OPEN;
             }
-            Choice choice = deadEnds.contains(bags.fingerprint()) ? null : choice(tried);
+            Choice choice = deadEnds.contains(bags.fingerprint()) ? null : nextChoice(triedRank);
             if (choice != null) {
                 make(choice);
-                tried = -1;
+                triedRank = -1;
                 continue;
             }
             deadEnds.add(bags.fingerprint());
@@ -94,7 +95,7 @@ final class BagSearch {
             if (order.isEmpty()) {
                 return SearchResult.NONE;
             }
-            tried = undo();
+            triedRank = undo();
         }
         return SearchResult.FITS;
     }
@@ -102,19 +103,19 @@ final class BagSearch {
     /** The steps that still wait for others. If no step is ready, they wait for each other. */
     private List<BagStep> unmade() {
         return IntStream.range(0, steps.size())
-                .filter(step -> waitsFor[step] > 0)
+                .filter(step -> openPredecessors[step] > 0)
                 .mapToObj(steps::get)
                 .toList();
     }
 
-    /** The steps that the longest order could not go on with. */
+    /** The steps that could not follow the longest order found. */
     List<BagStep> stuck() {
         return stuck;
     }
 
     /** The best choice after the one of this rank; null if there is none. */
-    private @Nullable Choice choice(long tried) {
-        if (tried == LAST_CHOICE) {
+    private @Nullable Choice nextChoice(long triedRank) {
+        if (triedRank == LAST_CHOICE) {
             return null;
         }
         Choice best = null;
@@ -130,7 +131,7 @@ final class BagSearch {
                 return new Choice(step, LAST_CHOICE);
             }
             long rank = placeByAnswer[step] + (fit == Fit.COSTLY ? (long) steps.size() : 0);
-            if (fit != Fit.IMPOSSIBLE && rank > tried && (best == null || rank < best.rank)) {
+            if (fit != Fit.IMPOSSIBLE && rank > triedRank && (best == null || rank < best.rank)) {
                 best = new Choice(step, rank);
             }
         }
@@ -141,9 +142,9 @@ final class BagSearch {
         order.push(choice);
         bags.make(choice.step);
         ready.remove(choice.step);
-        for (int later : next.get(choice.step)) {
+        for (int later : successors.get(choice.step)) {
             work++;
-            if (--waitsFor[later] == 0) {
+            if (--openPredecessors[later] == 0) {
                 ready.add(later);
             }
         }
@@ -154,8 +155,8 @@ final class BagSearch {
         Choice choice = order.pop();
         bags.undo();
         ready.add(choice.step);
-        for (int later : next.get(choice.step)) {
-            waitsFor[later]++;
+        for (int later : successors.get(choice.step)) {
+            openPredecessors[later]++;
             ready.remove(later);
         }
         return choice.rank;

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What an operation does to a bag.
+ * One operation on an unordered queue (a bag), prepared for the search for an order.
  *
  * @param item {@link Value#NIL} if the operation names no item
  * @param called the moment of the operation's call, by {@link ProgramOrder}
@@ -45,7 +45,7 @@ record BagStep(
 
     /** Equal items of one queue cannot be told apart. */
     record Item(String queue, Value value) {
-        /** The key of the whole queue, which has no value. */
+        /** The item without a value, which stands for any item of this queue. */
         Item none() {
             return new Item(queue, Value.NIL);
         }
@@ -59,7 +59,7 @@ record BagStep(
         List<List<Operation>> calls = calls(operations);
         ProgramOrder order =
                 ProgramOrder.of(calls.stream().map(call -> call.getFirst()).toList());
-        Map<NodeId, List<Integer>> lasts = new HashMap<>();
+        Map<NodeId, List<Integer>> lastByClient = new HashMap<>();
         List<Integer> initial = List.of();
         List<BagStep> steps = new ArrayList<>();
         for (int i = 0; i < calls.size(); i++) {
@@ -67,7 +67,7 @@ record BagStep(
             if (first.outcome() == Outcome.FAIL) {
                 continue;
             }
-            List<Integer> before = lasts.getOrDefault(first.client(), initial);
+            List<Integer> before = lastByClient.getOrDefault(first.client(), initial);
             List<Integer> parts = new ArrayList<>();
             for (Operation part : calls.get(i)) {
                 Kind kind = kind(part);
@@ -86,7 +86,7 @@ record BagStep(
             if (!SerialOrder.isOfClient(first)) {
                 initial = last;
             } else if (first.ok()) {
-                lasts.put(first.client(), last);
+                lastByClient.put(first.client(), last);
             }
         }
         return steps;

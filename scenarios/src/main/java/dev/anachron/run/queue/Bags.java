@@ -15,13 +15,14 @@ import java.util.Set;
 import java.util.function.LongConsumer;
 
 /**
- * The contents of the bags during a search, whose steps can be undone. A step of unknown outcome is only put on offer, and
- * takes effect when an answer needs it, so the search never has to guess an outcome.
+ * Tracks the contents of unordered queues (bags) for {@link BagSearch}: says whether a step fits,
+ * makes it, and undoes it. A step of unknown outcome is only "offered", and takes effect when an
+ * answer needs it, so the search never guesses an outcome.
  */
 final class Bags {
     /** How a step fits the contents. */
     enum Fit {
-        /** If any order exists, one goes on with this step. */
+        /** If any order explains the remaining answers, one of them begins with this step. */
         SAFE,
         POSSIBLE,
         /** The step fits only if it uses up steps of unknown outcome. */
@@ -40,7 +41,7 @@ final class Bags {
         }
     }
 
-    /** The counts of one item, or of a whole queue, whose takes are its empty answers. */
+    /** The counts of one item, or of a whole queue. For a queue, {@code takesLeft} counts the empty answers still to come. */
     private final class Stock {
         private final Count held = new Count();
         private final Count offered = new Count();
@@ -65,12 +66,12 @@ final class Bags {
         this.steps = steps;
         this.items = new Stock[steps.size()];
         this.queues = new Stock[steps.size()];
-        Map<Item, Stock> ofItems = new HashMap<>();
-        Map<String, Stock> ofQueues = new HashMap<>();
+        Map<Item, Stock> byItem = new HashMap<>();
+        Map<String, Stock> byQueue = new HashMap<>();
         for (int i = 0; i < items.length; i++) {
             BagStep step = steps.get(i);
-            items[i] = ofItems.computeIfAbsent(step.item(), _ -> new Stock());
-            queues[i] = ofQueues.computeIfAbsent(step.item().queue(), _ -> new Stock());
+            items[i] = byItem.computeIfAbsent(step.item(), _ -> new Stock());
+            queues[i] = byQueue.computeIfAbsent(step.item().queue(), _ -> new Stock());
             items[i].putsLeft.add(step.kind().puts() ? 1 : 0);
             items[i].takesLeft.add(step.kind() == Kind.TAKE ? 1 : 0);
             queues[i].takesLeft.add(step.kind() == Kind.EMPTY ? 1 : 0);
@@ -82,7 +83,7 @@ final class Bags {
         return RandomStream.splitMix((number + 1) * 0x9e3779b97f4a7c15L);
     }
 
-    /** Tells the contents and the steps so far from all others. */
+    /** A hash of the contents and of the steps made so far. */
     long fingerprint() {
         return fingerprint;
     }
@@ -98,13 +99,13 @@ final class Bags {
                 neverEmptyAgain || (item.held.value > 0 && !steps.get(step).takesAll())
                         ? Fit.SAFE
                         : Fit.POSSIBLE;
-            case TAKE -> taking(item);
+            case TAKE -> fitOfTake(item);
             case EMPTY ->
                 queue.held.value == 0 ? Fit.SAFE : canClear(queue) ? Fit.COSTLY : Fit.IMPOSSIBLE;
         };
     }
 
-    private static Fit taking(Stock item) {
+    private static Fit fitOfTake(Stock item) {
         long certain = item.held.value + (item.putsLeft.value == 0 ? item.offered.value : 0);
         if (item.takesLeft.value <= certain) {
             return Fit.SAFE;

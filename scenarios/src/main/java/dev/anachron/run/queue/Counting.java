@@ -20,8 +20,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Finds breaches of one bag by counting, without a search. If every item is put in once, a bag is linearizable exactly if
- * no item comes out before it was put in, or twice, and each empty answer overlaps a moment at which it may have been empty.
+ * Finds violations of one unordered queue (a bag) by counting, without a search. If every item is
+ * put in once, the bag is linearizable exactly if no item comes out too early or twice, and each
+ * empty answer overlaps a moment at which the bag may have been empty.
  */
 final class Counting {
     private final List<BagStep> steps;
@@ -43,7 +44,7 @@ final class Counting {
         }
     }
 
-    /** The items that are certainly there, and the spare ones beyond the dequeues of unknown outcome. */
+    /** How full the bag is: items that are certainly there, and spare items (see {@link Stay}) minus the dequeues of unknown outcome. */
     private record Fill(long certain, long spare) {
         Fill plus(Fill other) {
             return new Fill(certain + other.certain, spare + other.spare);
@@ -134,7 +135,7 @@ final class Counting {
             long from = drained.stream().mapToLong(BagStep::called).max().orElse(answer.called());
             if (empty.subSet(changes.floorKey(from), true, answer.answered(), true)
                     .isEmpty()) {
-                return Optional.of(missed(answer, from, stays));
+                return Optional.of(wrongEmptyAnswer(answer, from, stays));
             }
         }
         return Optional.empty();
@@ -165,7 +166,7 @@ final class Counting {
         return stays;
     }
 
-    private Verdict missed(BagStep answer, long from, List<Stay> stays) {
+    private Verdict wrongEmptyAnswer(BagStep answer, long from, List<Stay> stays) {
         List<BagStep> unknown = stepsOf(Kind.MAYBE_TAKE)
                 .filter(take -> take.called() <= answer.answered())
                 .toList();

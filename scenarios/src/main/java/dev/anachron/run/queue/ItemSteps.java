@@ -16,9 +16,9 @@ record ItemSteps(List<BagStep> puts, List<BagStep> takes) {
         Map<Item, ItemSteps> items = new LinkedHashMap<>();
         for (BagStep step : steps) {
             if (step.kind().puts() || step.kind() == Kind.TAKE) {
-                ItemSteps of = items.computeIfAbsent(
+                ItemSteps itemSteps = items.computeIfAbsent(
                         step.item(), _ -> new ItemSteps(new ArrayList<>(), new ArrayList<>()));
-                (step.kind().puts() ? of.puts : of.takes).add(step);
+                (step.kind().puts() ? itemSteps.puts : itemSteps.takes).add(step);
             }
         }
         return items;

@@ -22,8 +22,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges a history of unordered queues. The usual checkers take a queue for first in, first out. That is one way for a bag to
- * answer, so what they accept holds, but what they reject may hold, too.
+ * Judges a history of queues that may return their items in any order (bags). It first counts and
+ * searches by the rules of bags. The usual checkers assume first in, first out, which a bag may
+ * also do, so only their acceptance counts.
  */
 public final class UnorderedQueues {
     private static final String LINEARIZABLE = "linearizable";
@@ -66,7 +67,7 @@ public final class UnorderedQueues {
         Map<String, Verdict> verdicts = new LinkedHashMap<>();
         checkers.forEach(checker -> verdicts.put(checker.name(), NOT_KNOWN));
         for (String model : List.of(LINEARIZABLE, SEQUENTIAL, CAUSAL, PRAM)) {
-            if (isOpen(CheckerRunner.closed(verdicts), model)) {
+            if (isUndecided(CheckerRunner.closed(verdicts), model)) {
                 verdicts.put(model, asBags(model));
             }
         }
@@ -75,7 +76,7 @@ public final class UnorderedQueues {
         Map<String, Verdict> closed = CheckerRunner.closed(verdicts);
         List<Checker> rest = checkers.stream()
                 .filter(checker ->
-                        isOpen(closed, checker.name()) || !ordersDequeues(checker.name()))
+                        isUndecided(closed, checker.name()) || !ordersDequeues(checker.name()))
                 .filter(checker -> !checker.name().equals(LINEARIZABLE)
                         || steps.stream().noneMatch(BagStep::takesAll))
                 .toList();
@@ -92,7 +93,7 @@ public final class UnorderedQueues {
                 .contains(model);
     }
 
-    private static boolean isOpen(Map<String, Verdict> verdicts, String model) {
+    private static boolean isUndecided(Map<String, Verdict> verdicts, String model) {
         return verdicts.containsKey(model) && verdicts.get(model).status() == Status.UNKNOWN;
     }
 
@@ -113,11 +114,11 @@ public final class UnorderedQueues {
         String noOrder = "No order lets each operation take effect between its call and its return";
         List<Verdict> verdicts = new ArrayList<>();
         for (List<Operation> queue : queues.values()) {
-            List<BagStep> own = BagStep.of(queue);
-            Counting counting = new Counting(own, words);
+            List<BagStep> inQueue = BagStep.of(queue);
+            Counting counting = new Counting(inQueue, words);
             verdicts.add(counting.inRealTime()
                     .orElseGet(() ->
-                            counting.isComplete() ? holds : search(own, true, holds, noOrder)));
+                            counting.isComplete() ? holds : search(inQueue, true, holds, noOrder)));
         }
         return Collections.max(verdicts, Comparator.comparing(Verdict::status));
     }
@@ -142,22 +143,22 @@ public final class UnorderedQueues {
             return OUT_OF_BUDGET;
         }
         Verdict holds = holds("Each client's answers fit an order of all changes.");
-        String kept = causal ? "causes before their effects" : "that of every client";
+        String rule = causal ? "causes before their effects" : "that of every client";
         Verdict verdict = holds;
         for (NodeId session : sessions) {
             View view = View.of(session, steps, causal);
-            Verdict own = new Counting(view.steps(), words).inAnyOrder().orElseGet(() -> {
+            Verdict viewVerdict = new Counting(view.steps(), words).inAnyOrder().orElseGet(() -> {
                 String noOrder =
-                        "In " + session.owner() + "'s view, no order of the changes keeps " + kept;
+                        "In " + session.owner() + "'s view, no order of the changes keeps " + rule;
                 Verdict found = search(view.steps(), false, holds, noOrder);
                 return (found.status() == Status.VALID ? view.fitProves() : view.noneProves())
                         ? found
                         : NOT_KNOWN;
             });
-            if (own.status() == Status.INVALID || own.equals(OUT_OF_BUDGET)) {
-                return own;
+            if (viewVerdict.status() == Status.INVALID || viewVerdict.equals(OUT_OF_BUDGET)) {
+                return viewVerdict;
             }
-            verdict = own.status() == Status.UNKNOWN ? own : verdict;
+            verdict = viewVerdict.status() == Status.UNKNOWN ? viewVerdict : verdict;
         }
         return verdict;
     }

@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The steps as one session must be able to order them. Only its own answers count: a dequeue of another session may take any
- * item. So the items that the session never takes are all alike to it.
+ * The operations on unordered queues as one client session sees them, for checking causal and PRAM
+ * consistency. Only its own answers count: a dequeue of another session may take any item. So the
+ * items that the session never takes are all alike to it.
  *
  * @param fitProves whether the model holds for this session if an order exists
  * @param noneProves whether the model is violated if none exists

@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * A variant with a system that has real servers.
+ * Runs a variant on its system's real servers, and compares the results with simulated runs.
  *
  * @param written the variant as its author wrote it
  * @param scratch a folder for long traces
@@ -62,9 +62,9 @@ public record RealVariant(
                 first.map(TraceEvent.Noted::atNanos).orElse(0L));
     }
 
-    private <T> T simulate(long seed, Function<Run, T> look) {
+    private <T> T simulate(long seed, Function<Run, T> reader) {
         try (TraceStores stores = new TraceStores(scratch, TraceStores.room(1))) {
-            return look.apply(
+            return reader.apply(
                     Simulation.of(variant.setup(), seed).into(stores.store()).run());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -72,7 +72,7 @@ public record RealVariant(
     }
 
     /** Runs the variant on real servers. The seed decides only what clients ask, and what faults draw. */
-    public RealComparison.RealRun runReal(long seed, Runs.Maker made)
+    public RealComparison.RealRun runReal(long seed, Runs.Maker maker)
             throws RealServersException, InterruptedException {
         Plan plan = simulate(seed, run -> plan(run, seed));
         try (TraceStores stores = new TraceStores(scratch, TraceStores.room(1))) {
@@ -84,8 +84,8 @@ public record RealVariant(
                     sampling.seen(),
                     ClientJudgement.deciding(sampling.seen()),
                     source,
-                    made.version(),
-                    made.command());
+                    maker.version(),
+                    maker.command());
             return new RealComparison.RealRun(
                     report,
                     sampling.sample(plan.isLockstep()),

@@ -45,13 +45,13 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** Measures a run by what its clients saw and by the roles of its nodes. The same code serves real and simulated runs. */
+/** Extracts the verdicts and numbers by which real and simulated runs are compared, using only what clients saw and who led. */
 final class Sampling {
     private static final double PERCENT = 100;
 
     private final Setup setup;
     private final Run run;
-    private final Judged seen;
+    private final Judged clientView;
     private final RealDurability durability;
     /** The number of aborted attempts, by the name of their transaction. */
     private final Map<String, Integer> aborts = new TreeMap<>();
@@ -60,7 +60,7 @@ final class Sampling {
         this.run = run;
         this.setup = setup;
         this.durability = RealDurability.of(run, lostWrites);
-        this.seen = withDurability(ClientJudgement.of(
+        this.clientView = withDurability(ClientJudgement.of(
                 name, run.history(), run.faults(), setup.cluster().nodes(), run.simulatedNanos()));
         if (setup.cluster().transactions()) {
             run.trace().of(TraceEvent.Sent.class).forEach(sent -> {
@@ -96,7 +96,7 @@ final class Sampling {
 
     /** The verdicts and measures of the history, with the writes that the servers lost. */
     Judged seen() {
-        return seen;
+        return clientView;
     }
 
     /** The changes of leader, in their order. */
@@ -117,7 +117,7 @@ final class Sampling {
         if (succeeded().findAny().isEmpty()) {
             return List.of();
         }
-        Judged known = known();
+        Judged known = comparable();
         Set<String> decided = new TreeSet<>();
         known.findings().stream()
                 .filter(finding -> finding.verdict().status() != Verdict.Status.UNKNOWN)
@@ -131,24 +131,24 @@ final class Sampling {
                 .toList();
     }
 
-    /** Adds what only the single attempts show. A comparison has no word for untested, so it omits such a durability. */
-    private Judged known() {
-        List<Judged.Finding> findings = seen.findings().stream()
+    /** The verdicts and measures for the comparison: aborts count single attempts, and an untested durability is left out. */
+    private Judged comparable() {
+        List<Judged.Finding> findings = clientView.findings().stream()
                 .filter(finding -> finding.verdict().tested()
                         || !finding.checker().equals(Checkers.DURABILITY.name()))
                 .toList();
         return new Judged(
-                seen.variant(),
-                seen.run(),
+                clientView.variant(),
+                clientView.run(),
                 findings,
-                replaced(seen, new Aborts(), abortedAttempts()),
+                replaced(clientView, new Aborts(), abortedAttempts()),
                 List.of());
     }
 
-    /** A script in lockstep has outcomes, but no times worth comparing. */
+    /** The run's sample. A script of transactions that ran one statement at a time (lockstep) gives outcomes, but no times. */
     RunSample sample(boolean lockstep) {
         Map<String, Verdict.Status> verdicts = new LinkedHashMap<>();
-        known().findings()
+        comparable().findings()
                 .forEach(finding ->
                         verdicts.put(finding.checker(), finding.verdict().status()));
         if (run.history().operations().stream()
@@ -204,7 +204,7 @@ final class Sampling {
             numbers.put(Quantity.WRITE_PAUSE, writePauseMillis());
         }
         numbers.put(Quantity.LOST_WRITES, durability.lostWrites());
-        numbers.put(Quantity.STALE_SHARE, stalePercent(Staleness.of(seen.dossier())));
+        numbers.put(Quantity.STALE_SHARE, stalePercent(Staleness.of(clientView.dossier())));
         double aborted = abortedAttempts();
         numbers.put(
                 Quantity.ABORTED_SHARE,
@@ -256,7 +256,7 @@ final class Sampling {
         if (ends.length == 0) {
             return changes.isEmpty() ? Double.NaN : SimTime.toMillis(run.simulatedNanos());
         }
-        // A writer that waits in vain for a read is without a write, too.
+        // The pause also lasts while a writer waits in vain for a read.
         Set<NodeId> writers = changes.stream().map(Operation::client).collect(Collectors.toSet());
         long waitedNanos = run.history().operations().stream()
                 .filter(operation -> !operation.ok() && writers.contains(operation.client()))
@@ -275,7 +275,7 @@ final class Sampling {
         Windows windows = Windows.of(run);
         Map<Integer, List<Operation>> ended = succeeded()
                 .collect(Collectors.groupingBy(operation -> windows.at(operation.returnedNanos())));
-        Map<Integer, List<ReadStaleness>> reads = Staleness.of(seen.dossier()).stream()
+        Map<Integer, List<ReadStaleness>> reads = Staleness.of(clientView.dossier()).stream()
                 .collect(Collectors.groupingBy(read -> windows.at(read.read().returnedNanos())));
         List<RunSample.Window> all = new ArrayList<>();
         for (int i = 0; i < windows.count(); i++) {

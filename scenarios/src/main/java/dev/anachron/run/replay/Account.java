@@ -9,7 +9,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * A summary of a run.
+ * The summary by which a run is compared with its repetition, even in another process.
  *
  * @param hash the hash of its trace
  * @param draws the number of words drawn from each random stream, by its name
@@ -25,10 +25,10 @@ record Account(String hash, SortedMap<String, Long> draws) {
         streams.addAll(other.draws.keySet());
         List<String> lines = new ArrayList<>();
         for (String stream : streams) {
-            long here = draws.getOrDefault(stream, 0L);
-            long there = other.draws.getOrDefault(stream, 0L);
-            if (here != there) {
-                lines.add(stream + ": " + here + " → " + there);
+            long ownDraws = draws.getOrDefault(stream, 0L);
+            long otherDraws = other.draws.getOrDefault(stream, 0L);
+            if (ownDraws != otherDraws) {
+                lines.add(stream + ": " + ownDraws + " → " + otherDraws);
             }
         }
         return lines;

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The tables of {@code run} for the sides of a comparison. */
+/** Builds the result table that {@code run} prints for runs that are compared, with one row per run. */
 public final class ComparedNumbers {
     private ComparedNumbers() {}
 

@@ -52,27 +52,27 @@ public final class FreshRun implements AutoCloseable {
     private static final String FAILED = "failed: ";
     private static final String NEXT = "next";
     private static final String ARGUMENTS = "--";
-    private static final String NUMBER = "anachron.process";
+    private static final String NUMBER_PROPERTY = "anachron.process";
 
-    /** Every second Java has the other order, so this many fail only in a Java that does not vary it. */
-    private static final int STARTS = 20;
+    /** Each new Java has the other order of {@code Set.of} by a chance of one half. After this many starts, any order is accepted. */
+    private static final int STARTS_AT_MOST = 20;
 
     /** Loads the scenario's file. Tests can replace this to add a protocol. */
     public interface Loader {
         Scenario load(Source source) throws InvalidScenarioException;
     }
 
-    private final Path elsewhere;
+    private final Path workFolder;
     private final Process process;
     private final BufferedReader answers;
-    private final PrintStream wishes;
+    private final PrintStream commands;
 
-    private FreshRun(Path elsewhere, Process process) {
-        this.elsewhere = elsewhere;
+    private FreshRun(Path workFolder, Process process) {
+        this.workFolder = workFolder;
         this.process = process;
         this.answers = new BufferedReader(
                 new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
-        this.wishes = new PrintStream(process.getOutputStream(), true, StandardCharsets.UTF_8);
+        this.commands = new PrintStream(process.getOutputStream(), true, StandardCharsets.UTF_8);
     }
 
     /**
@@ -83,11 +83,11 @@ public final class FreshRun implements AutoCloseable {
      */
     static FreshRun start(Loaded loaded, Class<?> main, int number)
             throws IOException, CannotWriteException {
-        boolean greets = main == FreshRun.class && !OwnProtocols.inUse().isEmpty();
+        boolean checksOrder = main == FreshRun.class && !OwnProtocols.inUse().isEmpty();
         for (int start = 1; ; start++) {
             FreshRun fresh = begin(loaded, main, number);
-            if (!greets || !fresh.answer().equals(orderOfSets()) || start == STARTS) {
-                fresh.wishes.print(greets ? NEXT + "\n" : "");
+            if (!checksOrder || !fresh.answer().equals(orderOfSets()) || start == STARTS_AT_MOST) {
+                fresh.commands.print(checksOrder ? NEXT + "\n" : "");
                 return fresh;
             }
             fresh.close();
@@ -101,16 +101,16 @@ public final class FreshRun implements AutoCloseable {
 
     private static FreshRun begin(Loaded loaded, Class<?> main, int number)
             throws IOException, CannotWriteException {
-        Path elsewhere = elsewhere();
-        Files.writeString(elsewhere.resolve(SCENARIO), loaded.resolvedYaml());
+        Path workFolder = newWorkFolder();
+        Files.writeString(workFolder.resolve(SCENARIO), loaded.resolvedYaml());
         Process process = new ProcessBuilder(command(main, number))
-                .directory(elsewhere.toFile())
+                .directory(workFolder.toFile())
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
-        return new FreshRun(elsewhere, process);
+        return new FreshRun(workFolder, process);
     }
 
-    private static Path elsewhere() throws CannotWriteException {
+    private static Path newWorkFolder() throws CannotWriteException {
         try {
             return Files.createTempDirectory("anachron-verify");
         } catch (IOException e) {
@@ -133,7 +133,7 @@ public final class FreshRun implements AutoCloseable {
                 "-Duser.country=TR",
                 "-Duser.timezone=Pacific/Chatham",
                 "-Dfile.encoding=ISO-8859-9",
-                "-D" + NUMBER + "=" + number,
+                "-D" + NUMBER_PROPERTY + "=" + number,
                 "-cp",
                 absoluteClassPath(),
                 main.getName()));
@@ -178,20 +178,20 @@ public final class FreshRun implements AutoCloseable {
 
     /** The trace of the last variant, which must be read to its end. */
     TraceLines trace() {
-        wishes.println(TRACE);
+        commands.println(TRACE);
         return new TraceReader("the trace of the second Java", answers);
     }
 
     void next() {
-        wishes.println(NEXT);
+        commands.println(NEXT);
     }
 
     @Override
     public void close() throws IOException {
-        wishes.close();
+        commands.close();
         answers.close();
         process.onExit().join();
-        TemporaryFolders.delete(elsewhere); // with all that a program has left there
+        TemporaryFolders.delete(workFolder); // with all that a program has left there
     }
 
     // In the new process
@@ -210,7 +210,7 @@ public final class FreshRun implements AutoCloseable {
             // HotSpot gives each process the same series of identity hash codes, so some are
             // skipped.
             Stream.generate(Object::new)
-                    .limit(Integer.getInteger(NUMBER, 1))
+                    .limit(Integer.getInteger(NUMBER_PROPERTY, 1))
                     .forEach(System::identityHashCode);
         }
         List<Path> places = Stream.of(args)
@@ -226,12 +226,12 @@ public final class FreshRun implements AutoCloseable {
     /** Runs all variants as requested. */
     public static void serve(Loader loader) throws IOException, InvalidScenarioException {
         Scenario scenario = loader.load(new Source(SCENARIO, Files.readString(Path.of(SCENARIO))));
-        BufferedReader wishes =
+        BufferedReader commands =
                 new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         try (PrintStream out = new PrintStream(
                 new FileOutputStream(FileDescriptor.out), false, StandardCharsets.UTF_8)) {
             for (Scenario.Variant variant : scenario.variants()) {
-                if (!serve(variant.setup(), scenario.seed(), wishes, out)) {
+                if (!serve(variant.setup(), scenario.seed(), commands, out)) {
                     return;
                 }
             }
@@ -239,7 +239,7 @@ public final class FreshRun implements AutoCloseable {
     }
 
     /** Runs one variant; returns false if no other one is requested. */
-    private static boolean serve(Setup setup, long seed, BufferedReader wishes, PrintStream out)
+    private static boolean serve(Setup setup, long seed, BufferedReader commands, PrintStream out)
             throws IOException {
         try (TraceStores stores = TraceStores.temporary()) {
             Run run;
@@ -249,24 +249,24 @@ public final class FreshRun implements AutoCloseable {
                 out.print(FAILED + String.valueOf(e.getMessage()).replace('\n', ' ') + "\n");
                 return false;
             }
-            tell(run, out);
-            String wish = wishes.readLine();
-            if (TRACE.equals(wish)) {
-                tellTrace(run, out);
-                wish = wishes.readLine();
+            printSummary(run, out);
+            String request = commands.readLine();
+            if (TRACE.equals(request)) {
+                printTrace(run, out);
+                request = commands.readLine();
             }
-            return wish != null;
+            return request != null;
         }
     }
 
-    private static void tell(Run run, PrintStream out) {
+    private static void printSummary(Run run, PrintStream out) {
         out.print(run.trace().hash() + "\n");
         run.draws().forEach((stream, count) -> out.print(count + " " + stream + "\n"));
         out.print("\n");
         out.flush();
     }
 
-    private static void tellTrace(Run run, PrintStream out) throws IOException {
+    private static void printTrace(Run run, PrintStream out) throws IOException {
         JsonLines.trace(run.trace()).writeTo(out);
         out.print("\n");
         out.flush();

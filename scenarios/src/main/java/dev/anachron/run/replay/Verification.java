@@ -17,9 +17,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Runs each variant of a scenario three times, the third time in a new Java process, and compares
- * the hashes. A hosted library gets more processes, since two objects in a hash table swap places only in every second one.
- * Traces are read only if hashes differ. One variant is kept in memory at a time.
+ * Checks that runs are repeatable: runs each variant three times, the third time in a new Java
+ * process, and compares the hashes. A hosted library gets more processes, since two objects in a
+ * hash table swap places only in every second one. Traces are read only if hashes differ. One
+ * variant is kept in memory at a time.
  */
 public final class Verification {
     private static final int PROCESSES_FOR_LIBRARIES = 8;
@@ -72,7 +73,7 @@ public final class Verification {
             while (processes.size() < processes()) {
                 processes.add(FreshRun.start(loaded, main, processes.size() + 1));
             }
-            return new Verification(loaded.scenario(), processes).all(progress);
+            return new Verification(loaded.scenario(), processes).compareAll(progress);
         } finally {
             for (FreshRun fresh : processes) {
                 fresh.close();
@@ -80,7 +81,7 @@ public final class Verification {
         }
     }
 
-    private List<Compared> all(Progress progress)
+    private List<Compared> compareAll(Progress progress)
             throws IOException, DamagedResultException, CannotWriteException {
         List<Compared> compared = new ArrayList<>();
         int count = scenario.variants().size();
@@ -108,15 +109,15 @@ public final class Verification {
     private Compared compare(Simulated first, TraceStores stores)
             throws IOException, DamagedResultException, CannotWriteException {
         Account account = Account.of(first);
-        Optional<Difference> difference = again(first, account, stores);
+        Optional<Difference> difference = repeatHere(first, account, stores);
         for (FreshRun fresh : processes) {
-            Optional<Difference> there = fresh(fresh, first, account);
-            difference = difference.or(() -> there);
+            Optional<Difference> inFreshJava = repeatInFresh(fresh, first, account);
+            difference = difference.or(() -> inFreshJava);
         }
         return new Compared(first.variant().name(), account.hash(), difference);
     }
 
-    private Optional<Difference> again(Simulated first, Account account, TraceStores stores)
+    private Optional<Difference> repeatHere(Simulated first, Account account, TraceStores stores)
             throws DamagedResultException {
         Simulated again = run(first.variant(), stores);
         Account other = Account.of(again);
@@ -126,7 +127,7 @@ public final class Verification {
                         first, account, true, other, TraceLines.of(again.run().trace())));
     }
 
-    private Optional<Difference> fresh(FreshRun fresh, Simulated first, Account account)
+    private Optional<Difference> repeatInFresh(FreshRun fresh, Simulated first, Account account)
             throws IOException, DamagedResultException, CannotWriteException {
         Account other = fresh.account();
         Optional<Difference> difference = Optional.empty();

@@ -11,7 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Numbers all messages and all sets of notes that occurred, and computes the hashes of states. */
+/** Gives each distinct message and list of facts one shared object with a number, for the state search, and hashes the nodes' states. */
 final class Archive {
     private final List<NodeId> parties;
     private final Contents contents = new Contents();

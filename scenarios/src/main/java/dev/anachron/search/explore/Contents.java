@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * the others.
  */
 final class Contents {
-    private static final List<Class<?>> GIVEN = List.of(
+    private static final List<Class<?>> IGNORED = List.of(
             NodeContext.class,
             ClientContext.class,
             ClientSettings.class,
@@ -41,7 +41,7 @@ final class Contents {
             RandomStream.class);
 
     private static final Pattern UNCHANGING = Pattern.compile("Immutable|Unmodifiable");
-    private static final int HOLDER = -2;
+    private static final int CONTAINER = -2;
 
     private final Fingerprint fingerprint = new Fingerprint();
     /**
@@ -59,12 +59,12 @@ final class Contents {
         seen.clear();
         return fingerprint.take(to -> {
             for (Object part : parts) {
-                look(part, to);
+                addToHash(part, to);
             }
         });
     }
 
-    private void look(@Nullable Object object, Description to) {
+    private void addToHash(@Nullable Object object, Description to) {
         switch (object) {
             case null -> to.value(-1);
             case String text -> to.value(text);
@@ -72,11 +72,11 @@ final class Contents {
             case Number number -> to.value(number.longValue());
             case Enum<?> constant -> to.value(constant.name());
             case Boolean truth -> to.value(truth ? 1 : 0);
-            default -> lookInto(object, to);
+            default -> addContents(object, to);
         }
     }
 
-    private void lookInto(Object object, Description to) {
+    private void addContents(Object object, Description to) {
         Kind kind = kind(object.getClass());
         to.value(kind.number);
         if (kind.given) {
@@ -92,19 +92,19 @@ final class Contents {
         if (object instanceof Map<?, ?> map) {
             to.value(map.size());
             map.forEach((key, value) -> {
-                look(key, to);
-                look(value, to);
+                addToHash(key, to);
+                addToHash(value, to);
             });
         } else if (object instanceof Collection<?> items) {
             to.value(items.size());
-            items.forEach(item -> look(item, to));
+            items.forEach(item -> addToHash(item, to));
         } else if (object.getClass().isArray()) {
             to.value(Array.getLength(object));
             for (int i = 0; i < Array.getLength(object); i++) {
-                look(Array.get(object, i), to);
+                addToHash(Array.get(object, i), to);
             }
         } else {
-            kind.fields.forEach(field -> look(value(field, object), to));
+            kind.fields.forEach(field -> addToHash(value(field, object), to));
         }
     }
 
@@ -119,15 +119,15 @@ final class Contents {
     private Kind kind(Class<?> type) {
         Kind known = kinds.get(type);
         if (known == null) {
-            boolean given = GIVEN.stream().anyMatch(givenType -> givenType.isAssignableFrom(type));
-            boolean holds =
+            boolean given = IGNORED.stream().anyMatch(givenType -> givenType.isAssignableFrom(type));
+            boolean isContainer =
                     Map.class.isAssignableFrom(type) || Collection.class.isAssignableFrom(type);
             // It does not matter whether a list was copied, or which code created it.
             boolean value = type.isRecord()
-                    || (holds && UNCHANGING.matcher(type.getName()).find());
-            boolean plain = given || holds || type.isArray();
+                    || (isContainer && UNCHANGING.matcher(type.getName()).find());
+            boolean plain = given || isContainer || type.isArray();
             known = new Kind(
-                    holds ? HOLDER : kinds.size(), given, value, plain ? List.of() : fields(type));
+                    isContainer ? CONTAINER : kinds.size(), given, value, plain ? List.of() : fields(type));
             kinds.put(type, known);
         }
         return known;
@@ -139,7 +139,7 @@ final class Contents {
             for (Field field : at.getDeclaredFields()) {
                 int modifiers = field.getModifiers();
                 if (!Modifier.isStatic(modifiers) && !Modifier.isTransient(modifiers)) {
-                    open(field);
+                    makeAccessible(field);
                     fields.add(field);
                 }
             }
@@ -147,7 +147,7 @@ final class Contents {
         return fields;
     }
 
-    private static void open(Field field) {
+    private static void makeAccessible(Field field) {
         try {
             field.setAccessible(true);
         } catch (InaccessibleObjectException e) {

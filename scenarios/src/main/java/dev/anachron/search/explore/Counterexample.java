@@ -9,20 +9,20 @@ import dev.anachron.spi.Timer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The steps that lead to a broken promise, and a scenario with exactly these steps. */
+/** The steps by which the state search broke a promise. It words them as sentences, and writes a scenario that replays exactly these steps. */
 public final class Counterexample {
     private final String promise;
     private final Frame frame;
-    private final Prologue before;
-    private final List<Transition> way;
+    private final Prologue prologue;
+    private final List<Transition> path;
     private final Space space;
 
     Counterexample(
-            String promise, Frame frame, Prologue before, List<Transition> way, Space space) {
+            String promise, Frame frame, Prologue prologue, List<Transition> path, Space space) {
         this.promise = promise;
         this.frame = frame;
-        this.before = before;
-        this.way = List.copyOf(way);
+        this.prologue = prologue;
+        this.path = List.copyOf(path);
         this.space = space;
     }
 
@@ -33,7 +33,7 @@ public final class Counterexample {
 
     /** The steps in order. */
     public List<String> steps() {
-        return way.stream().map(this::sentence).toList();
+        return path.stream().map(this::sentence).toList();
     }
 
     private String sentence(Transition step) {
@@ -57,28 +57,28 @@ public final class Counterexample {
      * @param stepNanos the time between two steps
      */
     public EditableScenario scenario(long stepNanos) {
-        Flights flights = before.flights().copy();
-        List<String> faults = new ArrayList<>(before.woken().faults());
-        long at = frame.endNanos();
-        for (Transition step : way) {
-            at += stepNanos;
+        Flights flights = prologue.flights().copy();
+        List<String> faults = new ArrayList<>(prologue.woken().faults());
+        long atNanos = frame.endNanos();
+        for (Transition step : path) {
+            atNanos += stepNanos;
             NodeId node = node(step);
             if (step.input instanceof Input.Taken taken) {
                 Envelope envelope = taken.envelope();
-                flights.arrived(space.archive().sender(envelope), node, envelope.number(), at);
+                flights.arrived(space.archive().sender(envelope), node, envelope.number(), atNanos);
             } else if (step.input instanceof Input.Fired fired) {
-                faults.add("{ at: " + Quantities.durationText(at) + ", timeout: "
+                faults.add("{ at: " + Quantities.durationText(atNanos) + ", timeout: "
                         + timeout(node, fired.timer()) + " }");
             } else {
-                faults.add("{ at: " + Quantities.durationText(at) + ", for: "
+                faults.add("{ at: " + Quantities.durationText(atNanos) + ", for: "
                         + Quantities.durationText(stepNanos / 2) + ", crash: " + node + " }");
             }
-            long sent = step.input instanceof Input.Restarted ? at + stepNanos / 2 : at;
+            long sent = step.input instanceof Input.Restarted ? atNanos + stepNanos / 2 : atNanos;
             for (Envelope envelope : step.sent) {
                 flights.sent(node, space.party(envelope.to()).id, envelope.number(), sent);
             }
         }
-        return frame.continued(flights.yaml(), faults, at + stepNanos)
+        return frame.continued(flights.yaml(), faults, atNanos + stepNanos)
                 .with("expect", "{ " + promise + ": violated }");
     }
 

@@ -8,7 +8,8 @@ import dev.anachron.protocol.primarybackup.PrimaryBackupProtocol;
 import dev.anachron.scenario.Setup;
 
 /**
- * Examines everything that can happen to the nodes of a scenario.
+ * The model checker: tries every order of messages, timeouts and crashes within bounds, and looks
+ * for a broken promise.
  *
  * <p>A search in which no node became leader or proposed a value is reported as untested.
  */

@@ -10,10 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/**
- * The latencies of messages, by link and in the order of sending, so that a scenario can contain
- * them.
- */
+/** Records when each message was sent and arrived, and writes these latencies as YAML, so that a scenario can replay a counterexample. */
 final class Flights {
     private static final String NEVER = "never";
 

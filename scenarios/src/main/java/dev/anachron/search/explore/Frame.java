@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A scenario up to the moment at which the search begins. Nodes need no time for their work in it,
- * so everything that happens to a node takes effect at once.
+ * Cuts a scenario off where the state search begins, and later extends it by the steps of a
+ * counterexample. Handlers and disks take no time in it.
  *
  * @param draft the scenario without later parts
  * @param faults the scenario's faults as written
@@ -35,7 +35,7 @@ record Frame(
         List<String> ofNodes,
         long seed,
         long endNanos) {
-    private static final Set<Shape> OF_LINKS = Set.of(Shape.LINKS, Shape.GROUPS);
+    private static final Set<Shape> LINK_SHAPES = Set.of(Shape.LINKS, Shape.GROUPS);
 
     static Frame of(String yaml, long endNanos) {
         EditableScenario draft = EditableScenario.of(yaml)
@@ -53,7 +53,7 @@ record Frame(
                     DefaultTimeouts.text(timeout, cluster.settings()));
         }
         if (endNanos == 0) {
-            return new Frame(alone(draft, scenario), List.of(), List.of(), scenario.seed(), 0);
+            return new Frame(nodesAlone(draft, scenario), List.of(), List.of(), scenario.seed(), 0);
         }
         List<String> faults = new ArrayList<>();
         List<String> ofNodes = new ArrayList<>();
@@ -76,10 +76,10 @@ record Frame(
             boolean outlasts = kind.lasting()
                     && planned.fault().lasts()
                     && planned.forNanos() > endNanos - planned.atNanos();
-            String leftText = Quantities.durationText(endNanos - planned.atNanos());
-            String fault = (outlasts ? draft.with(item + ".for", leftText) : draft).text(item);
+            String remaining = Quantities.durationText(endNanos - planned.atNanos());
+            String fault = (outlasts ? draft.with(item + ".for", remaining) : draft).text(item);
             faults.add(fault);
-            if (!OF_LINKS.contains(kind.shape())) {
+            if (!LINK_SHAPES.contains(kind.shape())) {
                 ofNodes.add(fault);
             }
         }
@@ -87,7 +87,7 @@ record Frame(
     }
 
     /** The nodes without clients and faults. */
-    private static EditableScenario alone(EditableScenario draft, Scenario scenario) {
+    private static EditableScenario nodesAlone(EditableScenario draft, Scenario scenario) {
         EditableScenario nodes = draft.without("faults").without("script");
         for (Setup.ClientPlan client : setup(scenario).clients()) {
             nodes = nodes.withoutParty(client.settings().id().name());

@@ -4,7 +4,7 @@ import dev.anachron.check.invariant.Guard.Breach;
 
 import org.jspecify.annotations.Nullable;
 
-/** The data that the checks of promises keep about all notes so far. */
+/** What the promise checks remember of all facts so far, such as past leaders. It is a part of each state of the search. */
 final class Memory {
     final long code;
     /** The previous data; null before the first note. */

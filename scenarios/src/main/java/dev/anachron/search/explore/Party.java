@@ -24,8 +24,9 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * A node with all the states in which it was found. Its behaviour depends only on its inputs: its
- * clock stands still, and its random numbers are the same in each step.
+ * Computes and caches what one node does on each input in each of its states, for the state search.
+ * The node depends only on its inputs: its clock stands still, and its random numbers are the same
+ * in each step.
  */
 final class Party {
     static final LocalClock STILL = new LocalClock() {
@@ -49,8 +50,8 @@ final class Party {
     final int index;
     private final Setup.Cluster cluster;
     private final Archive archive;
-    private final RandomStream chance = RandomStream.root(0);
-    private final Map<Long, LocalState> known = new HashMap<>();
+    private final RandomStream random = RandomStream.root(0);
+    private final Map<Long, LocalState> statesByHash = new HashMap<>();
 
     Party(NodeId id, int index, Setup.Cluster cluster, Archive archive) {
         this.id = id;
@@ -73,7 +74,7 @@ final class Party {
     Transition take(LocalState from, Envelope envelope) {
         Transition known = from.taken.get(envelope.number());
         if (known == null) {
-            known = follow(from, new Input.Taken(envelope), new RecordingOutbox(from.timers));
+            known = compute(from, new Input.Taken(envelope), new RecordingOutbox(from.timers));
             from.taken.put(envelope.number(), known);
         }
         return known;
@@ -86,7 +87,7 @@ final class Party {
             Timer fired = from.timers.get(timer);
             RecordingOutbox outbox = new RecordingOutbox(from.timers);
             outbox.cancelTimer(fired);
-            known = follow(from, new Input.Fired(fired), outbox);
+            known = compute(from, new Input.Fired(fired), outbox);
             from.fired[timer] = known;
         }
         return known;
@@ -105,9 +106,9 @@ final class Party {
 
     // Computing the result of an event
 
-    private Transition follow(LocalState from, Input input, RecordingOutbox outbox) {
+    private Transition compute(LocalState from, Input input, RecordingOutbox outbox) {
         Node node = revive(from);
-        tell(node, input, outbox);
+        deliver(node, input, outbox);
         return step(from, input, node, outbox);
     }
 
@@ -121,20 +122,20 @@ final class Party {
         }
         RecordingOutbox past = new RecordingOutbox(List.of());
         Node node = start(Objects.requireNonNull(start.before).saved, past);
-        since.forEach(input -> tell(node, input, past));
+        since.forEach(input -> deliver(node, input, past));
         return node;
     }
 
     private Node start(List<Durable> saved, RecordingOutbox outbox) {
         List<NodeId> nodes = cluster.nodes();
-        chance.turn(0);
+        random.turn(0);
         Node node = cluster.version(id)
                 .protocol()
                 .create(new NodeContext(
                         id,
                         nodes,
                         cluster.regions().among(nodes),
-                        chance.child(id.name()),
+                        random.child(id.name()),
                         STILL,
                         cluster.version(id).settings(),
                         saved));
@@ -142,8 +143,8 @@ final class Party {
         return node;
     }
 
-    private void tell(Node node, Input input, RecordingOutbox outbox) {
-        chance.turn(0);
+    private void deliver(Node node, Input input, RecordingOutbox outbox) {
+        random.turn(0);
         if (input instanceof Input.Taken taken) {
             node.onMessage(archive.sender(taken.envelope()), taken.envelope().message(), outbox);
         } else if (input instanceof Input.Fired fired) {
@@ -158,10 +159,10 @@ final class Party {
             saved.addAll(outbox.saved);
         }
         long code = archive.codeOf(index, node, outbox.timers, diskCode(saved));
-        LocalState next = known.get(code);
+        LocalState next = statesByHash.get(code);
         if (next == null) {
             next = new LocalState(index, code, from, input, saved, outbox.timers);
-            known.put(code, next);
+            statesByHash.put(code, next);
         }
         Envelope[] sent = outbox.sent.stream()
                 .filter(send -> cluster.nodes().contains(send.to()))

@@ -19,8 +19,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Follows a run step by step up to the moment at which the search begins. Clients take part until
- * then, and their messages may arrive later.
+ * Builds the first state of the search by replaying a simulated run up to the moment at which the
+ * search begins. Clients take part until then, and their messages may arrive later.
  */
 final class Prologue {
     private final Space space;
@@ -69,14 +69,14 @@ final class Prologue {
                         space.archive().envelope(sent.from(), sent.to(), sent.message());
                 flights.sent(sent.from(), sent.to(), envelope.number(), sent.atNanos());
                 if (!nodes.contains(sent.from())) {
-                    state = with(state.envelopesAfter(-1, new Envelope[] {envelope}));
+                    state = withEnvelopes(state.envelopesAfter(-1, new Envelope[] {envelope}));
                 }
             }
             case Delivered delivered -> deliver(delivered);
             case Dropped dropped
             when nodes.contains(dropped.to()) -> {
                 int lost = indexOf(dropped.from(), dropped.to(), dropped.message(), dropped);
-                state = with(state.envelopesAfter(lost, new Envelope[0]));
+                state = withEnvelopes(state.envelopesAfter(lost, new Envelope[0]));
             }
             case TimerFired fired
             when nodes.contains(fired.node()) -> {
@@ -98,7 +98,7 @@ final class Prologue {
         NodeId to = event.to();
         Envelope envelope = space.archive().envelope(from, to, event.message());
         if (from.equals(to)) { // an instruction of an operator
-            state = with(state.envelopesAfter(-1, new Envelope[] {envelope}));
+            state = withEnvelopes(state.envelopesAfter(-1, new Envelope[] {envelope}));
         } else {
             flights.arrived(from, to, envelope.number(), event.arrivedNanos());
         }
@@ -109,11 +109,12 @@ final class Prologue {
         }
     }
 
+    // 'taken' is the index of the message that the step consumes, or -1 for none.
     private void step(int taken, Transition step) {
         state = state.after(taken, step, space.remembered(state, step), 0);
     }
 
-    private State with(Envelope[] envelopes) {
+    private State withEnvelopes(Envelope[] envelopes) {
         return new State(0, state.locals, envelopes, state.memory, 0, 0, 0);
     }
 
@@ -123,14 +124,14 @@ final class Prologue {
 
     private int indexOf(NodeId from, NodeId to, Message message, TraceEvent event) {
         Envelope envelope = space.archive().envelope(from, to, message);
-        return found(Arrays.asList(state.envelopes).indexOf(envelope), event);
+        return requireFound(Arrays.asList(state.envelopes).indexOf(envelope), event);
     }
 
     private static int indexOf(Timer timer, LocalState local, TraceEvent event) {
-        return found(local.timers.indexOf(timer), event);
+        return requireFound(local.timers.indexOf(timer), event);
     }
 
-    private static int found(int index, TraceEvent event) {
+    private static int requireFound(int index, TraceEvent event) {
         if (index < 0) {
             throw new UnexplorableException(
                     "what happens before goes by clocks, by chance or by lies,"

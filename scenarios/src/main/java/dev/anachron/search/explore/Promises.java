@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The safety properties that must hold in every state, with the data that their checks need. */
+/** Checks the safety promises for the state search. It feeds each step's facts to a {@link Guard}, and caches the outcome as a {@link Memory}. */
 final class Promises {
     private final Archive archive;
     private final Map<Long, Memory> known = new HashMap<>();
@@ -29,27 +29,27 @@ final class Promises {
         return new Memory(0, null, archive.notes(List.of()), null);
     }
 
-    /** The data after these notes. */
+    /** The memory after these facts, which names the broken promise if there is one. */
     Memory after(Memory before, Notes notes) {
         if (notes.events().isEmpty()) {
             return before;
         }
         Memory next = before.next.get(notes.number());
         if (next == null) {
-            next = added(before, notes);
+            next = compute(before, notes);
             before.next.put(notes.number(), next);
         }
         return next;
     }
 
-    private Memory added(Memory before, Notes notes) {
+    private Memory compute(Memory before, Notes notes) {
         Deque<Notes> all = new ArrayDeque<>();
         for (Memory at = before; at != null; at = at.before) {
             all.push(at.notes);
         }
         Guard guard = new Guard();
-        all.forEach(earlier -> show(guard, earlier));
-        Breach breach = show(guard, notes);
+        all.forEach(earlier -> feed(guard, earlier));
+        Breach breach = feed(guard, notes);
         if (breach != null) {
             return new Memory(0, before, notes, breach);
         }
@@ -57,7 +57,7 @@ final class Promises {
         return known.computeIfAbsent(code, _ -> new Memory(code, before, notes, null));
     }
 
-    private @Nullable Breach show(Guard guard, Notes notes) {
+    private @Nullable Breach feed(Guard guard, Notes notes) {
         Breach first = null;
         for (Insight event : notes.events()) {
             tested |= Guard.concerns(event);

@@ -10,7 +10,7 @@ import dev.anachron.spi.Timer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The actions that a handler requests. All of them take effect at once. */
+/** Collects what a handler asks for in one step of the state search: messages, timers, saves and facts. */
 final class RecordingOutbox implements Outbox {
     /** A message with its receiver. */
     record Sent(NodeId to, Message message) {}

@@ -11,16 +11,16 @@ import java.util.List;
  * them is missed, is one in 37 million.
  */
 final class Seen {
-    private static final int AT_FIRST = 1 << 12;
+    private static final int FIRST_CAPACITY = 1 << 12;
 
-    // By slot, with open addressing
-    private long[] codes = new long[AT_FIRST];
-    private int[] numbers = new int[AT_FIRST];
+    // By slot, with open addressing; the hash 0 marks a free slot
+    private long[] codes = new long[FIRST_CAPACITY];
+    private int[] numbers = new int[FIRST_CAPACITY];
 
     // By number
-    private int[] parents = new int[AT_FIRST];
-    private int[] choices = new int[AT_FIRST];
-    private int[] depths = new int[AT_FIRST];
+    private int[] parents = new int[FIRST_CAPACITY];
+    private int[] choices = new int[FIRST_CAPACITY];
+    private int[] depths = new int[FIRST_CAPACITY];
     private int size;
 
     int size() {
@@ -32,15 +32,15 @@ final class Seen {
      *
      * @param parent the previous state, or -1
      * @param choice the index of the step that led from there to this state
-     * @param again whether a known state counts as new if fewer steps led to it
+     * @param revisit whether a known state counts as new if fewer steps led to it
      */
-    int reach(long code, int parent, int choice, boolean again) {
+    int reach(long code, int parent, int choice, boolean revisit) {
         int depth = parent < 0 ? 0 : depths[parent] + 1;
         int slot = slotOf(code);
         int number = numbers[slot];
         if (codes[slot] == 0) {
             number = add(code, slot);
-        } else if (!again || depth >= depths[number]) {
+        } else if (!revisit || depth >= depths[number]) {
             return -1;
         }
         parents[number] = parent;

@@ -6,7 +6,7 @@ import dev.anachron.scenario.Setup;
 import java.util.ArrayList;
 import java.util.List;
 
-/** All states that a cluster can reach. It computes the next states of each. */
+/** The state space of a cluster: gives its first state, and lists each state's possible steps (a message arrives, a timer fires, a node restarts). */
 final class Space {
     private final List<Party> parties = new ArrayList<>();
     private final Archive archive;
@@ -62,7 +62,7 @@ final class Space {
         return state;
     }
 
-    /** The data of the promises after a step. */
+    /** What the promise checks remember after a step. */
     Memory remembered(State from, Transition step) {
         return promises.after(from.memory, step.notes);
     }
@@ -70,13 +70,13 @@ final class Space {
     /** Visits every possible step that has an effect. */
     void visit(State state, Visitor visitor) {
         int choice = 0;
-        int before = -1;
+        int previousNumber = -1;
         for (int i = 0; i < state.envelopes.length; i++) {
             Envelope envelope = state.envelopes[i];
-            if (envelope.number() == before) {
+            if (envelope.number() == previousNumber) {
                 continue; // equal messages have the same effect
             }
-            before = envelope.number();
+            previousNumber = envelope.number();
             LocalState local = state.locals[envelope.to()];
             Transition step = parties.get(envelope.to()).take(local, envelope);
             // A step that changes nothing would only remove a message that may arrive later.

@@ -4,7 +4,7 @@ import dev.anachron.base.RandomStream;
 
 import java.util.Arrays;
 
-/** The state of the cluster between two steps. */
+/** One state of the search: each node's state, the messages under way, and what the promise checks remember. */
 final class State {
     /** In the order of discovery, from 0. */
     final int number;
@@ -38,14 +38,14 @@ final class State {
         this.code = code;
     }
 
-    /** The hash of the state after a step, computed before that state is created. */
+    /** The hash of the state after a step, without creating that state. {@code taken} is the index of the consumed message, or -1. */
     long codeAfter(int taken, Transition step, Memory remembered) {
         long after = code + step.code + remembered.code - memory.code;
         return taken >= 0
                 ? after - envelopes[taken].code()
                 : after
-                        - trouble(timeouts, crashes)
-                        + trouble(timeoutsAfter(step), crashesAfter(step));
+                        - faultCountHash(timeouts, crashes)
+                        + faultCountHash(timeoutsAfter(step), crashesAfter(step));
     }
 
     State after(int taken, Transition step, Memory remembered, int nextNumber) {
@@ -69,7 +69,7 @@ final class State {
         return crashes + (step.input instanceof Input.Restarted ? 1 : 0);
     }
 
-    private static long trouble(int timeouts, int crashes) {
+    private static long faultCountHash(int timeouts, int crashes) {
         return RandomStream.splitMix(((long) timeouts << 32) + crashes);
     }
 
@@ -77,8 +77,8 @@ final class State {
      * The messages after the one at this index is received, if there is one, and these are sent.
      */
     Envelope[] envelopesAfter(int taken, Envelope[] sent) {
-        int left = envelopes.length - (taken < 0 ? 0 : 1);
-        Envelope[] after = new Envelope[left + sent.length];
+        int remaining = envelopes.length - (taken < 0 ? 0 : 1);
+        Envelope[] after = new Envelope[remaining + sent.length];
         int count = 0;
         for (int i = 0; i < envelopes.length; i++) {
             if (i != taken) {

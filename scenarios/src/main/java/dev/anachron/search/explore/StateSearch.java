@@ -9,22 +9,22 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Examines state after state until all are known, a promise is broken, or a limit is reached. */
+/** The model checker's main loop: examines states breadth or depth first, until all are known, a promise is broken, or a limit is reached. */
 final class StateSearch implements Space.Visitor {
-    private static final int NOW_AND_THEN = 1 << 14;
+    private static final int PROGRESS_EVERY = 1 << 14;
 
     private final Space space;
     private final Bounds bounds;
     private final Explorer.Watcher watcher;
     private final State start;
     private final Seen seen = new Seen();
-    private final Deque<State> open = new ArrayDeque<>();
+    private final Deque<State> queue = new ArrayDeque<>();
     /** Whether a known state is examined again if fewer steps lead to it, which matters only if steps are limited. */
     private final boolean revisits;
 
     private long steps;
     private int deepest;
-    private boolean cut;
+    private boolean hitDepthLimit;
 
     private @Nullable Breach breach;
     private int breachParent;
@@ -40,23 +40,23 @@ final class StateSearch implements Space.Visitor {
 
     void run() {
         seen.reach(start.code, -1, 0, false);
-        open.add(start);
-        for (long i = 0; !open.isEmpty() && !over(); i++) {
-            State state = bounds.order() == Order.BREADTH ? open.removeFirst() : open.removeLast();
+        queue.add(start);
+        for (long i = 0; !queue.isEmpty() && !isOver(); i++) {
+            State state = bounds.order() == Order.BREADTH ? queue.removeFirst() : queue.removeLast();
             int depth = seen.depth(state.number);
             deepest = Math.max(deepest, depth);
             if (depth < bounds.depth()) {
                 space.visit(state, this);
             } else {
-                cut = true;
+                hitDepthLimit = true;
             }
-            if (i % NOW_AND_THEN == 0) {
-                watcher.met(seen.size(), open.size(), depth);
+            if (i % PROGRESS_EVERY == 0) {
+                watcher.met(seen.size(), queue.size(), depth);
             }
         }
     }
 
-    private boolean over() {
+    private boolean isOver() {
         return breach != null || seen.size() >= bounds.states();
     }
 
@@ -74,7 +74,7 @@ final class StateSearch implements Space.Visitor {
         long code = from.codeAfter(taken, step, remembered);
         int number = seen.reach(code, from.number, choice, revisits);
         if (number >= 0) {
-            open.add(from.after(taken, step, remembered, number));
+            queue.add(from.after(taken, step, remembered, number));
         }
         return true;
     }
@@ -84,7 +84,7 @@ final class StateSearch implements Space.Visitor {
     Explored explored(@Nullable Counterexample counterexample) {
         End end = breach != null
                 ? End.BROKEN
-                : !open.isEmpty() ? End.STATES : cut ? End.DEPTH : End.COMPLETE;
+                : !queue.isEmpty() ? End.STATES : hitDepthLimit ? End.DEPTH : End.COMPLETE;
         return new Explored(
                 seen.size(), steps, deepest, end, space.promises().tested(), counterexample);
     }
@@ -98,21 +98,21 @@ final class StateSearch implements Space.Visitor {
     /** The steps that lead to the violation, including the last one. */
     List<Transition> way() {
         List<Transition> way = new ArrayList<>();
-        State[] at = {start};
+        State[] current = {start};
         for (int choice : seen.wayTo(breachParent)) {
-            go(at, choice, way);
+            replayStep(current, choice, way);
         }
-        go(at, breachChoice, way);
+        replayStep(current, breachChoice, way);
         return way;
     }
 
-    private void go(State[] at, int wanted, List<Transition> way) {
-        space.visit(at[0], (from, choice, step, taken) -> {
+    private void replayStep(State[] current, int wanted, List<Transition> way) {
+        space.visit(current[0], (from, choice, step, taken) -> {
             if (choice < wanted) {
                 return true;
             }
             way.add(step);
-            at[0] = from.after(taken, step, space.remembered(from, step), 0);
+            current[0] = from.after(taken, step, space.remembered(from, step), 0);
             return false;
         });
     }

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * A cluster between two steps of a rolling upgrade.
+ * A cluster between two steps of a rolling upgrade, as a scenario to be explored.
  *
  * @param version the version to which nodes are upgraded
  * @param upgraded the nodes that have it already
@@ -27,10 +27,7 @@ public record VersionMix(String version, List<NodeId> upgraded, List<NodeId> bef
         before = List.copyOf(before);
     }
 
-    /**
-     * All mixes of the upgrades in a scenario, from the one before the first to the one after the
-     * last, ways back included; empty if there is none, or if one goes by roles, which change.
-     */
+    /** Every mix of versions that a scenario's upgrades and rollbacks pass through; empty without upgrades, or if one names roles instead of nodes. */
     public static List<VersionMix> of(String yaml) {
         Setup setup = Frame.setup(Frame.scenario(yaml, ""));
         List<NodeId> nodes = setup.cluster().nodes();

@@ -18,8 +18,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The nodes whose pauses end as the search begins. The run handles what has waited for them in one order, and the search must try
- * them all. So those steps of the run are left out.
+ * Handles nodes whose pause ends just as the state search begins. The simulated run delivers their
+ * waiting inputs in one order, but the search must try all orders, so this class marks those events
+ * of the run to be skipped.
  */
 final class WokenNodes {
     private final List<NodeId> nodes;
@@ -37,7 +38,7 @@ final class WokenNodes {
         this.searchNanos = searchNanos;
     }
 
-    /** Takes the next event of the run; returns whether it is such a step, or follows from one. */
+    /** Takes the next event of the run; returns whether it is an input of a woken node, or follows from one. */
     boolean skips(TraceEvent event) {
         return switch (event) {
             case ProcessChanged changed
@@ -70,7 +71,7 @@ final class WokenNodes {
         };
     }
 
-    /** The faults that keep their overdue timers from firing in a scenario, unless a step says so. */
+    /** Faults that freeze the woken nodes' clocks in a counterexample's scenario, so that overdue timers fire only if a step says so. */
     List<String> faults() {
         return woken.entrySet().stream()
                 .map(node -> "{ at: " + Quantities.durationText(node.getValue()) + ", clock: { on: "

@@ -13,7 +13,7 @@ import dev.anachron.load.yaml.Tree;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One fault of a {@link FaultPattern}. Its kind, form and role stay the same each time; nodes and lengths are drawn again. */
+/** Draws one fault of a {@link FaultPattern}. Its kind, form and victim's role are drawn once; its nodes and length again for each strike. */
 final class Action {
 
     /** The least common multiple of 1 to 8, so that its remainders are even and mostly independent. */
@@ -25,7 +25,7 @@ final class Action {
     private final RandomFaultKind kind;
     private final Victim victim;
 
-    /** Chooses among the forms of the fault's kind. */
+    /** A random number whose remainders choose the details of the fault: {@code form % 7} picks one of seven shapes of a partition, for example. */
     private final int form;
 
     /** The type of the messages that the fault concerns; null for all. */
@@ -57,28 +57,28 @@ final class Action {
                 && configuration.kinds().contains(RandomFaultKind.RESTART)
                 && random.chance(0.12);
         this.kind = restarts ? RandomFaultKind.RESTART : random.pick(configuration.kinds());
-        boolean leads = sampler.vocabulary().cues().contains(Cue.ELECTION);
-        boolean ofFollower = kind == RandomFaultKind.TIMEOUT || kind == RandomFaultKind.TRANSFER;
-        boolean ofMessages = switch (kind) {
+        boolean hasLeaders = sampler.vocabulary().cues().contains(Cue.ELECTION);
+        boolean hitsFollower = kind == RandomFaultKind.TIMEOUT || kind == RandomFaultKind.TRANSFER;
+        boolean hitsMessages = switch (kind) {
             case HOLD, LOSS, DELAY, DUPLICATE, REORDER, REPLAY -> true;
             default -> false;
         };
-        boolean ofAnyParty =
-                kind == RandomFaultKind.PAUSE || kind == RandomFaultKind.PARTITION || ofMessages;
-        if (ofAnyParty
+        boolean mayHitClient =
+                kind == RandomFaultKind.PAUSE || kind == RandomFaultKind.PARTITION || hitsMessages;
+        if (mayHitClient
                 && !configuration.calm().clients().isEmpty()
                 && random.chance(kind == RandomFaultKind.PAUSE ? 0.3 : 0.07)) {
             this.victim = Victim.CLIENT;
-        } else if (restarts || (triggered && random.chance(ofFollower ? 0.15 : 0.65))) {
+        } else if (restarts || (triggered && random.chance(hitsFollower ? 0.15 : 0.65))) {
             this.victim = Victim.IT;
-        } else if (leads && !ofFollower && random.chance(0.45)) {
+        } else if (hasLeaders && !hitsFollower && random.chance(0.45)) {
             this.victim = Victim.LEADER;
         } else {
             this.victim = random.chance(0.6) ? Victim.FIRST : Victim.SECOND;
         }
         this.form = random.nextInt(FORMS);
         List<String> types = sampler.vocabulary().types();
-        this.bothWays = ofMessages && random.chance(0.3);
+        this.bothWays = hitsMessages && random.chance(0.3);
         this.type = !bothWays && !types.isEmpty() && random.chance(0.4) ? random.pick(types) : null;
         this.scaleNanos = (bothWays && random.chance(0.6)
                         ? 2 * scales.timeoutNanos()
@@ -106,7 +106,7 @@ final class Action {
                     ? List.of()
                     : List.of(strike(atNanos, event, afterNanos, argument));
         }
-        // The target is heard for a little longer than it hears, so that answers to it are caught.
+        // The target's outgoing messages are hit a little later, so that their answers are caught.
         long laterNanos = scales.moment(random.between(0, 2 * scales.gapNanos()));
         Tree outgoing = between(messages, target, "all");
         return List.of(
@@ -164,30 +164,30 @@ final class Action {
 
     private @Nullable Object argument(String target, List<String> nodes) {
         String last = nodes.getLast();
-        List<String> two = target.equals(last) ? List.of(target) : List.of(target, last);
+        List<String> pair = target.equals(last) ? List.of(target) : List.of(target, last);
         return switch (kind) {
-            case PARTITION -> nodes.size() < 2 ? null : partition(target, two, nodes);
+            case PARTITION -> nodes.size() < 2 ? null : partition(target, pair, nodes);
             case HOLD ->
                 form % 5 == 0
                         ? messages(target, last).with(TREES.entry("at-most", 1))
                         : messages(target, last);
             case REPLAY ->
                 messages(target, last).with(TREES.entry("share", form % 5 < 2 ? "100%" : "30%"));
-            case CRASH, RESTART, POWER_CUT -> form % 8 == 0 ? "all" : form % 8 == 1 ? two : target;
+            case CRASH, RESTART, POWER_CUT -> form % 8 == 0 ? "all" : form % 8 == 1 ? pair : target;
             case PAUSE ->
                 switch (form % 3) {
                     case 0 -> TREES.map("on", target, "within", "handler");
                     case 1 -> TREES.map("on", target, "timers-first", "true");
                     default -> target;
                 };
-            case TIMEOUT -> form % 2 == 0 ? two : target;
+            case TIMEOUT -> form % 2 == 0 ? pair : target;
             case LOSS ->
                 messages(target, last).with(TREES.entry("share", form % 5 < 2 ? "100%" : "40%"));
             case DELAY -> messages(target, last).with(TREES.entry("by", delay()));
             case DUPLICATE ->
                 messages(target, last)
                         .with(TREES.entry("share", "80%"))
-                        .with(TREES.entry("by", spread()));
+                        .with(TREES.entry("by", uniformDelay()));
             case REORDER ->
                 messages(target, last)
                         .with(TREES.entry("share", "50%"))
@@ -196,10 +196,10 @@ final class Action {
             case DISK ->
                 form % 2 == 0
                         ? TREES.map("on", target, "stall", true)
-                        : TREES.map("on", target, "slow", spread());
-            case MEMBERSHIP -> membership(target, two, nodes);
+                        : TREES.map("on", target, "slow", uniformDelay());
+            case MEMBERSHIP -> membership(target, pair, nodes);
             case TRANSFER -> target;
-            case BYZANTINE -> treason();
+            case BYZANTINE -> byzantine();
             case CORRUPT, JAM, SLOW ->
                 throw new IllegalStateException("no hunt draws " + kind.text());
         };
@@ -207,26 +207,26 @@ final class Action {
 
     private Object delay() {
         return switch (form % 5) {
-            case 0, 1 -> spread();
+            case 0, 1 -> uniformDelay();
             case 2 -> Times.text(scales.scaleNanos(random));
             default -> Times.text(random.between(scaleNanos / 3, scaleNanos));
         };
     }
 
-    private Tree spread() {
+    private Tree uniformDelay() {
         return TREES.map(
                 "uniform",
                 "1us.." + Times.text(Math.max(2 * SimTime.MICRO, scales.scaleNanos(random))));
     }
 
-    private @Nullable Object partition(String target, List<String> two, List<String> nodes) {
+    private @Nullable Object partition(String target, List<String> pair, List<String> nodes) {
         List<String> others = List.of(Targets.OTHERS);
         return switch (form % 7) {
             case 0, 1 -> List.of(List.of(target), others);
-            case 2, 3 -> List.of(nodes.size() > 3 ? two : List.of(target), others);
+            case 2, 3 -> List.of(nodes.size() > 3 ? pair : List.of(target), others);
             case 4 -> TREES.map("from", target, "to", Targets.OTHERS);
             case 5 -> TREES.map("from", Targets.OTHERS, "to", target);
-            default -> two.size() < 2 ? null : List.of(two.subList(0, 1), two.subList(1, 2));
+            default -> pair.size() < 2 ? null : List.of(pair.subList(0, 1), pair.subList(1, 2));
         };
     }
 
@@ -251,16 +251,16 @@ final class Action {
         return TREES.map("on", target, "jump", sign + Times.text(scales.scaleNanos(random)));
     }
 
-    private Tree membership(String target, List<String> two, List<String> nodes) {
+    private Tree membership(String target, List<String> pair, List<String> nodes) {
         return switch (random.chance(0.5) ? form % 5 : random.nextInt(5)) {
             case 0, 1 -> TREES.map("remove", target);
-            case 2 -> TREES.map("remove", two);
+            case 2 -> TREES.map("remove", pair);
             case 3 -> TREES.map("add", nodes.getFirst());
             default -> TREES.map("add", "all");
         };
     }
 
-    private Tree treason() {
+    private Tree byzantine() {
         String traitor = random.pick(configuration.traitors());
         return switch (form % 7) {
             case 0, 1, 2 -> TREES.map("on", traitor, "equivocate", "50%");

@@ -22,15 +22,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Learns from a run without faults what a cluster's timeouts are, and what its clients do. */
+/** Observes a run without faults (a calm run) before a hunt, to learn the cluster's timeouts, its message types and what its clients send. */
 final class Calibration implements Observer {
-    private static final long LONGEST_NANOS = SimTime.seconds(300);
+    private static final long RUN_AT_MOST_NANOS = SimTime.seconds(300);
     private static final int MESSAGES_AT_MOST = 10_000;
-    private static final int OPERATIONS = 30;
-    private static final int TIMEOUTS = 3;
+    private static final int SAMPLES = 30;
+    private static final int TIMEOUTS_TO_WATCH = 3;
 
     /** The timeout of nodes without timers: the time after which clients ask again by default. */
-    private static final long USUAL_NANOS = 100 * SimTime.MILLI;
+    private static final long DEFAULT_TIMEOUT_NANOS = 100 * SimTime.MILLI;
 
     /** Longer timers never fire in a hunt. */
     private static final long TIMEOUT_AT_MOST_NANOS = SimTime.seconds(60);
@@ -45,7 +45,7 @@ final class Calibration implements Observer {
 
     private final List<Operation> operations = new ArrayList<>();
     private final List<Command> commands = new ArrayList<>();
-    private long longestNanos = USUAL_NANOS;
+    private long longestTimeoutNanos = DEFAULT_TIMEOUT_NANOS;
     private long anyTimerNanos;
     private int messages;
     private long endNanos;
@@ -60,7 +60,7 @@ final class Calibration implements Observer {
         Calibration calibration = new Calibration(calm);
         try {
             calibration.endNanos = Watchdog.over(overseer -> SecondLook.observed(
-                                    calm.lasting(LONGEST_NANOS), 1, overseer, calibration)
+                                    calm.lasting(RUN_AT_MOST_NANOS), 1, overseer, calibration)
                             .simulatedNanos())
                     .orElse(0L);
         } catch (SimulationException e) {
@@ -77,9 +77,9 @@ final class Calibration implements Observer {
                 && delayNanos <= TIMEOUT_AT_MOST_NANOS) {
             List<Long> first =
                     delays.computeIfAbsent(DescriptionParts.name(timer), _ -> new ArrayList<>());
-            if (first.size() < OPERATIONS) {
+            if (first.size() < SAMPLES) {
                 first.add(delayNanos);
-                longestNanos = Math.max(longestNanos, median(first));
+                longestTimeoutNanos = Math.max(longestTimeoutNanos, median(first));
             }
         }
     }
@@ -107,8 +107,8 @@ final class Calibration implements Observer {
 
     @Override
     public boolean hasSeenEnough(long nowNanos) {
-        return nowNanos >= TIMEOUTS * longestNanos
-                ? !hasClients || operations.size() >= OPERATIONS || messages >= MESSAGES_AT_MOST
+        return nowNanos >= TIMEOUTS_TO_WATCH * longestTimeoutNanos
+                ? !hasClients || operations.size() >= SAMPLES || messages >= MESSAGES_AT_MOST
                 : messages >= 10 * MESSAGES_AT_MOST;
     }
 
@@ -138,12 +138,12 @@ final class Calibration implements Observer {
                 .toList();
         List<Long> all =
                 Stream.concat(timers.stream(), settings.stream()).sorted().toList();
-        return all.isEmpty() ? List.of(USUAL_NANOS) : all;
+        return all.isEmpty() ? List.of(DEFAULT_TIMEOUT_NANOS) : all;
     }
 
     /** Whether a timer is longer than any that a calm cluster sets. */
     boolean isBackedOff(long delayNanos) {
-        return delayNanos > 2 * longestNanos
+        return delayNanos > 2 * longestTimeoutNanos
                 && (anyTimerNanos <= TIMEOUT_AT_MOST_NANOS || delayNanos > anyTimerNanos);
     }
 

@@ -10,18 +10,20 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The state of a cluster without names, times and absolute numbers, so that many runs reach the same one (Gulcan and others,
- * OOPSLA 2025). It follows facts, or the types of messages if nodes note none.
+ * Hashes a cluster's state for a hunt's coverage. It omits names, times and absolute numbers, so
+ * that many runs reach the same state (Gulcan and others, OOPSLA 2025). It follows the nodes'
+ * facts, or the types of their messages if they note none.
  */
 final class ClusterState {
 
-    /** Greater distances count as this one. */
+    /** Greater differences between epochs count as this one. */
     private static final int FAR = 2;
 
     private final List<NodeId> ids;
     private final Replica[] replicas;
 
     private static final class Replica {
+        /** 0 follows, 1 is a candidate, 2 leads for the first time, 3 leads again. */
         int role;
         boolean hasLed;
         long epoch;
@@ -49,7 +51,7 @@ final class ClusterState {
         }
         Replica replica = replicas[index];
         switch (fact) {
-            case Fact.Append append -> holds(replica, append.entry());
+            case Fact.Append append -> setLastEntry(replica, append.entry());
             case Fact.Commit commit -> replica.committed = commit.index();
             case Fact.Role role -> {
                 replica.role = role.leads() ? (replica.hasLed ? 3 : 2) : role.stands() ? 1 : 0;
@@ -58,9 +60,9 @@ final class ClusterState {
             }
             case Fact.Voted vote -> replica.votedIn = vote.epoch();
             case Fact.Truncate truncate -> replica.length = truncate.fromIndex() - 1;
-            case Fact.Accepted accepted -> holds(replica, accepted.proposal());
+            case Fact.Accepted accepted -> setLastEntry(replica, accepted.proposal());
             case Fact.Chosen chosen -> replica.committed = chosen.proposal().position();
-            case Fact.Stored stored -> holds(replica, stored.version());
+            case Fact.Stored stored -> setLastEntry(replica, stored.version());
             case Fact.Snapshot snapshot ->
                 replica.length = Math.max(replica.length, snapshot.last().position());
             case Fact.Recover _ -> {}
@@ -73,7 +75,7 @@ final class ClusterState {
         return true;
     }
 
-    private static void holds(Replica replica, Version entry) {
+    private static void setLastEntry(Replica replica, Version entry) {
         replica.length = entry.position();
         replica.lastEpoch = entry.epoch();
     }

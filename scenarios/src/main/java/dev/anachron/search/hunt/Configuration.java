@@ -19,11 +19,13 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The part of an experiment that stays when its faults are varied.
+ * The randomly drawn part of a hunt's experiment that stays when its faults vary: cluster size,
+ * settings, latency, clients and allowed kinds of faults.
  *
  * @param draft the scenario without faults
  * @param calm the set-up from which the draft was made, with the same parties
- * @param kinds the kinds of faults that the cluster must survive, each as often as it is to be drawn
+ * @param kinds the kinds of faults that the cluster must survive, each as often as it is to be
+ *     drawn
  * @param traitors the nodes that may lie
  * @param finalReads whether the run ends with reads at every node
  * @param damagesDisks whether disks may lose what they have saved
@@ -77,7 +79,7 @@ record Configuration(
         }
         // Kinds that the user names are equally important.
         List<RandomFaultKind> kinds = subject.kinds.stream()
-                .filter(kind -> isWithin(kind, tolerated))
+                .filter(kind -> isTolerated(kind, tolerated))
                 .filter(kind -> kind != RandomFaultKind.BYZANTINE || obligation.traitors() > 0)
                 .filter(kind -> kind != RandomFaultKind.POWER_CUT
                         || calm.cluster().work().flushEveryNanos() == 0
@@ -100,7 +102,7 @@ record Configuration(
                         && subject.scope.faults().contains(RandomFaultKind.DISK));
     }
 
-    /** The promises to aim at. With fewer kinds of faults more promises are judged, so such an obligation is preferred unless the user names faults. */
+    /** Draws the promises to test. Unless the user names faults, it prefers those that tolerate few failures, since more promises are judged then. */
     private static Obligation obligation(Subject subject, Setup calm, RandomStream random) {
         List<Obligation> obligations = subject.requiredPromises.obligations(calm);
         if (obligations.isEmpty()) {
@@ -120,7 +122,7 @@ record Configuration(
         return Parties.names(calm.cluster().nodes());
     }
 
-    private static boolean isWithin(RandomFaultKind kind, Set<FailureMode> tolerated) {
+    private static boolean isTolerated(RandomFaultKind kind, Set<FailureMode> tolerated) {
         return tolerated.containsAll(
                 switch (kind) {
                     case PARTITION, LOSS -> List.of(FailureMode.LOSS);

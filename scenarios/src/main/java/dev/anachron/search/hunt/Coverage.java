@@ -10,10 +10,10 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The states that the runs of a round have reached, and the runs that reached them soonest. */
+/** Remembers which cluster states the runs of a hunt's round have reached, and how, so that the hunt can continue from rare ones. */
 final class Coverage {
 
-    /** Of how many random states the rarest one is continued. */
+    /** The number of random states among which the rarest is chosen. */
     private static final int CANDIDATES = 24;
 
     final Vocabulary vocabulary;

@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Replaces a leader that does not hear of it and keeps one client, and then lets its old answers arrive. Random faults
- * rarely meet like this before they have shown another mistake.
+ * Draws an experiment in which a leader is replaced without hearing of it, keeps one client, and
+ * later gets its held answers. Random faults rarely coincide like this.
  */
 final class Dethroning {
 

@@ -18,10 +18,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * One run of a hunt.
+ * The plan of one run of a hunt, which can be written as a scenario.
  *
  * @param faults in the order of their {@code at}
- * @param endNanos the moment after which no fault begins to wait
+ * @param endNanos the moment after which no fault starts, or starts to wait for its event
  */
 record Experiment(Configuration configuration, long seed, List<RandomFault> faults, long endNanos) {
 

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the set-ups of experiments. Most share their configuration and many faults with earlier ones, and these are read only once. */
+/** Turns a hunt's experiments into set-ups. It caches parsed configurations and faults, since most are shared with earlier experiments. */
 final class ExperimentReader {
     /** Later than any fault. */
     private static final String LONG_ENOUGH = "1000h";

@@ -12,11 +12,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * A run in which something went wrong.
+ * A failed run of a hunt, with the rules for whether two failures may have the same cause.
  *
  * @param run the run's number in the hunt, from 1
  * @param yaml the run's scenario, which ends with the symptom
- * @param broken all promises that it breaks, also after its first violation; empty unless a hunt goes on after a finding
+ * @param broken all promises that it breaks, also after its first violation; empty unless a hunt
+ *     goes on after a finding
  * @param suffered the failure modes in {@link #TELLING} that the run's faults cause
  */
 public record FailedRun(
@@ -27,7 +28,7 @@ public record FailedRun(
         Set<FailureMode> suffered)
         implements Serializable {
 
-    /** The failures that reach code which late and lost messages do not, and so tell causes apart. */
+    /** Failure modes that reach other code than late and lost messages do, and so distinguish causes. */
     private static final Set<FailureMode> TELLING =
             Set.of(FailureMode.CRASH, FailureMode.RECONFIGURATION);
 
@@ -47,7 +48,7 @@ public record FailedRun(
                 smallest.setup().map(SetupFailures::modes).orElse(suffered));
     }
 
-    /** Whether both may have one cause, and nothing tells them apart. An exception has its line for that. */
+    /** Whether this failure adds nothing to the other: both may have one cause, and neither their faults nor their logs distinguish them. */
     public boolean repeats(FailedRun other) {
         return sharesCauseWith(other)
                 && (symptom.kind() == FailureSignature.Kind.EXCEPTION

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One to three faults that strike together, again and again: at random moments, or at a certain kind of event. */
+/** Draws one to three faults for a hunt that strike together, again and again: at random moments, or at a certain kind of event. */
 final class FaultPattern {
 
     private final Configuration configuration;
@@ -21,7 +21,7 @@ final class FaultPattern {
     private final Tree.@Nullable Mapping event;
 
     /** Whether the pattern strikes at each of the next events, and not at events that are far apart. */
-    private final boolean each;
+    private final boolean inARow;
 
     /** The longest time from the event to the faults. */
     private final long afterNanos;
@@ -33,7 +33,7 @@ final class FaultPattern {
         this.vocabulary = sampler.vocabulary();
         this.random = sampler.random();
         this.event = random.chance(0.6) ? event() : null;
-        this.each = event != null && random.chance(0.5);
+        this.inARow = event != null && random.chance(0.5);
         this.afterNanos = random.pick(List.of(
                 0L,
                 0L,
@@ -46,7 +46,7 @@ final class FaultPattern {
         }
     }
 
-    /** Facts say more about a cluster than messages do, if nodes note any. */
+    /** Draws a triggering event; null if none is known. It prefers facts, which say more about a cluster than messages do. */
     private Tree.@Nullable Mapping event() {
         if (!vocabulary.cues().isEmpty() && (vocabulary.types().isEmpty() || random.chance(0.7))) {
             return TREES.map("event", random.pick(vocabulary.cues()).text());
@@ -64,9 +64,9 @@ final class FaultPattern {
         for (int i = 1; i <= times; i++) {
             long atNanos = configuration
                     .scales()
-                    .moment(each || i == 1 ? firstNanos : fromNanos + random.between(0, spanNanos));
+                    .moment(inARow || i == 1 ? firstNanos : fromNanos + random.between(0, spanNanos));
             Tree.Mapping when =
-                    event != null && each && i > 1 ? event.with(TREES.entry("nth", i)) : event;
+                    event != null && inARow && i > 1 ? event.with(TREES.entry("nth", i)) : event;
             long laterNanos = random.between(0, afterNanos);
             List<String> nodes = random.shuffled(configuration.nodes());
             for (Action action : actions) {

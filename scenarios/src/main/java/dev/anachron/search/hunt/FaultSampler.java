@@ -84,7 +84,7 @@ record FaultSampler(Configuration configuration, Vocabulary vocabulary, RandomSt
         limit(faults, RandomFaultKind.BYZANTINE);
         long endNanos = configuration.scales().moment(fromNanos + spanNanos);
         if (!configuration.finalReads() && random.chance(0.3)) {
-            faults.addAll(forGood(fromNanos + spanNanos / 2, endNanos));
+            faults.addAll(permanentFaults(fromNanos + spanNanos / 2, endNanos));
         }
         return new Experiment(configuration, seed, faults, endNanos);
     }
@@ -151,14 +151,14 @@ record FaultSampler(Configuration configuration, Vocabulary vocabulary, RandomSt
         surplus.forEach(strike -> faults.remove(faults.lastIndexOf(strike)));
     }
 
-    /** Faults that leave a minority broken (TigerBeetle, "Simulation Testing For Liveness", 2023). */
-    private List<RandomFault> forGood(long fromNanos, long untilNanos) {
-        List<RandomFaultKind> ways = Stream.of(
+    /** Faults that never end, on as many nodes as the cluster can spare (TigerBeetle, "Simulation Testing For Liveness", 2023). */
+    private List<RandomFault> permanentFaults(long fromNanos, long untilNanos) {
+        List<RandomFaultKind> kinds = Stream.of(
                         RandomFaultKind.CRASH, RandomFaultKind.PAUSE, RandomFaultKind.PARTITION)
                 .filter(configuration.kinds()::contains)
                 .toList();
         int spare =
-                ways.isEmpty() ? 0 : Math.max(0, ExpectedLiveness.spareNodes(configuration.calm()));
+                kinds.isEmpty() ? 0 : Math.max(0, ExpectedLiveness.spareNodes(configuration.calm()));
         List<String> victims = random.shuffled(Parties.names(
                         random.pick(configuration.calm().cluster().shards().all())
                                 .nodes()))
@@ -169,18 +169,18 @@ record FaultSampler(Configuration configuration, Vocabulary vocabulary, RandomSt
             long atNanos = configuration
                     .scales()
                     .moment(random.between(Math.min(fromNanos, untilNanos), untilNanos));
-            RandomFaultKind way =
-                    partial && random.chance(0.6) && ways.contains(RandomFaultKind.PARTITION)
+            RandomFaultKind faultKind =
+                    partial && random.chance(0.6) && kinds.contains(RandomFaultKind.PARTITION)
                             ? RandomFaultKind.PARTITION
-                            : random.pick(ways);
-            Object argument = way == RandomFaultKind.PARTITION ? cut(victim, partial) : victim;
-            strikes.add(new RandomFault(way, atNanos, SimTime.NEVER, argument));
+                            : random.pick(kinds);
+            Object argument = faultKind == RandomFaultKind.PARTITION ? isolation(victim, partial) : victim;
+            strikes.add(new RandomFault(faultKind, atNanos, SimTime.NEVER, argument));
         }
         return strikes;
     }
 
-    /** A node that is cut off is so from clients, too. Otherwise it could keep them from the others. */
-    private Object cut(String victim, boolean partial) {
+    /** The partition that isolates a node. It is cut off from the clients, too, or it could keep them from reaching the other nodes. */
+    private Object isolation(String victim, boolean partial) {
         List<String> rest = configuration.calm().clients().isEmpty()
                 ? List.of(Targets.OTHERS)
                 : List.of(Targets.OTHERS, Targets.CLIENTS);

@@ -16,9 +16,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Chooses faults separately for each round of a protocol, which begins with a candidacy or an election of a node: whom that node reaches, who
- * follows it, and in which later round its messages arrive or return. So each round leaves work half done for the next (Drăgoi
- * and others, "Testing consensus implementations using communication closure", OOPSLA 2020).
+ * Draws a hunt's faults round by round. A round begins when a node, its owner, stands for election
+ * or wins one. The faults decide whom the owner reaches, who succeeds it, and in which later round
+ * its messages arrive. So each round leaves work half done for the next (Drăgoi and others,
+ * "Testing consensus implementations using communication closure", OOPSLA 2020).
  */
 final class FaultsByRound {
     private static final List<Cue> BEGINNINGS =
@@ -31,7 +32,7 @@ final class FaultsByRound {
     private final Cue beginning;
 
     /** Whether rounds leave clients the time to find each leader, so that requests wait at an old one. */
-    private final boolean serving;
+    private final boolean isSlow;
 
     /** The faults that end a round, those that begin the next one, and others. An experiment uses only some of each. */
     private final List<RandomFaultKind> endings;
@@ -45,7 +46,7 @@ final class FaultsByRound {
 
     private final List<RandomFault> faults = new ArrayList<>();
     private long atNanos;
-    private int last;
+    private int lastRound;
 
     static boolean arePossible(FaultSampler sampler) {
         Configuration configuration = sampler.configuration();
@@ -64,23 +65,23 @@ final class FaultsByRound {
                 .filter(sampler.vocabulary().cues()::contains)
                 .toList());
         this.rivals = random.shuffled(configuration.nodes());
-        this.serving = random.chance(0.35);
-        this.endings = serving
-                ? some(0.6, RandomFaultKind.HOLD, RandomFaultKind.DELAY)
-                : some(0.3, RandomFaultKind.HOLD, RandomFaultKind.DELAY, RandomFaultKind.CRASH);
-        if (endings.isEmpty() || (!serving && random.chance(0.5))) {
+        this.isSlow = random.chance(0.35);
+        this.endings = isSlow
+                ? subset(0.6, RandomFaultKind.HOLD, RandomFaultKind.DELAY)
+                : subset(0.3, RandomFaultKind.HOLD, RandomFaultKind.DELAY, RandomFaultKind.CRASH);
+        if (endings.isEmpty() || (!isSlow && random.chance(0.5))) {
             endings.add(RandomFaultKind.PARTITION);
         }
-        this.successions = some(serving ? 0.3 : 0.6, RandomFaultKind.TIMEOUT);
-        successions.addAll(some(serving ? 0.7 : 0.15, RandomFaultKind.TRANSFER));
+        this.successions = subset(isSlow ? 0.3 : 0.6, RandomFaultKind.TIMEOUT);
+        successions.addAll(subset(isSlow ? 0.7 : 0.15, RandomFaultKind.TRANSFER));
         this.extras =
-                some(serving ? 0.2 : 0.55, RandomFaultKind.REPLAY, RandomFaultKind.MEMBERSHIP);
+                subset(isSlow ? 0.2 : 0.55, RandomFaultKind.REPLAY, RandomFaultKind.MEMBERSHIP);
         while (actions.size() < 2 && random.chance(0.35)) {
             actions.add(new Action(sampler, true, null));
         }
     }
 
-    private List<RandomFaultKind> some(double chance, RandomFaultKind... kinds) {
+    private List<RandomFaultKind> subset(double chance, RandomFaultKind... kinds) {
         return Stream.of(kinds)
                 .filter(kind -> configuration.kinds().contains(kind) && random.chance(chance))
                 .collect(Collectors.toCollection(ArrayList::new));
@@ -90,8 +91,8 @@ final class FaultsByRound {
     Experiment experiment(long seed, List<RandomFault> before, long fromNanos) {
         atNanos = scales.moment(fromNanos);
         faults.addAll(before);
-        last = (int) random.between(2, successions.isEmpty() || serving ? 4 : 7);
-        for (int round = 0; round <= last; round++) {
+        lastRound = (int) random.between(2, successions.isEmpty() || isSlow ? 4 : 7);
+        for (int round = 0; round <= lastRound; round++) {
             draw(round);
         }
         FaultSampler.limit(faults, RandomFaultKind.DUPLICATE);
@@ -103,8 +104,8 @@ final class FaultsByRound {
     private void draw(int round) {
         String owner =
                 round > 0 ? Targets.IT : beginning == Cue.ELECTION ? "leader" : rivals.get(1);
-        long endNanos = round == 0 ? 0 : serving ? servingNanos() + servingNanos() : delayNanos();
-        if (round < last - 1 && extras.contains(RandomFaultKind.REPLAY) && random.chance(0.7)) {
+        long endNanos = round == 0 ? 0 : isSlow ? slowNanos() + slowNanos() : delayNanos();
+        if (round < lastRound - 1 && extras.contains(RandomFaultKind.REPLAY) && random.chance(0.7)) {
             Tree messages = TREES.map(
                     "type",
                     random.chance(0.3) && !types.isEmpty() ? random.pick(types) : null,
@@ -119,22 +120,22 @@ final class FaultsByRound {
                         event(round, 0),
                         again,
                         Times.rounded(
-                                (successions.isEmpty() || serving ? 4 : 2) * scales.timeoutNanos()),
+                                (successions.isEmpty() || isSlow ? 4 : 2) * scales.timeoutNanos()),
                         messages));
             } else {
-                add(RandomFaultKind.REPLAY, round, 0, (int) random.between(1, 3), messages);
+                addFault(RandomFaultKind.REPLAY, round, 0, (int) random.between(1, 3), messages);
             }
         }
-        end(round, endNanos, owner);
+        endRound(round, endNanos, owner);
         if (extras.contains(RandomFaultKind.MEMBERSHIP) && random.chance(0.6)) {
             Tree change = TREES.map(random.chance(0.8) ? "remove" : "add", random.pick(rivals));
-            add(RandomFaultKind.MEMBERSHIP, round, endNanos, 0, change);
+            addFault(RandomFaultKind.MEMBERSHIP, round, endNanos, 0, change);
         }
         if (!successions.isEmpty()) {
             RandomFaultKind kind = random.pick(successions);
             String next = random.chance(0.7) ? rivals.get(round % 2) : random.pick(rivals);
             long laterNanos = kind == RandomFaultKind.TRANSFER ? 0 : delayNanos();
-            add(kind, round, endNanos + laterNanos, 0, next);
+            addFault(kind, round, endNanos + laterNanos, 0, next);
         }
         for (Action action : actions) {
             if (round > 0 && random.chance(0.5)) {
@@ -145,25 +146,25 @@ final class FaultsByRound {
     }
 
     /** Separates the owner of a round, and perhaps a minority with it, from the others. */
-    private void end(int round, long afterNanos, String owner) {
+    private void endRound(int round, long afterNanos, String owner) {
         RandomFaultKind kind = random.pick(endings);
         List<String> others = random.shuffled(rivals);
         switch (kind) {
             case HOLD -> {
                 Object peers =
-                        serving || random.chance(0.5) ? "all" : others.subList(1, others.size());
-                int rounds = serving ? 1 : random.pick(List.of(1, 1, 2, 2, 3));
-                add(kind, round, afterNanos, rounds, TREES.map("from", peers, "to", owner));
+                        isSlow || random.chance(0.5) ? "all" : others.subList(1, others.size());
+                int rounds = isSlow ? 1 : random.pick(List.of(1, 1, 2, 2, 3));
+                addFault(kind, round, afterNanos, rounds, TREES.map("from", peers, "to", owner));
                 if (random.chance(0.6)) {
                     Tree outgoing = TREES.map("from", owner, "to", peers);
-                    add(kind, round, afterNanos + delayNanos(), rounds, outgoing);
+                    addFault(kind, round, afterNanos + delayNanos(), rounds, outgoing);
                 }
             }
-            case CRASH -> add(kind, round, afterNanos, 1, owner);
+            case CRASH -> addFault(kind, round, afterNanos, 1, owner);
             case DELAY -> {
                 // A cut does not stop the messages that are on their way.
                 String by = Times.text(random.between(0, 2 * scales.timeoutNanos()));
-                add(kind, round, afterNanos, 1, TREES.map("from", "all", "to", owner, "by", by));
+                addFault(kind, round, afterNanos, 1, TREES.map("from", "all", "to", owner, "by", by));
                 cut(round, afterNanos + delayNanos(), List.of(owner));
             }
             default -> {
@@ -179,14 +180,14 @@ final class FaultsByRound {
     /** A node that is cut off with the owner may stay cut off in later rounds. */
     private void cut(int round, long afterNanos, List<String> side) {
         List<String> rest = List.of(Targets.OTHERS);
-        add(RandomFaultKind.PARTITION, round, afterNanos, 1, List.of(side, rest));
+        addFault(RandomFaultKind.PARTITION, round, afterNanos, 1, List.of(side, rest));
         if (side.size() > 1 && random.chance(0.5)) {
             int rounds = (int) random.between(1, 2);
-            add(RandomFaultKind.PARTITION, round + 1, 0, rounds, List.of(side.subList(1, 2), rest));
+            addFault(RandomFaultKind.PARTITION, round + 1, 0, rounds, List.of(side.subList(1, 2), rest));
         }
     }
 
-    private long servingNanos() {
+    private long slowNanos() {
         return random.between(scales.timeoutNanos() / 4, scales.timeoutNanos());
     }
 
@@ -201,11 +202,11 @@ final class FaultsByRound {
                         2 * scales.gapNanos())));
     }
 
-    /** Adds a fault that lasts for so many rounds; 0 for one that does not last. */
-    private void add(
+    /** Adds a fault that lasts for this many rounds; 0 for one that does not last. */
+    private void addFault(
             RandomFaultKind kind, int round, long afterNanos, int atMost, Object argument) {
         // The run would idle while a fault waits for a round that never comes.
-        int rounds = Math.min(atMost, Math.max(1, last + 1 - round));
+        int rounds = Math.min(atMost, Math.max(1, lastRound + 1 - round));
         boolean overlaps = random.chance(kind == RandomFaultKind.CRASH ? 0 : 0.4);
         faults.add(new RandomFault(
                 kind,
@@ -213,7 +214,7 @@ final class FaultsByRound {
                 round == 0 ? null : event(round, afterNanos),
                 rounds == 0
                         ? null
-                        : event(rounds, serving ? servingNanos() : overlaps ? delayNanos() : 0),
+                        : event(rounds, isSlow ? slowNanos() : overlaps ? delayNanos() : 0),
                 rounds == 0 ? SimTime.NEVER : Times.rounded((rounds + 1) * scales.timeoutNanos()),
                 argument));
     }

@@ -24,8 +24,9 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Searches for a run in which a cluster breaks a promise, stalls or throws an exception. The same scenario, seed and number of
- * runs give the same result with any engine.
+ * Searches with random faults for a run in which a cluster breaks a promise, stalls or throws, and
+ * shrinks such a run. The same scenario, seed and number of runs give the same result with any
+ * engine.
  */
 public final class Hunt {
     private final EditableScenario written;
@@ -92,8 +93,7 @@ public final class Hunt {
         this.subject = new Subject(written, scope);
     }
 
-    /** The promises of the protocol that are not judged, since the scenario does not meet their preconditions. Other
-     * isolation levels than the chosen one go without saying. */
+    /** The promises of the protocol that are not judged, since the scenario does not meet their preconditions. Isolation levels are left out. */
     public List<String> unpromised() {
         List<String> judged = subject.requiredPromises.obligations(subject.calm).stream()
                 .flatMap(obligation -> obligation.promises().stream())
@@ -103,7 +103,7 @@ public final class Hunt {
                 .filter(promise -> subject.scope.judges(promise) && subject.varied.isEmpty())
                 .filter(promise -> Checkers.OF_TRANSACTIONS.stream()
                         .noneMatch(level -> level.name().equals(promise)))
-                .filter(promise -> !follows(promise, judged))
+                .filter(promise -> !isImplied(promise, judged))
                 .distinct()
                 .toList();
     }
@@ -118,7 +118,7 @@ public final class Hunt {
         return obligations.stream()
                 .flatMap(obligation -> obligation.promises().stream())
                 .filter(promise -> !subject.calm.cluster().protocol().promises().isEmpty()
-                        && !follows(promise, stated))
+                        && !isImplied(promise, stated))
                 .distinct()
                 .toList();
     }
@@ -154,7 +154,7 @@ public final class Hunt {
         return Unreached.by(statistics, subject);
     }
 
-    private static boolean follows(String promise, List<String> others) {
+    private static boolean isImplied(String promise, List<String> others) {
         return others.stream()
                 .anyMatch(other -> other.equals(promise)
                         || (Lattice.has(other) && Lattice.implied(other).contains(promise)));
@@ -178,22 +178,22 @@ public final class Hunt {
         HuntStatistics statistics = new HuntStatistics();
         List<FailedRun> causes = new ArrayList<>();
         List<FailedRun> lookalikes = new ArrayList<>();
-        List<FailedRun> all = new ArrayList<>();
+        List<FailedRun> distinctFailures = new ArrayList<>();
         try (Engine.Crew<Round, Round.Result> crew = engine.crew(rounds, master, jobs)) {
             new InOrder<>(crew.jobs(), schedule(seed, budget), new CrewWork(rounds, crew))
                     .run(0, Budget.UNLIMITED, (index, result) -> {
                         statistics.add(result.statistics());
                         for (FailedRun failedRun : result.failedRuns()) {
-                            if (all.stream().noneMatch(failedRun::sharesCauseWith)) {
+                            if (distinctFailures.stream().noneMatch(failedRun::sharesCauseWith)) {
                                 causes.add(failedRun);
-                            } else if (all.stream().noneMatch(failedRun::repeats)) {
+                            } else if (distinctFailures.stream().noneMatch(failedRun::repeats)) {
                                 lookalikes.add(failedRun);
                             }
-                            if (all.stream()
+                            if (distinctFailures.stream()
                                     .noneMatch(known -> known.symptom().isLike(failedRun.symptom())
                                             && known.broken().equals(failedRun.broken())
                                             && known.suffered().equals(failedRun.suffered()))) {
-                                all.add(failedRun);
+                                distinctFailures.add(failedRun);
                             }
                         }
                         watcher.counted(statistics, causes);
@@ -209,11 +209,11 @@ public final class Hunt {
 
     /** The rounds of one part in their order. A round after the end of the budget has no runs. */
     private static LongFunction<Round> schedule(long seed, Budget budget) {
-        long begunNanos = System.nanoTime();
+        long startNanos = System.nanoTime();
         return task -> {
             long index = task * budget.part().of() + budget.part().index() - 1;
             return Round.of(
-                    seed, index, budget.runs(), budget.nanos() - (System.nanoTime() - begunNanos));
+                    seed, index, budget.runs(), budget.nanos() - (System.nanoTime() - startNanos));
         };
     }
 

@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** What some runs have tried and covered. */
+/** Counts what the runs of a hunt have tried: faults, tested promises and states. If nothing fails, it says why the runs may prove too little. */
 public final class HuntStatistics implements Serializable {
 
     private static final long serialVersionUID = 1L;
@@ -29,7 +29,7 @@ public final class HuntStatistics implements Serializable {
     private long runs;
     private long undecided;
     /** The runs that could have shown a failure. */
-    private long tests;
+    private long meaningfulRuns;
 
     private long events;
     private long operations;
@@ -56,7 +56,7 @@ public final class HuntStatistics implements Serializable {
             Run run = ended.run();
             List<String> promises = ended.tested();
             promises.forEach(promise -> tested.merge(promise, 1L, Long::sum));
-            tests += !promises.isEmpty() && hasWorked(run) ? 1 : 0;
+            meaningfulRuns += !promises.isEmpty() && hasWorked(run) ? 1 : 0;
             events += run.events();
             operations += run.history().operations().size();
             for (FaultReport fault : run.faults()) {
@@ -74,7 +74,7 @@ public final class HuntStatistics implements Serializable {
         }
     }
 
-    /** Nodes that do nothing break few promises. */
+    /** Whether the cluster did any work. A run in which it did none tests little. */
     private static boolean hasWorked(Run run) {
         List<Operation> operations = run.history().operations();
         return operations.isEmpty()
@@ -85,7 +85,7 @@ public final class HuntStatistics implements Serializable {
     /** Why these runs prove too little, if the user named these promises. */
     List<Doubt> doubts(List<String> named) {
         return Stream.concat(
-                        Doubt.of(runs, undecided, faults.isEmpty() ? 0 : tests).stream(),
+                        Doubt.of(runs, undecided, faults.isEmpty() ? 0 : meaningfulRuns).stream(),
                         named.stream()
                                 .filter(promise -> !tested.containsKey(promise))
                                 .map(Doubt.Untested::new))
@@ -110,7 +110,7 @@ public final class HuntStatistics implements Serializable {
     void add(HuntStatistics round) {
         runs += round.runs;
         undecided += round.undecided;
-        tests += round.tests;
+        meaningfulRuns += round.meaningfulRuns;
         events += round.events;
         operations += round.operations;
         sizes.addAll(round.sizes);

@@ -27,7 +27,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Watches whether a cluster serves again after the last fault. Reads and changes are watched separately. */
+/** Decides during a hunt's run whether the cluster stalls: after the last fault, reads and changes must succeed again, and nodes catch up. */
 final class LivenessWatch {
 
     /** A stall needs this many failed attempts, since fewer may all fail by chance. */
@@ -39,7 +39,7 @@ final class LivenessWatch {
     /** A timeout that doubles may do so a few more times before a leader is found. */
     private static final int BACK_OFFS = 16;
 
-    /** The requests of each kind that follow a rest. */
+    /** The number of requests of each kind that are repeated in {@link #rested}. */
     private static final int REPEATED = 16;
 
     /** The time in which the cluster must serve. */
@@ -48,16 +48,16 @@ final class LivenessWatch {
     private long backOffNanos;
 
     /** The numbers of the faults that never end. */
-    private final BitSet forGood = new BitSet();
+    private final BitSet permanentFaults = new BitSet();
 
     /** The numbers of the other faults that act now. */
-    private final BitSet acting = new BitSet();
+    private final BitSet activeFaults = new BitSet();
 
     /** The clients whose failures count. */
-    private final Set<NodeId> patient = new HashSet<>();
+    private final Set<NodeId> patientClients = new HashSet<>();
 
     private final List<Kind> kinds;
-    private long calmNanos;
+    private long faultNanos;
 
     /** Until then, messages that faults have delayed or multiplied may block a link or a queue. */
     private long drainedNanos;
@@ -73,7 +73,7 @@ final class LivenessWatch {
     private static final class Kind {
         final boolean reads;
         boolean served;
-        int open;
+        int pending;
 
         /** The number of attempts that began since the last fault. */
         int attempts;
@@ -93,18 +93,18 @@ final class LivenessWatch {
         this.duplicates = SetupFailures.modes(setup).contains(FailureMode.DUPLICATION);
         setup.clients().stream()
                 .filter(client -> isPatient(client, setup))
-                .forEach(client -> patient.add(client.settings().id()));
+                .forEach(client -> patientClients.add(client.settings().id()));
         this.kinds = Stream.of(true, false)
-                .filter(reads -> !patient.isEmpty())
+                .filter(reads -> !patientClients.isEmpty())
                 .filter(reads ->
                         demanded.stream().anyMatch(command -> command.readsOnly() == reads))
                 .map(Kind::new)
                 .toList();
         for (int i = 0; i < setup.faults().size(); i++) {
-            forGood.set(i, isForGood(setup.faults().get(i)));
+            permanentFaults.set(i, isForGood(setup.faults().get(i)));
         }
         this.catchesUp = !kinds.isEmpty()
-                && forGood.isEmpty()
+                && permanentFaults.isEmpty()
                 && ExpectedLiveness.of(setup).catchesUp()
                 && !setup.cluster().shards().divided()
                 && setup.faults().stream()
@@ -139,8 +139,8 @@ final class LivenessWatch {
     }
 
     void faultChanged(long atNanos, int fault, boolean lasts) {
-        acting.set(fault, lasts && !forGood.get(fault));
-        calmNanos = atNanos;
+        activeFaults.set(fault, lasts && !permanentFaults.get(fault));
+        faultNanos = atNanos;
         quietNanos =
                 Math.max(quietNanos, Math.min(SimTime.LAST / BACK_OFFS, backOffNanos) * BACK_OFFS);
         for (Kind kind : kinds) {
@@ -150,14 +150,14 @@ final class LivenessWatch {
     }
 
     void delayed(long arrivalNanos) {
-        if (!acting.isEmpty()) {
+        if (!activeFaults.isEmpty()) {
             drainedNanos = Math.max(drainedNanos, arrivalNanos);
         }
     }
 
-    /** Answers to copies are copied again. Without copies, a queue that never drains is the protocol's mistake. */
+    /** Extends the wait while duplicated messages fill a queue. Without duplicates, a queue that never drains is the protocol's mistake. */
     void dequeued(long atNanos, long arrivedNanos) {
-        if (duplicates && arrivedNanos <= Math.max(calmNanos, drainedNanos)) {
+        if (duplicates && arrivedNanos <= Math.max(faultNanos, drainedNanos)) {
             drainedNanos = Math.max(drainedNanos, atNanos);
         }
     }
@@ -172,7 +172,7 @@ final class LivenessWatch {
         entries.processChanged(node, change);
     }
 
-    /** A node has set a longer timer than usual. What faults have made of a timeout is allowed for. */
+    /** A node has set a longer timer than usual. The cluster then gets more time to recover, since faults may have caused the back-off. */
     void backedOff(long delayNanos) {
         backOffNanos = Math.max(backOffNanos, delayNanos);
     }
@@ -188,7 +188,7 @@ final class LivenessWatch {
         for (Kind kind : kinds) {
             run.history().operations().reversed().stream()
                     .filter(last -> last.command().readsOnly() == kind.reads
-                            && patient.contains(last.client().owner()))
+                            && patientClients.contains(last.client().owner()))
                     .limit(REPEATED)
                     .forEach(last -> script.add(new ScriptStep(
                             backNanos + script.size() * (quietNanos / 2 / REPEATED),
@@ -218,8 +218,8 @@ final class LivenessWatch {
 
     void invoked(NodeId client, Command command) {
         for (Kind kind : kinds) {
-            if (kind.reads == command.readsOnly() && patient.contains(client)) {
-                kind.open++;
+            if (kind.reads == command.readsOnly() && patientClients.contains(client)) {
+                kind.pending++;
                 kind.attempts++;
             }
         }
@@ -228,19 +228,19 @@ final class LivenessWatch {
     void completed(Operation operation) {
         for (Kind kind : kinds) {
             if (kind.reads == operation.command().readsOnly()) {
-                kind.open -= patient.contains(operation.client()) ? 1 : 0;
-                kind.served |= operation.ok() && operation.invokedNanos() >= calmNanos;
+                kind.pending -= patientClients.contains(operation.client()) ? 1 : 0;
+                kind.served |= operation.ok() && operation.invokedNanos() >= faultNanos;
             }
         }
     }
 
     /** For how long no fault has begun or ended; negative while one acts that will end. */
     long quietForNanos(long nowNanos) {
-        return acting.isEmpty() ? nowNanos - calmNanos : -1;
+        return activeFaults.isEmpty() ? nowNanos - faultNanos : -1;
     }
 
     boolean isHealed() {
-        return acting.isEmpty() && forGood.isEmpty();
+        return activeFaults.isEmpty() && permanentFaults.isEmpty();
     }
 
     boolean demandsAnything() {
@@ -264,7 +264,7 @@ final class LivenessWatch {
     /** A node that has applied nothing of what was new after the last fault; null if there is none. */
     private AppliedEntries.@Nullable Behind behind() {
         AppliedEntries.Behind behind = entries.behind();
-        return behind == null || entries.firstNanos(behind.entry() - 1) > calmNanos ? null : behind;
+        return behind == null || entries.firstNanos(behind.entry() - 1) > faultNanos ? null : behind;
     }
 
     /** The stall at this moment; null if there is none. */
@@ -272,12 +272,12 @@ final class LivenessWatch {
     FailureSignature stall(long nowNanos) {
         List<Kind> stalled = kinds.stream()
                 .filter(kind -> !kind.served
-                        && (kind.attempts >= ATTEMPTS || (kind.attempts == 0 && kind.open > 0)))
+                        && (kind.attempts >= ATTEMPTS || (kind.attempts == 0 && kind.pending > 0)))
                 .toList();
         if (!isOverdue(nowNanos)) {
             return null;
         }
-        long sinceNanos = Math.max(calmNanos, drainedNanos);
+        long sinceNanos = Math.max(faultNanos, drainedNanos);
         if (stalled.isEmpty()) {
             AppliedEntries.Behind behind = behind();
             return behind == null || nowNanos - behind.sinceNanos() < quietNanos / 2
@@ -297,7 +297,7 @@ final class LivenessWatch {
                 Scope.LIVENESS,
                 "No " + what + " succeeded in the " + SimTime.span(quietNanos) + " after "
                         + SimTime.moment(sinceNanos) + ", although "
-                        + (forGood.isEmpty() ? "all nodes were" : "enough nodes were")
+                        + (permanentFaults.isEmpty() ? "all nodes were" : "enough nodes were")
                         + " up and connected.");
     }
 }

@@ -26,13 +26,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
-/** Chooses the clients of an experiment. Their levels stay; what, how often and whom they ask changes. */
+/** Rewrites a scenario's clients for a hunt: their number, rate, retries, operations and nodes are drawn, and their consistency levels stay. */
 final class Load {
 
-    /** Two that contend, and one that looks on. */
+    /** The least number of clients: two that contend, and one that observes. */
     private static final int CLIENTS = 3;
 
-    /** For clients that have only followed a script. */
+    /** The workloads that are tried, in this order, for a client that has none. */
     private static final List<String> WORKLOADS = List.of("lock", "register", "list-append");
 
     private Load() {}
@@ -53,7 +53,7 @@ final class Load {
                         client + ".workload." + workload + "." + Workload.UNTIL.name());
             }
         }
-        return scope.keeps(Scope.Part.LOAD) ? draft : ifValid(few(draft), draft);
+        return scope.keeps(Scope.Part.LOAD) ? draft : ifValid(withFewClients(draft), draft);
     }
 
     private static EditableScenario ifValid(EditableScenario changed, EditableScenario before) {
@@ -61,7 +61,7 @@ final class Load {
     }
 
     /** Writes groups out as a few single clients, and repeats clients until there are enough. */
-    private static EditableScenario few(EditableScenario draft) {
+    private static EditableScenario withFewClients(EditableScenario draft) {
         List<Tree.Mapping> clients = new ArrayList<>();
         int entries = draft.size("clients");
         for (int i = 1; i <= entries; i++) {
@@ -187,7 +187,7 @@ final class Load {
                 "workload", kind.workload(given == 0 ? "0%" : given == 1 ? "100%" : reads)));
     }
 
-    /** A client that waits for its answers still does so at a rate. */
+    /** Sets a client's rate. One that waited for each answer still does. */
     private static Tree.Mapping paced(Tree.Mapping client, ClientPlan plan, long gapNanos) {
         double perSecond = (double) SimTime.SECOND / gapNanos;
         return (plan.settings().insistence().open()
@@ -200,7 +200,7 @@ final class Load {
                         Digits.text(Math.max(0.01, perSecond), perSecond < 3 ? 2 : 0) + "/s"));
     }
 
-    /** A client that does not ask again stays so, since the protocol may rely on that. */
+    /** Sets a client's retry time and timeout. One that never retried still does not, since the protocol may rely on that. */
     private static Tree.Mapping retrying(
             Tree.Mapping client, ClientPlan plan, long retryNanos, long timeoutNanos) {
         // An explicit 'retry' would let it repeat changes, too.
@@ -216,7 +216,7 @@ final class Load {
                 .with(TREES.entry("timeout", Quantities.durationText(timeoutNanos)));
     }
 
-    /** A client that only reads or only writes stays so. */
+    /** Sets a client's share of reads, and perhaps a single key. One that only reads or only writes stays so. */
     private static Tree.Mapping withWorkload(
             Tree.Mapping client, ClientPlan plan, String reads, boolean oneKey) {
         Settings given = plan.workloadSettings();
@@ -249,7 +249,7 @@ final class Load {
                 "workload", TREES.map(workload, settings.with(TREES.entry(name, value)))));
     }
 
-    /** Where every node takes writes, clients would all ask the first one. */
+    /** Sets whom a client asks. If every node takes writes, each client gets another order of nodes, or all would ask the first. */
     private static Tree.Mapping routed(
             Tree.Mapping client, Cluster cluster, int index, boolean roams) {
         Tree.Mapping routed = roams && client.find("routing") == null

@@ -28,7 +28,7 @@ import java.util.Set;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** Judges a run while it goes on, and ends it at its first violation or when the cluster has recovered. */
+/** Observes one run of a hunt: checks safety promises and recovery, records coverage, and ends the run at a violation or once it has recovered. */
 final class Monitor implements Observer {
 
     final LivenessWatch recovery;
@@ -43,11 +43,11 @@ final class Monitor implements Observer {
     /** Null when a finding is repeated. Then the run is as long as its scenario says. */
     private final @Nullable Coverage coverage;
 
-    private final boolean byMessages;
+    private final boolean coversByMessages;
     private final boolean checksSteps;
 
     /** By node, the epoch in which it led last. */
-    private final Map<NodeId, Long> led = new HashMap<>();
+    private final Map<NodeId, Long> lastLedEpoch = new HashMap<>();
 
     /** The last moment that the scenario names. */
     private final long plannedNanos;
@@ -78,7 +78,7 @@ final class Monitor implements Observer {
         this.nodes = setup.cluster().nodes();
         this.recovery = new LivenessWatch(setup, demanded, subject.quietNanos());
         this.state = new ClusterState(nodes);
-        this.byMessages = !subject.calibration.vocabulary.cues().contains(Cue.APPEND);
+        this.coversByMessages = !subject.calibration.vocabulary.cues().contains(Cue.APPEND);
         this.plannedNanos = LongStream.concat(
                         setup.faults().stream().mapToLong(PlannedFault::atNanos),
                         setup.script().stream()
@@ -105,30 +105,30 @@ final class Monitor implements Observer {
 
     @Override
     public void noted(long atNanos, NodeId party, Fact fact) {
-        guard(party, new TraceEvent.Noted(atNanos, party, fact));
+        checkSafety(party, new TraceEvent.Noted(atNanos, party, fact));
         recovery.noted(atNanos, party, fact);
         if (atNanos < restEndsNanos && (Cue.of(fact) == Cue.APPEND || Cue.of(fact) == Cue.COMMIT)) {
             workedNanos = atNanos;
         }
         if (coverage != null) {
             coverage.vocabulary.add(Cue.of(fact));
-            reach(coverage.situations, party, fact);
+            addSituations(coverage.situations, party, fact);
             if (state.noted(party, fact)) {
-                cover(coverage, atNanos);
+                recordState(coverage, atNanos);
             }
         }
     }
 
-    private void reach(Set<Situation> reached, NodeId node, Fact fact) {
+    private void addSituations(Set<Situation> reached, NodeId node, Fact fact) {
         switch (fact) {
             case Fact.Role role
             when role.leads() -> {
-                Long before = led.put(node, role.epoch());
+                Long before = lastLedEpoch.put(node, role.epoch());
                 reached.add(Situation.LEADER);
                 if (before != null && before != role.epoch()) {
                     reached.add(Situation.SAME_LEADER_AGAIN);
                 }
-                if (led.size() > shards.all().size()) {
+                if (lastLedEpoch.size() > shards.all().size()) {
                     reached.add(Situation.OTHER_LEADER);
                 }
             }
@@ -169,7 +169,7 @@ final class Monitor implements Observer {
         recovery.dequeued(atNanos, arrivedNanos);
     }
 
-    private void guard(NodeId party, TraceEvent.Insight event) {
+    private void checkSafety(NodeId party, TraceEvent.Insight event) {
         Shard home = breach != null || guards.isEmpty()
                 ? null
                 : shards.divided() ? shards.home(party) : shards.all().getFirst();
@@ -178,25 +178,25 @@ final class Monitor implements Observer {
         }
     }
 
-    private void cover(Coverage all, long atNanos) {
+    private void recordState(Coverage reachedStates, long atNanos) {
         long hash = state.hash();
         if (hash != lastHash) {
             lastHash = hash;
-            all.reached(hash, atNanos);
+            reachedStates.reached(hash, atNanos);
         }
     }
 
     @Override
     public void received(long atNanos, NodeId receiver, Message message) {
-        if (coverage != null && byMessages && state.received(receiver, message)) {
-            cover(coverage, atNanos);
+        if (coverage != null && coversByMessages && state.received(receiver, message)) {
+            recordState(coverage, atNanos);
         }
     }
 
     @Override
     public void processChanged(
             long atNanos, NodeId party, TraceEvent.ProcessChanged.Change change) {
-        guard(party, new TraceEvent.ProcessChanged(atNanos, party, change));
+        checkSafety(party, new TraceEvent.ProcessChanged(atNanos, party, change));
         recovery.processChanged(party, change);
         if (coverage != null && change == TraceEvent.ProcessChanged.Change.RESTARTED) {
             coverage.vocabulary.add(Cue.RESTART);

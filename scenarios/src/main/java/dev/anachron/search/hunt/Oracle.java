@@ -36,14 +36,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Runs set-ups, and says what went wrong in them. Several threads may use it. The overseer hears of each event. */
+/** Runs one set-up of a hunt and decides whether it failed: by a broken promise or rule, an exception, a storm or a stall. The overseer gets each event. */
 record Oracle(Subject subject, LongConsumer overseer, boolean endsAtBrokenRule) {
 
     /** A usual run has a few thousand events. */
-    private static final RunLimits USUAL = RunLimits.ofEvents(200_000);
+    private static final RunLimits USUAL_LIMITS = RunLimits.ofEvents(200_000);
 
     /** For a busy cluster, so that neither a stall nor a storm is excused by its events. */
-    private static final RunLimits EXTENDED = RunLimits.ofEvents(2_000_000);
+    private static final RunLimits EXTENDED_LIMITS = RunLimits.ofEvents(2_000_000);
 
     /** Nodes that are still busy after this many times the time to recover are not working off a backlog. */
     private static final int RESTS_AT_MOST = 256;
@@ -69,7 +69,7 @@ record Oracle(Subject subject, LongConsumer overseer, boolean endsAtBrokenRule) 
      * @param coverage takes the states of a new run, which ends when the cluster has recovered; null for a run of full length
      */
     RunResult judge(Setup setup, long seed, @Nullable Coverage coverage) {
-        return judge(setup, seed, coverage, USUAL);
+        return judge(setup, seed, coverage, USUAL_LIMITS);
     }
 
     /** The failure in a run of full length; null for none. */
@@ -93,18 +93,21 @@ record Oracle(Subject subject, LongConsumer overseer, boolean endsAtBrokenRule) 
         boolean isLong = result instanceof RunResult.OutOfBudget && result.assessment() == null;
         // A client follows each copy of a redirection, so duplicates can multiply its requests
         // without end.
-        boolean multiplied = monitor.requests > USUAL.events() / 10
+        boolean multiplied = monitor.requests > USUAL_LIMITS.events() / 10
                 && SetupFailures.modes(setup).contains(FailureMode.DUPLICATION);
-        return isLong && !multiplied && limits.equals(USUAL)
-                ? judge(setup, seed, coverage, EXTENDED)
+        return isLong && !multiplied && limits.equals(USUAL_LIMITS)
+                ? judge(setup, seed, coverage, EXTENDED_LIMITS)
                 : result;
     }
 
-    /** Whether the cluster has to serve again after its faults. A removed node that does not know it is heard and hears nothing, as over a partial link (Raft dissertation, section
-     * 4.2.3). Nodes that stay away may be all that is left of the members. Clients with a script stop asking. A protocol for TCP need
-     * not recover from what TCP prevents. */
+    /**
+     * Whether the cluster has to serve again after its faults. It need not if a disk was damaged,
+     * clients follow a script, too many nodes stay down, or a protocol for TCP met reordering.
+     * After a removal, no node may stay down, and the protocol must tolerate partial links, since
+     * the removed node may not know of it (Raft dissertation, section 4.2.3).
+     */
     private static boolean mustRecover(Setup setup) {
-        long away = setup.faults().stream().filter(LivenessWatch::isForGood).count();
+        long lasting = setup.faults().stream().filter(LivenessWatch::isForGood).count();
         boolean removes = setup.faults().stream()
                 .anyMatch(planned -> planned.fault().type() == FaultType.REMOVAL);
         boolean disordered = setup.cluster().protocol().reliesOnOrder()
@@ -112,8 +115,8 @@ record Oracle(Subject subject, LongConsumer overseer, boolean endsAtBrokenRule) 
         return !disordered
                 && !damagesDisks(setup)
                 && setup.script().isEmpty()
-                && away <= ExpectedLiveness.spareNodes(setup)
-                && (!removes || (away == 0 && ExpectedLiveness.of(setup).despitePartialLinks()));
+                && lasting <= ExpectedLiveness.spareNodes(setup)
+                && (!removes || (lasting == 0 && ExpectedLiveness.of(setup).despitePartialLinks()));
     }
 
     private static boolean damagesDisks(Setup setup) {
@@ -142,7 +145,7 @@ record Oracle(Subject subject, LongConsumer overseer, boolean endsAtBrokenRule) 
             verdicts.putIfAbsent(NoExceptions.NAME, Verdict.unknown("An exception ended the run."));
             return new Assessment(run, verdicts);
         } else if (endsAtBrokenRule && !end.steps().broken().isEmpty()) {
-            return new Assessment(run, ofSteps(dossier));
+            return new Assessment(run, ruleVerdicts(dossier));
         }
         promises.stream()
                 .filter(monitor::hasTested)
@@ -158,7 +161,7 @@ record Oracle(Subject subject, LongConsumer overseer, boolean endsAtBrokenRule) 
         if (stall != null && staysStalled(setup, run, monitor.recovery)) {
             return new Assessment(run, verdicts, stall, null);
         }
-        verdicts.putAll(ofSteps(dossier));
+        verdicts.putAll(ruleVerdicts(dossier));
         return new Assessment(run, verdicts);
     }
 
@@ -174,7 +177,7 @@ record Oracle(Subject subject, LongConsumer overseer, boolean endsAtBrokenRule) 
             monitor.restEndsNanos = run.simulatedNanos() + restNanos;
             Promises recovers = later -> new Assessment(
                     later, Map.of(), monitor.recovery.stall(later.simulatedNanos()), null);
-            BoundedRun again = new BoundedRun(rested, run.seed(), EXTENDED, recovers);
+            BoundedRun again = new BoundedRun(rested, run.seed(), EXTENDED_LIMITS, recovers);
             boolean stalls = observed(again, monitor).symptom() != null;
             boolean isBusy = monitor.workedNanos > monitor.restEndsNanos - quietNanos / 2;
             if (!stalls || !isBusy || restNanos >= RESTS_AT_MOST * quietNanos) {
@@ -188,17 +191,17 @@ record Oracle(Subject subject, LongConsumer overseer, boolean endsAtBrokenRule) 
                 Recording.observed(monitor).simulate(setup, seed, limit.andThen(overseer)));
     }
 
-    /** The verdicts on rules, the one that broke first at the start. */
-    private Map<String, Verdict> ofSteps(Dossier run) {
+    /** The verdicts on the protocol's step rules, beginning with the rule that broke first. */
+    private Map<String, Verdict> ruleVerdicts(Dossier run) {
         CheckedSteps steps = run.trace().aftermath().steps();
-        List<String> open = new ArrayList<>();
-        steps.broken().keySet().forEach(rule -> open.add(rule.text()));
+        List<String> ruleNames = new ArrayList<>();
+        steps.broken().keySet().forEach(rule -> ruleNames.add(rule.text()));
         if (steps.contradiction() != null
                 || subject.scope.promises().contains(FactContradictions.PROMISE)) {
-            open.add(FactContradictions.PROMISE);
+            ruleNames.add(FactContradictions.PROMISE);
         }
         Map<String, Verdict> verdicts = new LinkedHashMap<>();
-        checkers(open).forEach(checker -> verdicts.put(checker.name(), checker.judge(run)));
+        checkers(ruleNames).forEach(checker -> verdicts.put(checker.name(), checker.judge(run)));
         steps.tests().forEach((rule, tests) -> {
             if (tests > 0 && steps.contradiction() == null) {
                 verdicts.putIfAbsent(rule.text(), KEPT);
@@ -249,7 +252,7 @@ record Oracle(Subject subject, LongConsumer overseer, boolean endsAtBrokenRule) 
                         checkers(subject.requiredPromises.promises(setup)),
                         new Dossier(run.history(), run.trace()),
                         List.of()));
-        return Stream.ofNullable(new BoundedRun(setup, seed, USUAL, all)
+        return Stream.ofNullable(new BoundedRun(setup, seed, USUAL_LIMITS, all)
                         .run(Recording.observed(new Observer() {}))
                         .assessment())
                 .flatMap(ended -> ended.verdicts().entrySet().stream())

@@ -22,7 +22,7 @@ public enum OtherOperation {
 
     private static final String LINEARIZABLE = "linearizable";
 
-    /** Fewer might be answered rightly by chance. */
+    /** The successes that a trial run needs, since fewer might be right by chance. */
     private static final int SUCCESSES = 10;
 
     private final Class<? extends Command> command;
@@ -47,7 +47,7 @@ public enum OtherOperation {
     /** The kinds that a store of registers offers with the same promises. */
     static List<OtherOperation> offered(Subject subject) {
         Setup calm = subject.calm;
-        boolean free = !subject.scope.keeps(Scope.Part.LOAD)
+        boolean mayReplace = !subject.scope.keeps(Scope.Part.LOAD)
                 && !subject.scope.keeps(Scope.Part.OPERATIONS)
                 && (subject.stated || calm.cluster().protocol().promises().isEmpty())
                 && subject.calibration.ended()
@@ -59,7 +59,7 @@ public enum OtherOperation {
                 && calm.clients().stream()
                         .allMatch(client -> RegisterWorkload.KIND.equals(client.workload()));
         return Stream.of(values())
-                .filter(kind -> free
+                .filter(kind -> mayReplace
                         && calm.cluster().protocol().serves(kind.command)
                         && Watchdog.over(overseer -> kind.works(subject, overseer))
                                 .orElse(false))

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Makes a small scenario with a story out of a run in which something went wrong. */
+/** Shrinks a hunt's failed run to a small scenario with the same symptom, and runs that scenario for its story. */
 record Reduction(Subject subject, FailureSignature symptom, EditableScenario draft) {
 
     private static final int RUNS = 4_000;
@@ -54,13 +54,13 @@ record Reduction(Subject subject, FailureSignature symptom, EditableScenario dra
                                 .orElse("violated"));
             case RULE, CONTRADICTION, EXCEPTION, STORM ->
                 named.withText("expect." + symptom.promise(), "violated");
-            case STALL -> stalling(named, RECOVERY, subject);
-            case LAG -> stalling(named, BehindFor.NAME, subject);
+            case STALL -> expectingStall(named, RECOVERY, subject);
+            case LAG -> expectingStall(named, BehindFor.NAME, subject);
             case ABORT -> named;
         };
     }
 
-    private static EditableScenario stalling(
+    private static EditableScenario expectingStall(
             EditableScenario draft, String measure, Subject subject) {
         return draft.without("expect")
                 .withText("expect." + measure, "> " + Times.text(subject.quietNanos() / 2));
@@ -70,21 +70,21 @@ record Reduction(Subject subject, FailureSignature symptom, EditableScenario dra
         if (symptom.kind() == FailureSignature.Kind.ABORT) {
             return draft;
         }
-        Setup first = draft.setup().orElseThrow();
+        Setup original = draft.setup().orElseThrow();
         // A run that is only too short or too small exceeds many bounds, too.
         boolean needsFaults =
                 subject.limits.stream().anyMatch(limit -> limit.subject().equals(symptom.subject()))
-                        && !fails(withoutFaults(first), draft.seed());
-        Shrink.Test test = (setup, seed) -> isFair(setup, first)
+                        && !fails(withoutFaults(original), draft.seed());
+        Shrink.Test test = (setup, seed) -> isFair(setup, original)
                 && fails(setup, seed)
                 && !(needsFaults && fails(withoutFaults(setup), seed));
         boolean storm = symptom.kind() == FailureSignature.Kind.STORM;
-        int runs = Math.min(runsAtMost, isOfLiveness() || storm ? STALL_RUNS : RUNS);
+        int runs = Math.min(runsAtMost, isStallOrLag() || storm ? STALL_RUNS : RUNS);
         Shrink.Budget shrinking = new Shrink.Budget(runs, PATIENCE_NANOS, jobs);
         Shrink.Budget rounding =
                 new Shrink.Budget(storm ? ROUNDINGS_OF_STORM : runs, PATIENCE_NANOS / 4, jobs);
         EditableScenario small = draft.rewritten(
-                Shrink.of(draft, first, test, shrinking, watcher).yaml());
+                Shrink.of(draft, original, test, shrinking, watcher).yaml());
         return runnable(withWrittenThresholds(Shrink.rounded(small, test, rounding)));
     }
 
@@ -103,7 +103,7 @@ record Reduction(Subject subject, FailureSignature symptom, EditableScenario dra
         return plain.keys("cluster.settings").isEmpty() ? plain.without("cluster.settings") : plain;
     }
 
-    /** The oracle stops at the symptom, so it misses an exception after it, which would end the whole run. */
+    /** Lets exceptions crash their node if one would abort the scenario. The hunt stops a run at its symptom, and so misses later ones. */
     private static EditableScenario runnable(EditableScenario smallest) {
         try {
             Simulation.of(smallest.setup().orElseThrow(), smallest.seed())
@@ -115,7 +115,7 @@ record Reduction(Subject subject, FailureSignature symptom, EditableScenario dra
         }
     }
 
-    private boolean isOfLiveness() {
+    private boolean isStallOrLag() {
         return symptom.kind() == FailureSignature.Kind.STALL
                 || symptom.kind() == FailureSignature.Kind.LAG;
     }
@@ -130,20 +130,20 @@ record Reduction(Subject subject, FailureSignature symptom, EditableScenario dra
     }
 
     /** A smaller scenario keeps the protocol's settings, gets no other kind of fault, and leaves no other node broken. */
-    private boolean isFair(Setup setup, Setup first) {
+    private boolean isFair(Setup setup, Setup original) {
         List<FaultType> kinds =
-                first.faults().stream().map(planned -> planned.fault().type()).toList();
-        List<Fault> forGood = first.faults().stream()
+                original.faults().stream().map(planned -> planned.fault().type()).toList();
+        List<Fault> forGood = original.faults().stream()
                 .filter(LivenessWatch::isForGood)
                 .map(PlannedFault::fault)
                 .toList();
-        boolean stall = isOfLiveness();
-        return hasFairSize(setup, first)
-                && setup.cluster().settings().equals(first.cluster().settings())
+        boolean stall = isStallOrLag();
+        return hasFairSize(setup, original)
+                && setup.cluster().settings().equals(original.cluster().settings())
                 && setup.network()
                         .topology()
                         .types()
-                        .equals(first.network().topology().types())
+                        .equals(original.network().topology().types())
                 && setup.faults().stream()
                         .allMatch(planned -> kinds.contains(planned.fault().type())
                                 && (!stall
@@ -152,9 +152,9 @@ record Reduction(Subject subject, FailureSignature symptom, EditableScenario dra
     }
 
     /** Shrinking keeps the user's sizes. For a bound on a number it keeps three nodes, since one fault stops any smaller cluster. */
-    private boolean hasFairSize(Setup setup, Setup first) {
+    private boolean hasFairSize(Setup setup, Setup original) {
         int nodes = setup.cluster().nodes().size();
-        int before = first.cluster().nodes().size();
+        int before = original.cluster().nodes().size();
         if (nodes == before || subject.scope.nodes().contains(nodes)) {
             return true;
         }
@@ -173,9 +173,9 @@ record Reduction(Subject subject, FailureSignature symptom, EditableScenario dra
         };
     }
 
-    /** An outage has a story. There is none if only reads or only changes fail. */
+    /** Runs a stall as an outage, which has a story. If only reads or only changes fail, there is no outage, and the reason is shown instead. */
     private Specimen stall(TraceStores stores) throws InvalidScenarioException {
-        EditableScenario outage = stalling(draft, OUTAGE, subject);
+        EditableScenario outage = expectingStall(draft, OUTAGE, subject);
         if (!Specimen.of(outage, stores).judged().limits().isEmpty()) {
             return Specimen.told(outage, OUTAGE, stores);
         }
@@ -183,9 +183,9 @@ record Reduction(Subject subject, FailureSignature symptom, EditableScenario dra
     }
 
     private Specimen withReason(TraceStores stores) throws InvalidScenarioException {
-        FailureSignature own =
+        FailureSignature repeated =
                 new Oracle(subject).symptom(draft.setup().orElseThrow(), draft.seed());
         return Specimen.of(
-                draft.withStory(Objects.requireNonNullElse(own, symptom).reason()), stores);
+                draft.withStory(Objects.requireNonNullElse(repeated, symptom).reason()), stores);
     }
 }

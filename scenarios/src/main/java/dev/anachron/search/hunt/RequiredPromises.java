@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The promises that a set-up must keep: those of its protocol whose preconditions it meets, and those that the user names. */
+/** Decides which promises a hunt demands of a set-up: those of its protocol whose preconditions it meets, and those that the user names. */
 final class RequiredPromises {
 
     /** The promises that do not depend on what clients read. */
@@ -164,7 +164,7 @@ final class RequiredPromises {
                 true);
     }
 
-    /** Whether every shard and version meets the preconditions, with so many lying nodes and messages that take so long. */
+    /** Whether every shard and version meets the preconditions, with this many lying nodes and this delay of messages. */
     private boolean meetsPreconditions(
             KeptPromises kept, Setup setup, int traitors, long delayNanos) {
         if (kept.preconditions().isEmpty()) {

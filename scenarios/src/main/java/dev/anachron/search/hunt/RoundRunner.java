@@ -18,13 +18,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The runs of one round. */
+/** Runs one round of a hunt: draws each experiment, fresh or from a rare state or broken rule of an earlier run, and collects distinct failures. */
 final class RoundRunner {
 
-    /** Until then most states are new, so that rare ones cannot be told from others. */
+    /** The first runs are all fresh: most states are still new then, so rare ones cannot be recognized. */
     private static final int FRESH_RUNS = 20;
 
-    /** After a broken rule, a round goes on for so many runs to break a promise. */
+    /** After a broken rule, a round goes on for this many runs to break a promise. */
     private static final int RUNS_AFTER_RULE = 3_000;
 
     private final Subject subject;
@@ -49,7 +49,7 @@ final class RoundRunner {
     /** Changes as long as runs go on. */
     private final AtomicLong pulse = new AtomicLong();
 
-    private long askedAt;
+    private long lastPulse;
     private @Nullable Configuration configuration;
 
     RoundRunner(Subject subject, Round round) {
@@ -72,7 +72,7 @@ final class RoundRunner {
         Oracle oracle = new Oracle(subject, events -> pulse.lazySet(pulse.get() + 1), endsAtRule);
         long runs = round.runs();
         while (statistics.runs() < runs && (failedRuns.isEmpty() || all) && goesOn.getAsBoolean()) {
-            FailedRun failedRun = run(next().accepted(subject), oracle);
+            FailedRun failedRun = run(nextExperiment().accepted(subject), oracle);
             if (failedRun == null) {
                 continue;
             }
@@ -96,7 +96,7 @@ final class RoundRunner {
         return new Round.Result(statistics, failedRuns);
     }
 
-    private Experiment next() {
+    private Experiment nextExperiment() {
         if (!wrongSteps.isEmpty() && random.chance(0.35)) {
             // An early step is reached again sooner.
             WrongStep step = Collections.min(
@@ -158,8 +158,8 @@ final class RoundRunner {
         long endNanos = rules.getOrDefault(
                 symptom.subject(), run == null ? setup.durationNanos() : run.simulatedNanos());
         EditableScenario cut = experiment.draft(subject).until(setup, endNanos);
-        FailedRun bare = new FailedRun(0, symptom, "", List.of(), Set.of()).reducedTo(cut);
-        if (failedRuns.stream().anyMatch(bare::repeats)) {
+        FailedRun summary = new FailedRun(0, symptom, "", List.of(), Set.of()).reducedTo(cut);
+        if (failedRuns.stream().anyMatch(summary::repeats)) {
             return null;
         }
         List<String> broken = new ArrayList<>();
@@ -176,14 +176,14 @@ final class RoundRunner {
                 symptom,
                 Reduction.expecting(cut, symptom, subject).yaml(),
                 broken,
-                bare.suffered());
+                summary.suffered());
     }
 
     /** Whether virtual time has gone on since this was last asked. */
     boolean progresses() {
-        long before = askedAt;
-        askedAt = pulse.get();
-        return askedAt != before;
+        long before = lastPulse;
+        lastPulse = pulse.get();
+        return lastPulse != before;
     }
 
     /** The result if the run that is under way never ends. */

@@ -19,7 +19,7 @@ final class Rounds implements Tasks<Round, Round.Result> {
     private volatile Hunt.Watcher watcher = new Hunt.Watcher() {};
     private volatile boolean over;
 
-    /** The rounds as data. */
+    /** What another machine needs to run rounds. */
     private record Job(String yaml, Scope scope) implements Errand<Round, Round.Result> {
         @Override
         public Rounds open() {

@@ -51,7 +51,11 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The scenario that is hunted in, without its faults, and what a calm run of it has shown. It is immutable. */
+/**
+ * Prepares a scenario for a hunt. It removes the faults, learns the timeouts from a run without
+ * faults (a calm run), and works out what the hunt may vary: cluster sizes, settings, operations
+ * and kinds of faults. It is immutable.
+ */
 final class Subject {
     /** The keys that a hunt replaces, and those that describe other runs. */
     private static final List<String> REPLACED = List.of(
@@ -169,7 +173,7 @@ final class Subject {
         }
     }
 
-    /** A promise that the scenario expects to break is hunted for, too. */
+    /** The checkers that the user or the scenario names, also those expected to fail. Refuses unknown names. */
     private List<String> checkers(List<Expectation> expected) {
         List<String> known = Checkers.all().stream()
                 .map(Checker::name)
@@ -190,24 +194,21 @@ final class Subject {
             }
         }
         // A program cannot state promises, so its facts ask for the invariants.
-        boolean notes = calm.cluster().protocol() instanceof ProgramProtocol
+        boolean notesFacts = calm.cluster().protocol() instanceof ProgramProtocol
                 && !calibration.vocabulary.cues().isEmpty();
         List<String> named = Stream.concat(
                         scope.promises().stream(), expected.stream().map(Expectation::subject))
                 .filter(name -> known.contains(name) && !Checkers.isStepRule(name))
                 .distinct()
                 .toList();
-        return notes && !named.isEmpty()
+        return notesFacts && !named.isEmpty()
                 ? Stream.concat(named.stream(), Guard.PROMISES.stream())
                         .distinct()
                         .toList()
                 : named;
     }
 
-    /**
-     * Faults exceed almost any bound on times and shares, and in a scenario with faults of its own numbers describe those. So
-     * only "none at all" counts without a request.
-     */
+    /** The bounds on numbers to hunt for. Unless the user names some, only bounds of 0 in a scenario without faults count, since faults exceed most others. */
     private List<Expectation> limits(List<Expectation> expected, boolean withoutFaults) {
         return expected.stream()
                 .filter(expectation -> Limits.exceeded(expectation).isPresent())
@@ -303,17 +304,16 @@ final class Subject {
                         .toList()));
     }
 
-    /** Names, shards, regions and settings that count nodes tie a scenario to its size. So do having only a pair, and a
-     * promise that the protocol does not make in general. */
+    /** Whether other cluster sizes may be tried. Node names, shards, regions, settings that count nodes, a pair, or unstated promises fix the size. */
     private boolean mayResize() {
         Cluster cluster = calm.cluster();
-        boolean counts = cluster.protocol().settings().stream()
+        boolean countsNodes = cluster.protocol().settings().stream()
                 .filter(setting -> draft.at("cluster.settings." + setting.name()) != null)
                 .anyMatch(setting -> setting.kind() == Setting.Kind.NODES
                         || setting.kind() == Setting.Kind.PEERS
                         || (setting.kind() == Setting.Kind.NUMBER && !stated));
         return !scope.keeps(Scope.Part.NODES)
-                && !counts
+                && !countsNodes
                 && (stated || cluster.protocol().promises().isEmpty())
                 && cluster.nodes().size() > 2
                 && !cluster.shards().divided()
@@ -357,7 +357,7 @@ final class Subject {
         return values;
     }
 
-    /** Bounds on numbers are meant for the thresholds as they are written. */
+    /** The usable other values of the protocol's free settings; none if numbers are bounded, since bounds are meant for the written settings. */
     private SortedMap<String, List<String>> thresholds() {
         SortedMap<String, List<String>> free = new TreeMap<>();
         if (scope.keeps(Scope.Part.THRESHOLDS) || !limits.isEmpty()) {
@@ -410,7 +410,7 @@ final class Subject {
         }
     }
 
-    /** Instructions of an operator are used only if a node heeds them in a calm run. */
+    /** The kinds of faults to draw. Leader transfers and membership changes are included only if a node obeys them in a calm run. */
     private List<RandomFaultKind> kinds() {
         boolean transfers = heeds(node -> new Transfer(List.of(node)));
         boolean removes = heeds(node -> new Membership(List.of(), List.of(node)));

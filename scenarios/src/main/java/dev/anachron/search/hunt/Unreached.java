@@ -9,7 +9,7 @@ import dev.anachron.step.StepMonitor;
 import java.util.List;
 
 /**
- * What a hunt says nothing about.
+ * What a hunt never reached or tested, so that its report can name these gaps.
  *
  * @param messages the protocol's types that were never sent
  * @param faults the kinds that never had an effect

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The cues and the types of messages that runs have shown so far. Faults wait for these only. */
+/** Collects the kinds of events (cues) and message types that a hunt's runs have shown. Drawn faults wait only for these, since others may never come. */
 final class Vocabulary {
 
     /** The types that a scenario may name; empty for all. */
@@ -24,7 +24,7 @@ final class Vocabulary {
     private final List<Cue> cues = new ArrayList<>();
     private final List<String> types = new ArrayList<>();
 
-    /** Most messages are like the one before. */
+    /** Saves a lookup, since most messages have the type of the one before. */
     private String lastType = "";
 
     Vocabulary(Protocol protocol) {

@@ -32,22 +32,22 @@ public final class ResampledRuns {
     /** Enough to distinguish 20 % from 50 %. */
     public static final int USUAL = 50;
 
-    private static final int EVENLY = 12;
+    private static final int EVEN_MOMENTS = 12;
     private static final int MOMENTS_AT_MOST = 72;
 
     private final Setup setup;
     private final Counterfactual counterfactual;
-    private final int futures;
+    private final int reruns;
     /** The times of all events, followed by the end. */
     private final long[] instants;
     /** The number of runs with the violation, by the index of their instant. */
     private final SortedMap<Integer, Integer> broken = new TreeMap<>();
 
-    private ResampledRuns(Judged judged, Finding finding, int futures) {
+    private ResampledRuns(Judged judged, Finding finding, int reruns) {
         Run run = judged.run();
         this.setup = judged.setup();
         this.counterfactual = Counterfactual.of(finding, judged);
-        this.futures = futures;
+        this.reruns = reruns;
         this.instants = instants(run);
     }
 
@@ -69,40 +69,40 @@ public final class ResampledRuns {
     /**
      * The probability of a violation, moment by moment.
      *
-     * @param futures the number of runs from each moment
+     * @param reruns the number of runs from each moment
      */
-    public static Odds of(Judged judged, Finding finding, int futures) {
-        ResampledRuns all = new ResampledRuns(judged, finding, futures);
-        all.look();
+    public static Odds of(Judged judged, Finding finding, int reruns) {
+        ResampledRuns all = new ResampledRuns(judged, finding, reruns);
+        all.search();
         return new Odds(finding.checker(), all.points(judged.run()));
     }
 
-    private void look() {
+    private void search() {
         int last = instants.length - 1;
-        broken.put(last, futures); // no random choice is left, and the violation did happen
-        ask(0);
+        broken.put(last, reruns); // no random choice is left, and the violation did happen
+        sampleAt(0);
         // A violation that is certain from the start has no deciding moment.
-        for (int i = 1; i < EVENLY && broken.getOrDefault(0, 0) < futures; i++) {
-            long atNanos = instants[last] / EVENLY * i;
-            int place = Arrays.binarySearch(instants, atNanos);
-            ask(place >= 0 ? place : Math.min(last, -place - 1));
+        for (int i = 1; i < EVEN_MOMENTS && broken.getOrDefault(0, 0) < reruns; i++) {
+            long atNanos = instants[last] / EVEN_MOMENTS * i;
+            int index = Arrays.binarySearch(instants, atNanos);
+            sampleAt(index >= 0 ? index : Math.min(last, -index - 1));
         }
-        Integer place = steepest();
-        while (place != null && broken.size() < MOMENTS_AT_MOST) {
-            ask(place);
-            place = steepest();
+        Integer index = steepest();
+        while (index != null && broken.size() < MOMENTS_AT_MOST) {
+            sampleAt(index);
+            index = steepest();
         }
     }
 
-    private void ask(int place) {
-        if (!broken.containsKey(place)) {
-            long count = LongStream.rangeClosed(1, futures)
+    private void sampleAt(int index) {
+        if (!broken.containsKey(index)) {
+            long count = LongStream.rangeClosed(1, reruns)
                     .parallel()
                     .mapToObj(seed ->
-                            counterfactual.answerFor(setup, new Turn(instants[place], seed)))
+                            counterfactual.answerFor(setup, new Turn(instants[index], seed)))
                     .filter(answer -> answer == Answer.BROKEN)
                     .count();
-            broken.put(place, (int) count);
+            broken.put(index, (int) count);
         }
     }
 
@@ -110,23 +110,23 @@ public final class ResampledRuns {
      * The index between the two neighbours that differ most; null if no difference is significant.
      */
     private @Nullable Integer steepest() {
-        List<Integer> places = List.copyOf(broken.keySet());
+        List<Integer> indexes = List.copyOf(broken.keySet());
         List<Integer> apart = new ArrayList<>();
-        for (int i = 1; i < places.size(); i++) {
-            if (places.get(i) - places.get(i - 1) > 1 && Odds.telling(step(places, i), futures)) {
+        for (int i = 1; i < indexes.size(); i++) {
+            if (indexes.get(i) - indexes.get(i - 1) > 1 && Odds.telling(jump(indexes, i), reruns)) {
                 apart.add(i);
             }
         }
         return apart.stream()
-                .max(Comparator.comparingInt((Integer i) -> step(places, i))
+                .max(Comparator.comparingInt((Integer i) -> jump(indexes, i))
                         .thenComparing(Comparator.reverseOrder()))
-                .map(i -> (places.get(i) + places.get(i - 1)) >>> 1)
+                .map(i -> (indexes.get(i) + indexes.get(i - 1)) >>> 1)
                 .orElse(null);
     }
 
-    private int step(List<Integer> places, int i) {
+    private int jump(List<Integer> indexes, int i) {
         return Math.abs(
-                broken.getOrDefault(places.get(i), 0) - broken.getOrDefault(places.get(i - 1), 0));
+                broken.getOrDefault(indexes.get(i), 0) - broken.getOrDefault(indexes.get(i - 1), 0));
     }
 
     /**
@@ -135,8 +135,8 @@ public final class ResampledRuns {
     private List<Point> points(Run run) {
         SortedMap<Long, List<TraceEvent>> events = new TreeMap<>();
         broken.keySet().stream()
-                .filter(place -> broken.containsKey(place + 1))
-                .forEach(place -> events.put(instants[place], new ArrayList<>()));
+                .filter(index -> broken.containsKey(index + 1))
+                .forEach(index -> events.put(instants[index], new ArrayList<>()));
         for (TraceEvent event : run.trace().events()) {
             List<TraceEvent> here = events.get(event.atNanos());
             if (here != null) {
@@ -146,7 +146,7 @@ public final class ResampledRuns {
         return broken.entrySet().stream()
                 .map(asked -> new Point(
                         instants[asked.getKey()],
-                        new Share(asked.getValue(), futures),
+                        new Share(asked.getValue(), reruns),
                         texts(events.getOrDefault(instants[asked.getKey()], List.of()))))
                 .toList();
     }

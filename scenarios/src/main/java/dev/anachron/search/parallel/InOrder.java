@@ -23,15 +23,15 @@ public final class InOrder<T, R> {
     /** The number of tasks by which a thread may be ahead. */
     private static final int AHEAD = 8;
 
-    private static final long PATIENCE_MILLIS = 200;
+    private static final long POLL_MILLIS = 200;
 
     private final LongFunction<T> tasks;
     private final Work<T, R> work;
     private final int jobs;
-    private final SortedMap<Long, R> ready = new TreeMap<>();
-    private final SortedMap<Long, Long> begunNanos = new TreeMap<>();
+    private final SortedMap<Long, R> finished = new TreeMap<>();
+    private final SortedMap<Long, Long> startNanos = new TreeMap<>();
     private long next;
-    private long handedOn;
+    private long nextToPass;
     private long end;
     private @Nullable Throwable failure;
 
@@ -71,7 +71,7 @@ public final class InOrder<T, R> {
     public void run(long from, long until, Sink<R> sink) throws InterruptedException {
         synchronized (this) {
             next = from;
-            handedOn = from;
+            nextToPass = from;
             end = until;
         }
         for (int i = 0; i < jobs; i++) {
@@ -89,17 +89,17 @@ public final class InOrder<T, R> {
 
     /** The finished results that were not passed on yet, in order. */
     public synchronized List<R> beyond() {
-        return new ArrayList<>(ready.values());
+        return new ArrayList<>(finished.values());
     }
 
     private void startWorker() {
-        new DaemonThreads("sweep").newThread(this::labour).start();
+        new DaemonThreads("sweep").newThread(this::workLoop).start();
     }
 
-    private void labour() {
+    private void workLoop() {
         try {
             for (long task = claim(); task >= 0; task = claim()) {
-                if (!settle(task, work.result(tasks.apply(task)))) {
+                if (!complete(task, work.result(tasks.apply(task)))) {
                     return; // it was given up, and another thread has replaced it
                 }
             }
@@ -114,37 +114,37 @@ public final class InOrder<T, R> {
     }
 
     private synchronized long claim() throws InterruptedException {
-        while (next < end && next >= handedOn + (long) AHEAD * jobs) {
+        while (next < end && next >= nextToPass + (long) AHEAD * jobs) {
             wait();
         }
         if (next >= end) {
             return -1;
         }
-        begunNanos.put(next, LimitClock.nanos());
+        startNanos.put(next, LimitClock.nanos());
         return next++;
     }
 
-    private synchronized boolean settle(long task, R result) {
-        if (begunNanos.remove(task) == null) {
+    private synchronized boolean complete(long task, R result) {
+        if (startNanos.remove(task) == null) {
             return false;
         }
-        ready.put(task, result);
+        finished.put(task, result);
         notifyAll();
         return true;
     }
 
     private synchronized R await(long task) throws InterruptedException {
-        while (!ready.containsKey(task)) {
+        while (!finished.containsKey(task)) {
             if (failure != null) {
-                throw failure instanceof EngineException ofEngine
-                        ? ofEngine
+                throw failure instanceof EngineException engineError
+                        ? engineError
                         : new IllegalStateException("a worker died", failure);
             }
-            wait(PATIENCE_MILLIS);
+            wait(POLL_MILLIS);
             giveUp();
         }
-        R result = ready.remove(task);
-        handedOn = task + 1;
+        R result = finished.remove(task);
+        nextToPass = task + 1;
         notifyAll();
         return Objects.requireNonNull(result);
     }
@@ -154,16 +154,16 @@ public final class InOrder<T, R> {
      * little higher.
      */
     private void giveUp() {
-        long latest = LimitClock.nanos() - work.patienceNanos();
-        List<Long> late = begunNanos.entrySet().stream()
-                .filter(begun -> begun.getValue() - latest < 0)
+        long deadline = LimitClock.nanos() - work.patienceNanos();
+        List<Long> late = startNanos.entrySet().stream()
+                .filter(begun -> begun.getValue() - deadline < 0)
                 .map(Map.Entry::getKey)
                 .toList();
         for (long task : late) {
             if (work.progresses(tasks.apply(task))) {
-                begunNanos.put(task, LimitClock.nanos());
+                startNanos.put(task, LimitClock.nanos());
             } else {
-                settle(task, work.givenUp(tasks.apply(task)));
+                complete(task, work.givenUp(tasks.apply(task)));
                 startWorker();
             }
         }

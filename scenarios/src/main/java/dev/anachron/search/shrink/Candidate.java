@@ -29,11 +29,12 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * A scenario that may be smaller than another one.
+ * A scenario that the shrinker tries. Its methods make changed copies, and give its set-up and its
+ * YAML.
  *
  * @param frame all parts except its script
  * @param steps the lines of the script
- * @param through the messages that its only fault spares
+ * @param through the messages that get through, although its only fault loses all
  */
 record Candidate(EditableScenario frame, List<ScriptStep> steps, SortedSet<MessageOnLink> through) {
     private static final List<String> SCRIPTED = List.of(
@@ -157,7 +158,7 @@ record Candidate(EditableScenario frame, List<ScriptStep> steps, SortedSet<Messa
                 .map(Candidate::text)
                 .collect(Collectors.joining(",\n", "[\n", "\n]"));
         EditableScenario scripted = steps.isEmpty() ? frame : frame.with("script", script);
-        return (spares() ? scripted.with(EXCEPT, numbers()) : scripted).yaml();
+        return (spares() ? scripted.with(EXCEPT, sparedNumbers()) : scripted).yaml();
     }
 
     private boolean spares() {
@@ -165,7 +166,7 @@ record Candidate(EditableScenario frame, List<ScriptStep> steps, SortedSet<Messa
     }
 
     /** The numbers of the spared messages in the candidate's own run. */
-    private String numbers() {
+    private String sparedNumbers() {
         ForcedDeliveries.Counter counter = new ForcedDeliveries.Counter();
         return run().trace()
                 .of(Sent.class)
@@ -232,7 +233,7 @@ record Candidate(EditableScenario frame, List<ScriptStep> steps, SortedSet<Messa
         return new Candidate(frame.rewritten(yaml), asking, through);
     }
 
-    /** This candidate, and if that differs, one with at most so many replicas, and with quorums of at most their majority. */
+    /** This candidate, and if that differs, one with at most this many replicas, and with quorums of at most their majority. */
     List<Candidate> alsoWithMajorities(int nodes) {
         EditableScenario smaller = frame;
         for (String key : List.of("replicas", "read-quorum", "write-quorum")) {

@@ -31,12 +31,13 @@ record MessageFaultSearch(Trying trying) {
     private static final int SOONER_SEEDS = 200;
 
     /**
-     * Replaces all faults and slow links by trouble for one type of message, for this long. A few faults without a loss
-     * stay, and no loss is made up, since a reader would not recognise a failover in a list of lost messages.
+     * Tries three nodes with one message type slow, or lost if the scenario had losses, instead of
+     * all faults and slow links. A scenario with a few faults and no loss stays as it is, since
+     * readers follow those more easily.
      */
     void ofOneKind(String duration) {
-        Candidate whole = trying.smallest();
-        Setup setup = whole.setup().orElseThrow();
+        Candidate current = trying.smallest();
+        Setup setup = current.setup().orElseThrow();
         int faults = setup.faults().size();
         long losses = setup.faults().stream()
                 .filter(planned -> planned.fault().type() == FaultType.LOSS)
@@ -45,43 +46,43 @@ record MessageFaultSearch(Trying trying) {
                 || (setup.cluster().nodes().size() <= FEW_NODES && faults <= 1)) {
             return;
         }
-        List<Candidate> calm = calm(whole, setup, duration);
-        List<Candidate> troubled = new ArrayList<>();
-        SortedSet<String> types = types(setup, whole.seed());
+        List<Candidate> calm = calm(current, setup, duration);
+        List<Candidate> candidates = new ArrayList<>();
+        SortedSet<String> types = types(setup, current.seed());
         for (int seed = 0; seed <= SEEDS; seed++) {
 
             for (String type : types) {
                 for (Candidate few : calm) {
-                    Candidate seeded = few.withSeed(seed == 0 ? whole.seed() : seed);
-                    troubled.add(seeded.with("network.types", "{ " + type + ": 50ms }"));
+                    Candidate seeded = few.withSeed(seed == 0 ? current.seed() : seed);
+                    candidates.add(seeded.with("network.types", "{ " + type + ": 50ms }"));
                     if (losses > 0) {
-                        troubled.add(seeded.with(
+                        candidates.add(seeded.with(
                                 "faults",
                                 "[{ at: 0ms, loss: { share: 85%, type: " + type + " } }]"));
                     }
                 }
             }
         }
-        trying.first(troubled);
+        trying.first(candidates);
     }
 
     /** Tries other seeds, with which a random loss may cause the violation earlier. */
     void sooner() {
         boolean sooner = true;
         while (sooner && Schedule.isDrawn(trying.smallest())) {
-            Candidate whole = trying.smallest();
-            long nanos = whole.setup().orElseThrow().durationNanos() / 2;
+            Candidate current = trying.smallest();
+            long nanos = current.setup().orElseThrow().durationNanos() / 2;
             String half = Quantities.durationText(nanos - nanos % SimTime.MILLI);
             sooner = trying.first(LongStream.rangeClosed(1, SOONER_SEEDS)
-                            .mapToObj(seed -> whole.with("duration", half).withSeed(seed))
+                            .mapToObj(seed -> current.with("duration", half).withSeed(seed))
                             .toList())
                     >= 0;
         }
     }
 
     /** The scenario with few nodes and without faults, with its own quorums and with majorities. */
-    private static List<Candidate> calm(Candidate whole, Setup setup, String duration) {
-        EditableScenario frame = whole.frame()
+    private static List<Candidate> calm(Candidate current, Setup setup, String duration) {
+        EditableScenario frame = current.frame()
                 .with("duration", duration)
                 .without("faults")
                 .without("cluster.clocks");
@@ -91,7 +92,7 @@ record MessageFaultSearch(Trying trying) {
         for (String node : dispensable(setup)) {
             frame = frame.withoutParty(node);
         }
-        return new Candidate(frame, whole.steps()).alsoWithMajorities(FEW_NODES);
+        return new Candidate(frame, current.steps()).alsoWithMajorities(FEW_NODES);
     }
 
     /** All nodes except a few. Those that a client uses are preferred. */

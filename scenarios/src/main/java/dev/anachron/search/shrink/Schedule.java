@@ -14,19 +14,19 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Replaces random choices about single messages by fixed ones, so that the removal of a part does
- * not change the others: which messages are lost, and their latencies. Only the few that matter are
- * written to the scenario.
+ * A step of shrinking: fixes which messages are lost or late, so that removing a part of the
+ * scenario no longer changes these random choices. Only the few that matter are written to the
+ * scenario.
  */
 record Schedule(Trying trying) {
     private static final String SHARE = "faults.1.loss.share";
-    private static final String USUAL = "1ms";
+    private static final String FIXED_LATENCY = "1ms";
     /** Up to this number, each message is tried. */
     private static final int MESSAGES_AT_MOST = 100;
 
     void fix() {
-        losses();
-        latencies();
+        fixLosses();
+        fixLatencies();
     }
 
     /** Whether the candidate's only fault loses messages at random. */
@@ -36,7 +36,7 @@ record Schedule(Trying trying) {
     }
 
     /** Loses all messages except a few. */
-    private void losses() {
+    private void fixLosses() {
         Candidate drawn = trying.smallest();
         if (isDrawn(drawn)) {
             Candidate fixed = drawn.with(SHARE, "100%");
@@ -62,19 +62,19 @@ record Schedule(Trying trying) {
     }
 
     /** Gives all messages the same latency, except one. */
-    private void latencies() {
+    private void fixLatencies() {
         Candidate drawn = trying.smallest();
         boolean calm = drawn.frame().text("network.latency").matches("|\\d+[mu]s");
         if (!calm && drawn.frame().size("faults") == 0) {
-            Candidate fixed = drawn.with("network.latency", USUAL);
-            trying.first(late(fixed).stream()
+            Candidate fixed = drawn.with("network.latency", FIXED_LATENCY);
+            trying.first(delayFaults(fixed).stream()
                     .map(late -> fixed.with("faults", "[" + late + "]"))
                     .toList());
         }
     }
 
     /** For each message, a fault that delays it: with all of its type, or alone. */
-    private static List<String> late(Candidate candidate) {
+    private static List<String> delayFaults(Candidate candidate) {
         return candidate
                 .run()
                 .trace()

@@ -28,28 +28,29 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Replaces workloads by a script of the same operations. A script's client sends one operation at a time, so each further
- * connection of an open client becomes a client of its own. The operations that prove the violation stay with the client
- * itself unless they overlap, since a promise about its session may need them together.
+ * A step of shrinking: replaces workloads by a script of the same operations. A script's client
+ * sends one operation at a time, so each further connection of an open client becomes a client of
+ * its own. The operations that prove the violation stay with the client itself unless they overlap,
+ * since a promise about its session may need them together.
  */
 final class Scripting {
-    private static final List<String> OF_WORKLOAD =
+    private static final List<String> WORKLOAD_KEYS =
             List.of("workload", "rate", "arrivals", "waits", "from", "until", "think");
 
-    /** A script keeps one in this many further connections, the fewest first. */
+    /** The scripts that are tried keep every 1024th further connection, then every 256th, and so on. */
     private static final List<Integer> STRIDES = List.of(1024, 256, 64, 16, 8, 4, 2, 1);
 
     /** The number of other seeds that are tried if a script changes the course of chance. */
     private static final int SEEDS = 20;
 
     private final Trying trying;
-    private final Candidate whole;
+    private final Candidate original;
     private final Setup setup;
 
     Scripting(Trying trying) {
         this.trying = trying;
-        this.whole = trying.smallest();
-        this.setup = whole.setup().orElseThrow();
+        this.original = trying.smallest();
+        this.setup = original.setup().orElseThrow();
     }
 
     void write() {
@@ -84,17 +85,17 @@ final class Scripting {
 
     private Candidate withoutAsks(Candidate script) {
         return script.with(script.steps().stream()
-                .map(step -> whole.steps().contains(step) ? step : step.asking(null))
+                .map(step -> original.steps().contains(step) ? step : step.asking(null))
                 .toList());
     }
 
     /** The script of the clients themselves, and of these further connections. */
     private Candidate script(List<ScriptStep> steps, List<NodeId> connections) {
         EditableScenario frame = connections.isEmpty()
-                ? whole.frame()
-                : SingleClients.ofAllGroups(whole.frame(), setup);
+                ? original.frame()
+                : SingleClients.ofAllGroups(original.frame(), setup);
         for (int i = 1; i <= frame.size("clients"); i++) { // one entry may be a group of clients
-            for (String key : OF_WORKLOAD) {
+            for (String key : WORKLOAD_KEYS) {
                 frame = frame.without("clients." + i + "." + key);
             }
         }
@@ -124,15 +125,15 @@ final class Scripting {
 
     /** All operations as steps, each with the node that was asked first. */
     private List<ScriptStep> steps() {
-        Run run = whole.run();
+        Run run = original.run();
         Map<Integer, NodeId> asked = firstAsked(run);
         List<Operation> operations = Candidate.operations(setup, run);
-        List<Operation> together = Overlaps.apart(proof(run));
-        List<ScriptStep> steps = new ArrayList<>(whole.steps());
+        List<Operation> proof = Overlaps.apart(proof(run));
+        List<ScriptStep> steps = new ArrayList<>(original.steps());
         for (ClientPlan client : setup.clients()) {
             if (client.workload() != null) {
                 steps.removeIf(step -> step.client().equals(client.settings().id()));
-                steps.addAll(steps(client, operations, asked, together));
+                steps.addAll(steps(client, operations, asked, proof));
             }
         }
         steps.sort(Comparator.comparingLong(ScriptStep::atNanos));
@@ -147,7 +148,7 @@ final class Scripting {
         }
         List<String> promises = Checkers.GENERAL.stream()
                 .map(Checker::name)
-                .filter(whole.frame().keys("expect")::contains)
+                .filter(original.frame().keys("expect")::contains)
                 .toList();
         return Promises.verdicts(promises, run).values().stream()
                 .filter(verdict -> verdict.status() == Verdict.Status.INVALID)
@@ -161,11 +162,11 @@ final class Scripting {
                 .toList();
     }
 
-    /** An operation of the proof changes places with those that were on the client's first connection meanwhile. */
-    private static NodeId sender(Operation operation, List<Operation> together) {
-        return together.contains(operation)
+    /** Who sends an operation in the script. One of the proof moves to the client itself, and swaps with those that overlap it there. */
+    private static NodeId sender(Operation operation, List<Operation> proof) {
+        return proof.contains(operation)
                 ? operation.client().owner()
-                : together.stream()
+                : proof.stream()
                         .filter(request -> !operation.client().isConnection()
                                 && Overlaps.between(request, operation))
                         .map(Operation::client)
@@ -190,7 +191,7 @@ final class Scripting {
             ClientPlan client,
             List<Operation> operations,
             Map<Integer, NodeId> asked,
-            List<Operation> together) {
+            List<Operation> proof) {
         List<ScriptStep> steps = new ArrayList<>();
         long answeredNanos = 0;
         for (Operation operation : operations) {
@@ -206,7 +207,7 @@ final class Scripting {
                     at = answeredNanos + client.workloadSettings().duration("work");
                 }
                 steps.add(new ScriptStep(
-                        at, sender(operation, together), command, null, asked.get(operation.id())));
+                        at, sender(operation, proof), command, null, asked.get(operation.id())));
                 answeredNanos = operation.returnedNanos();
             }
         }

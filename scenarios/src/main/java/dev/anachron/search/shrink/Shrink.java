@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 /** Finds the smallest scenario with the same kind of violation as a given run. */
 public final class Shrink {
     /** Keys that describe the scenario or its results. */
-    private static final List<String> ABOUT = List.of(
+    private static final List<String> DESCRIPTIVE_KEYS = List.of(
             "story", "about", "tags", "expect", "published", "parameters", "script", "base");
 
     private Shrink() {}
@@ -85,7 +85,7 @@ public final class Shrink {
         return usable ? new Shrunk(longer.yaml(), shrunk.runs(), shrunk.complete()) : shrunk;
     }
 
-    /** A remedy may let the last request wait. So the faults end where the run did, and it goes on until that request can be answered. */
+    /** Ends the faults where the run ended, and adds a second, so that with a remedy the last request can still be answered. */
     private static EditableScenario withAftermath(EditableScenario smallest) {
         Setup setup = smallest.setup().orElseThrow();
         if (setup.script().isEmpty() || setup.endsWithReads() || Candidate.hasWorkloads(setup)) {
@@ -95,11 +95,11 @@ public final class Shrink {
                 "duration", Quantities.durationText(setup.durationNanos() + SimTime.SECOND));
         for (int i = 0; i < setup.faults().size(); i++) {
             Setup.PlannedFault fault = setup.faults().get(i);
-            long leftNanos = setup.durationNanos() - fault.atNanos();
+            long remainingNanos = setup.durationNanos() - fault.atNanos();
             EditableScenario ended = longer.withText(
-                    "faults." + (i + 1) + ".for", Quantities.durationText(leftNanos));
+                    "faults." + (i + 1) + ".for", Quantities.durationText(remainingNanos));
             // A fault that is over at once takes no length.
-            if (fault.forNanos() > leftNanos && ended.setup().isPresent()) {
+            if (fault.forNanos() > remainingNanos && ended.setup().isPresent()) {
                 longer = ended;
             }
         }
@@ -158,7 +158,7 @@ public final class Shrink {
     private static EditableScenario first(Loaded loaded, Scenario.Variant variant, String promise) {
         String yaml = Objects.requireNonNull(loaded.drawnYamls().get(variant.name()));
         EditableScenario frame = EditableScenario.of(yaml);
-        for (String part : ABOUT) {
+        for (String part : DESCRIPTIVE_KEYS) {
             frame = frame.without(part);
         }
         if (variant.expectations().stream()
@@ -184,14 +184,14 @@ public final class Shrink {
     /** The story of a violation in a run with few events. Without a conclusion that explains it, the verdict follows. */
     public static String story(Judged judged, Finding finding) {
         List<Claim> claims = judged.stories().claims(finding);
-        boolean open = claims.stream()
+        boolean unexplained = claims.stream()
                 .noneMatch(claim -> claim instanceof ConsensusClaim
                         || (claim instanceof Conclusion
                                 && !(claim instanceof Conclusion.Unexplained)));
         return Stream.concat(
                         new Narrator(judged.dossier())
                                 .sentences(claims).stream().map(Evidence::text),
-                        Stream.of(finding.verdict().reason()).filter(reason -> open))
+                        Stream.of(finding.verdict().reason()).filter(reason -> unexplained))
                 .distinct()
                 .collect(Collectors.joining(" "));
     }

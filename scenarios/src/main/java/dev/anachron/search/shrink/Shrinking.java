@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 record Shrinking(Trying trying) {
 
     /** Durations that are easy to read. */
-    private static final List<Long> PLAIN_MILLIS = List.of(
+    private static final List<Long> ROUND_MILLIS = List.of(
             1L, 2L, 5L, 10L, 20L, 50L, 100L, 150L, 200L, 250L, 300L, 350L, 400L, 500L, 700L, 1_000L,
             1_500L, 2_000L, 3_000L, 5_000L, 10_000L);
 
@@ -41,7 +41,7 @@ record Shrinking(Trying trying) {
     private static final int SEEDS = 12;
 
     /** The number of seeds that are tried after the removal of all but the last steps, which gains more. */
-    private static final int SEEDS_OF_ENDS = 60;
+    private static final int SEEDS_FOR_TAILS = 60;
 
     /** Up to this number, steps are only removed one by one, which keeps the seed more often. */
     private static final int FEW_STEPS = 10;
@@ -75,13 +75,13 @@ record Shrinking(Trying trying) {
     }
 
     private void toScript() {
-        String whole = smallest().frame().text("duration");
+        String current = smallest().frame().text("duration");
         closeClients();
         shorten();
         removeParts();
         singlePauses();
         MessageFaultSearch troubles = new MessageFaultSearch(trying);
-        troubles.ofOneKind(whole);
+        troubles.ofOneKind(current);
         shorten();
         troubles.sooner();
         removeParts();
@@ -91,17 +91,17 @@ record Shrinking(Trying trying) {
 
     // Whole parts
 
-    /** A client with one request at a time needs no copies of itself in a script. */
+    /** Makes as many clients as possible wait for each answer, since such a client needs no copies of itself in a script. */
     private void closeClients() {
         if (!hasOpenClient()) {
             return;
         }
-        Candidate whole = smallest();
-        List<String> paced = IntStream.rangeClosed(1, whole.frame().size("clients"))
+        Candidate current = smallest();
+        List<String> paced = IntStream.rangeClosed(1, current.frame().size("clients"))
                 .mapToObj(number -> "clients." + number)
-                .filter(client -> whole.frame().at(client + ".rate") != null)
+                .filter(client -> current.frame().at(client + ".rate") != null)
                 .toList();
-        trying.fewest(paced, kept -> whole.with(frame -> closed(frame, paced, kept)));
+        trying.fewest(paced, kept -> current.with(frame -> closed(frame, paced, kept)));
     }
 
     private static EditableScenario closed(
@@ -126,9 +126,9 @@ record Shrinking(Trying trying) {
 
     /** Shortens the run. If the promise breaks often, it breaks early, too. */
     private void shorten() {
-        long whole = Candidate.endNanos(trying.setup());
+        long current = Candidate.endNanos(trying.setup());
         List<Candidate> shorter = LongStream.of(16, 8, 4, 3, 2)
-                .map(part -> Math.max(MILLI, whole / part / MILLI * MILLI))
+                .map(part -> Math.max(MILLI, current / part / MILLI * MILLI))
                 .mapToObj(nanos ->
                         smallest().with(frame -> Candidate.ending(frame, trying.setup(), nanos)))
                 .toList();
@@ -145,12 +145,12 @@ record Shrinking(Trying trying) {
     }
 
     private void removeClients() {
-        Candidate whole = smallest();
+        Candidate current = smallest();
         List<String> clients = clientNames();
         trying.fewest(
                 clients,
-                kept -> whole.with(frame -> only(frame, clients, kept))
-                        .with(whole.steps().stream()
+                kept -> current.with(frame -> keeping(frame, clients, kept))
+                        .with(current.steps().stream()
                                 .filter(step -> kept.contains(step.client().name()))
                                 .toList()));
     }
@@ -159,15 +159,15 @@ record Shrinking(Trying trying) {
     private void removeNodes() {
         List<String> nodes =
                 trying.setup().cluster().nodes().stream().map(NodeId::name).toList();
-        Candidate whole = smallest().with("cluster.nodes", nodes.toString());
+        Candidate current = smallest().with("cluster.nodes", nodes.toString());
         if (nodes.size() > FEW_NODES) {
-            trying.fewest(nodes, kept -> whole.with(frame -> only(frame, nodes, kept)));
+            trying.fewest(nodes, kept -> current.with(frame -> keeping(frame, nodes, kept)));
             return;
         }
         List<Candidate> fewer = new ArrayList<>();
         for (List<String> kept : smallSets(nodes)) {
             fewer.addAll(
-                    whole.with(frame -> only(frame, nodes, kept)).alsoWithMajorities(kept.size()));
+                    current.with(frame -> keeping(frame, nodes, kept)).alsoWithMajorities(kept.size()));
         }
         trying.first(fewer);
     }
@@ -184,7 +184,7 @@ record Shrinking(Trying trying) {
                 .toList();
     }
 
-    private static EditableScenario only(
+    private static EditableScenario keeping(
             EditableScenario frame, List<String> all, List<String> kept) {
         EditableScenario rest = frame;
         for (String name : all) {
@@ -208,21 +208,21 @@ record Shrinking(Trying trying) {
 
     /** Leaves the choice of the node to the client wherever that does not matter. */
     private void removeAsks() {
-        Candidate whole = smallest();
-        List<ScriptStep> steps = whole.steps();
+        Candidate current = smallest();
+        List<ScriptStep> steps = current.steps();
         trying.fewest(
                 steps.stream().filter(step -> step.asks() != null).toList(),
-                kept -> whole.with(steps.stream()
+                kept -> current.with(steps.stream()
                         .map(step -> kept.contains(step) ? step : step.asking(null))
                         .toList()));
     }
 
     private void removeSteps() {
-        Candidate whole = smallest();
-        trying.fewest(whole.steps(), whole::with);
+        Candidate current = smallest();
+        trying.fewest(current.steps(), current::with);
         removeIdleClients();
         while (trying.first(endsWithOtherSeeds()) >= 0
-                || trying.first(apart()) >= 0
+                || trying.first(spreadWithoutOneStep()) >= 0
                 || (smallest().steps().size() > 2 && trying.first(withOtherSeeds()) >= 0)) {
             Candidate fewer = smallest();
             trying.fewest(fewer.steps(), fewer::with);
@@ -231,26 +231,26 @@ record Shrinking(Trying trying) {
 
     /** An open client may have left dozens of clients, which one try removes. */
     private void removeIdleClients() {
-        Candidate whole = smallest();
+        Candidate current = smallest();
         List<String> all = clientNames();
         List<String> busy =
-                whole.steps().stream().map(step -> step.client().name()).toList();
+                current.steps().stream().map(step -> step.client().name()).toList();
         if (!Candidate.hasWorkloads(trying.setup()) && !busy.containsAll(all)) {
-            trying.take(whole.with(frame -> only(frame, all, busy)));
+            trying.take(current.with(frame -> keeping(frame, all, busy)));
         }
     }
 
     /** The ends of a long script, with other seeds, since all earlier steps may only have changed random choices. */
     private List<Candidate> endsWithOtherSeeds() {
-        Candidate whole = smallest();
-        int size = whole.steps().size();
+        Candidate current = smallest();
+        int size = current.steps().size();
         List<Candidate> ends = new ArrayList<>();
-        for (int seed = 1; seed <= SEEDS_OF_ENDS && size > FEW_STEPS; seed++) {
-            Candidate seeded = whole.withSeed(seed);
+        for (int seed = 1; seed <= SEEDS_FOR_TAILS && size > FEW_STEPS; seed++) {
+            Candidate seeded = current.withSeed(seed);
             IntStream.of(3, FEW_STEPS / 2, size / 2)
                     .distinct()
                     .forEach(kept ->
-                            ends.add(seeded.with(whole.steps().subList(size - kept, size))));
+                            ends.add(seeded.with(current.steps().subList(size - kept, size))));
         }
         return ends;
     }
@@ -259,22 +259,22 @@ record Shrinking(Trying trying) {
      * Scripts without one step, whose other steps are further apart, since the step may only have
      * taken time.
      */
-    private List<Candidate> apart() {
-        Candidate whole = smallest();
+    private List<Candidate> spreadWithoutOneStep() {
+        Candidate current = smallest();
         List<Candidate> others = new ArrayList<>();
         for (long gap : List.of(10 * MILLI, 100 * MILLI, 500 * MILLI)) {
-            for (int i = 0; i < whole.steps().size() && whole.steps().size() > 1; i++) {
-                List<ScriptStep> fewer = new ArrayList<>(whole.steps());
+            for (int i = 0; i < current.steps().size() && current.steps().size() > 1; i++) {
+                List<ScriptStep> fewer = new ArrayList<>(current.steps());
                 fewer.remove(i);
                 long end = Candidate.endNanos(trying.setup()) + gap * fewer.size();
-                others.add(whole.with(frame -> Candidate.ending(frame, trying.setup(), end))
-                        .with(inTurn(fewer, gap)));
+                others.add(current.with(frame -> Candidate.ending(frame, trying.setup(), end))
+                        .with(evenlySpaced(fewer, gap)));
             }
         }
         return others;
     }
 
-    private static List<ScriptStep> inTurn(List<ScriptStep> steps, long gap) {
+    private static List<ScriptStep> evenlySpaced(List<ScriptStep> steps, long gap) {
         List<ScriptStep> apart = new ArrayList<>();
         long at = steps.getFirst().atNanos();
         for (ScriptStep step : steps) {
@@ -289,20 +289,20 @@ record Shrinking(Trying trying) {
      * choices.
      */
     private List<Candidate> withOtherSeeds() {
-        Candidate whole = smallest();
+        Candidate current = smallest();
         List<Candidate> others = new ArrayList<>();
         for (int seed = 1; seed <= SEEDS; seed++) {
 
-            for (int i = 0; i < whole.steps().size(); i++) {
-                List<ScriptStep> fewer = new ArrayList<>(whole.steps());
+            for (int i = 0; i < current.steps().size(); i++) {
+                List<ScriptStep> fewer = new ArrayList<>(current.steps());
                 fewer.remove(i);
-                others.add(whole.withSeed(seed).with(fewer));
+                others.add(current.withSeed(seed).with(fewer));
             }
         }
         return others;
     }
 
-    /** A client can be removed only if it has an entry of its own. */
+    /** Splits groups into single clients, since only a client with an entry of its own can be removed. */
     private void splitGroups() {
         if (!smallest().steps().isEmpty()
                 && hasGroups()
@@ -324,13 +324,13 @@ record Shrinking(Trying trying) {
         List<NodeId> clients = trying.setup().clients().stream()
                 .map(client -> client.settings().id())
                 .toList();
-        Candidate whole = smallest();
+        Candidate current = smallest();
         List<Candidate> merged = new ArrayList<>();
         for (NodeId from : clients) {
             for (NodeId to : clients) {
-                if (!from.equals(to) && !whole.steps().isEmpty()) {
-                    merged.add(whole.with(frame -> frame.withoutParty(from.name()))
-                            .with(whole.steps().stream()
+                if (!from.equals(to) && !current.steps().isEmpty()) {
+                    merged.add(current.with(frame -> frame.withoutParty(from.name()))
+                            .with(current.steps().stream()
                                     .map(step -> step.client().equals(from) ? step.by(to) : step)
                                     .toList()));
                 }
@@ -371,10 +371,10 @@ record Shrinking(Trying trying) {
      * choices.
      */
     private void fixLatency() {
-        Candidate whole = smallest();
-        if (!whole.frame().text("network.latency").matches("\\d+ms|")) {
+        Candidate current = smallest();
+        if (!current.frame().text("network.latency").matches("\\d+ms|")) {
             trying.first(LATENCIES.stream()
-                    .map(latency -> whole.with("network.latency", latency))
+                    .map(latency -> current.with("network.latency", latency))
                     .toList());
         }
     }
@@ -415,15 +415,15 @@ record Shrinking(Trying trying) {
         }
     }
 
-    /** The default may be the very cause, so a key also stays if one of these values avoids the violation. */
+    /** Removes a key, unless the violation needs it. It also stays if one of these values avoids the violation, since its default may be the cause. */
     private void removeUnlessNeeded(String path, List<String> values) {
-        Candidate whole = smallest();
+        Candidate current = smallest();
         Stream<Candidate> others = values.stream()
-                .map(value -> whole.with(path, value))
+                .map(value -> current.with(path, value))
                 .filter(other -> other.setup().isPresent());
-        if (whole.frame().at(path) != null
+        if (current.frame().at(path) != null
                 && trying.first(others.toList(), (_, fails) -> !fails) < 0) {
-            trying.take(whole.without(path));
+            trying.take(current.without(path));
         }
     }
 
@@ -432,16 +432,16 @@ record Shrinking(Trying trying) {
         Setup setup = trying.setup();
         List<Long> moments = smallest().moments(setup);
         for (int i = 0; i < moments.size() && !trying.over(); i++) {
-            Candidate whole = smallest();
+            Candidate current = smallest();
             Setup now = trying.setup();
-            List<Long> all = whole.moments(now);
+            List<Long> all = current.moments(now);
             if (i >= all.size()) {
                 return;
             }
             long at = all.get(i);
             long before = i == 0 ? 0 : all.get(i - 1);
             trying.first(gaps(at - before).stream()
-                    .map(gap -> whole.moved(
+                    .map(gap -> current.moved(
                             now, moment -> moment < at ? moment : moment - at + before + gap))
                     .toList());
         }
@@ -449,7 +449,7 @@ record Shrinking(Trying trying) {
 
     /** Shorter round durations; for a duration that is not round, also the next longer one. */
     private static List<Long> gaps(long gapNanos) {
-        List<Long> plain = PLAIN_MILLIS.stream().map(millis -> millis * MILLI).toList();
+        List<Long> plain = ROUND_MILLIS.stream().map(millis -> millis * MILLI).toList();
         List<Long> gaps = new ArrayList<>();
         plain.stream().filter(gap -> gap < gapNanos).forEach(gaps::add);
         if (!plain.contains(gapNanos)) {

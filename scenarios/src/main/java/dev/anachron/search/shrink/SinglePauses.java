@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Replaces each {@code gc} by the pauses that it has drawn, so that they can be removed one by one. */
+/** A step of shrinking: replaces each {@code gc} fault by the pauses that it has drawn, so that they can be removed one by one. */
 final class SinglePauses {
     private static final Trees TREES = new Trees(SourcePosition.option("a draft"));
 
@@ -71,17 +71,17 @@ final class SinglePauses {
 
     private static List<Pause> pauses(Run run) {
         List<Pause> pauses = new ArrayList<>();
-        Map<NodeId, ProcessChanged> begun = new LinkedHashMap<>();
+        Map<NodeId, ProcessChanged> openPauses = new LinkedHashMap<>();
         run.trace().of(ProcessChanged.class).forEach(change -> {
-            ProcessChanged begin = begun.remove(change.node());
+            ProcessChanged begin = openPauses.remove(change.node());
             if (begin != null && begin.atNanos() < change.atNanos()) {
                 pauses.add(new Pause(begin, change));
             }
             if (change.change() == ProcessChanged.Change.PAUSED) {
-                begun.put(change.node(), change);
+                openPauses.put(change.node(), change);
             }
         });
-        begun.values().forEach(begin -> pauses.add(new Pause(begin, null)));
+        openPauses.values().forEach(begin -> pauses.add(new Pause(begin, null)));
         return pauses;
     }
 }

@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A scenario that a search has found, with its run. */
+/** Runs a scenario that a hunt or shrink has found, adds its story and causes, and writes it as a result folder. */
 public record Specimen(Loaded loaded, Judged judged) {
 
     /** Runs a scenario without variants. */
@@ -94,12 +94,12 @@ public record Specimen(Loaded loaded, Judged judged) {
         write(folder, rendering, Shell.found(folder));
     }
 
-    public void write(Path folder, Rendering rendering, Runs.Maker made)
+    public void write(Path folder, Rendering rendering, Runs.Maker maker)
             throws CannotWriteException {
         List<Judged> runs = rendering.equals(Rendering.NOTHING)
                 ? List.of(judged)
                 : Runs.watched(List.of(judged));
-        Report report = Runs.compose(loaded.scenario(), runs, made);
+        Report report = Runs.compose(loaded.scenario(), runs, maker);
         ResultWriter.write(report, loaded, folder, rendering);
     }
 }

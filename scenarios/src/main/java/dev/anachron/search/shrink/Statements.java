@@ -36,11 +36,11 @@ record Statements(Trying trying) {
         List<ScriptStep> fewer = new ArrayList<>();
         for (int i = 0; i < steps.size(); i++) {
             ScriptStep step = steps.get(i);
-            List<Statement> left = only(i, statementsOf(step), kept);
+            List<Statement> needed = only(i, statementsOf(step), kept);
             if (!(step.command() instanceof Command.Transaction)) {
                 fewer.add(step);
-            } else if (!left.isEmpty()) {
-                fewer.add(Candidate.withCommand(step, new Command.Transaction(left)));
+            } else if (!needed.isEmpty()) {
+                fewer.add(Candidate.withCommand(step, new Command.Transaction(needed)));
             }
         }
         return fewer;
@@ -48,21 +48,21 @@ record Statements(Trying trying) {
 
     /** {@code write a=a-5} needs an earlier statement about a, so its first one stays, too. */
     private static List<Statement> only(int step, List<Statement> all, List<Line> kept) {
-        List<Statement> left = new ArrayList<>();
+        List<Statement> needed = new ArrayList<>();
         for (int i = 0; i < all.size(); i++) {
             Statement statement = all.get(i);
             if (!kept.contains(new Line(step, i))) {
                 continue;
             }
             if (statement instanceof Statement.Change
-                    && left.stream().noneMatch(other -> other.about().equals(statement.about()))) {
+                    && needed.stream().noneMatch(other -> other.about().equals(statement.about()))) {
                 all.stream()
                         .filter(other -> other.about().equals(statement.about()))
                         .findFirst()
-                        .ifPresent(left::add);
+                        .ifPresent(needed::add);
             }
-            left.add(statement);
+            needed.add(statement);
         }
-        return left;
+        return needed;
     }
 }

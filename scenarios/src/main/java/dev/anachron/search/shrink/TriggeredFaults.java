@@ -7,10 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/**
- * Reduces faults that wait for events. They find their moments with other seeds, too, so a fault that only changed the course
- * of chance can go.
- */
+/** A step of shrinking: removes and simplifies faults that wait for events. Other seeds are tried, since a fault may only have changed random choices. */
 record TriggeredFaults(Trying trying) {
 
     /** About how many runs are spent on removing one more fault. */

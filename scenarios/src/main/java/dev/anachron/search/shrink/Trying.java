@@ -13,8 +13,9 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Tries several candidates in parallel, and selects the first in their order that still breaks the
- * promise. So the result does not depend on the number of parallel runs.
+ * Holds the smallest failing scenario of a shrink, and its budget. It tries candidates in parallel,
+ * and selects the first in their order that still breaks the promise. So the result does not depend
+ * on the number of parallel runs.
  */
 final class Trying {
     private static final long PATIENCE_NANOS = 60_000_000_000L;
@@ -32,7 +33,7 @@ final class Trying {
     private boolean onDetour;
     private int runs;
 
-    private final long begunNanos;
+    private final long startNanos;
 
     Trying(Candidate first, Shrink.Test test, Budget budget, Watcher watcher) {
         this.smallest = first;
@@ -42,7 +43,7 @@ final class Trying {
         this.test = test;
         this.budget = budget;
         this.watcher = watcher;
-        this.begunNanos = LimitClock.nanos();
+        this.startNanos = LimitClock.nanos();
     }
 
     Candidate smallest() {
@@ -55,8 +56,9 @@ final class Trying {
     }
 
     /**
-     * Takes steps during which operations may increase, as they do if a removed fault no longer keeps clients waiting. The
-     * search goes on from the last candidate without more operations than the first.
+     * Runs shrinking steps that may add operations, as when a removed fault no longer keeps clients
+     * waiting. Afterwards, the search continues from the last candidate with no more operations
+     * than the original.
      */
     void detour(Runnable steps) {
         onDetour = true;
@@ -83,7 +85,7 @@ final class Trying {
 
     /** Whether the budget is used up. */
     boolean over() {
-        return runs >= budget.runs() || LimitClock.nanos() - begunNanos > budget.nanos();
+        return runs >= budget.runs() || LimitClock.nanos() - startNanos > budget.nanos();
     }
 
     boolean take(Candidate candidate) {
@@ -136,15 +138,15 @@ final class Trying {
         if (all.isEmpty() || take(candidate.apply(List.of()))) {
             return List.of();
         }
-        List<T> left = all;
+        List<T> items = all;
         int size = all.size();
         int before;
         do {
             size = Math.max(1, size / 2);
-            before = left.size();
-            left = thinned(left, size, candidate);
-        } while ((size > 1 || left.size() < before) && left.size() > 1 && !over());
-        return left;
+            before = items.size();
+            items = thinned(items, size, candidate);
+        } while ((size > 1 || items.size() < before) && items.size() > 1 && !over());
+        return items;
     }
 
     /** Removes as many faults as possible. */
@@ -165,23 +167,23 @@ final class Trying {
 
     /** Goes through the list once, and removes each stretch of this size that is not needed. */
     private <T> List<T> thinned(List<T> all, int size, Function<List<T>, Candidate> candidate) {
-        List<T> left = all;
+        List<T> items = all;
         int from = 0;
-        while (from < left.size()) {
+        while (from < items.size()) {
             List<List<T>> fewer = new ArrayList<>();
-            for (int i = from; i < left.size() && size < left.size(); i += size) {
-                List<T> rest = new ArrayList<>(left.subList(0, i));
-                rest.addAll(left.subList(Math.min(left.size(), i + size), left.size()));
+            for (int i = from; i < items.size() && size < items.size(); i += size) {
+                List<T> rest = new ArrayList<>(items.subList(0, i));
+                rest.addAll(items.subList(Math.min(items.size(), i + size), items.size()));
                 fewer.add(rest);
             }
             int found = first(fewer.stream().map(candidate).toList());
             if (found < 0) {
-                return left;
+                return items;
             }
-            left = fewer.get(found);
+            items = fewer.get(found);
             from += found * size;
         }
-        return left;
+        return items;
     }
 
     private InOrder.Work<Candidate, Boolean> work() {
