@@ -22,12 +22,12 @@ public final class Characters {
 
     private final Reader in;
     private final char[] buffer;
-    private int at;
+    private int position;
     private int filled;
-    private int ahead;
+    private int nextCharacter;
     private boolean afterReturn;
     /** Characters after the next one that were already read. */
-    private final Queue<Integer> later = new ArrayDeque<>();
+    private final Queue<Integer> peeked = new ArrayDeque<>();
 
     private int line;
     private int column;
@@ -45,7 +45,7 @@ public final class Characters {
         this.buffer = new char[buffered];
         this.line = line;
         this.column = column;
-        this.ahead = next();
+        this.nextCharacter = next();
     }
 
     /** Reads a part of a text that begins at this line and column. */
@@ -53,21 +53,21 @@ public final class Characters {
         return new Characters(new StringReader(text), text.length() + 1, line, column);
     }
 
-    /** Removes and returns the whole text, which must have no zero. */
+    /** Removes and returns the whole text, which must have no NUL character. */
     public String all() throws IOException, MalformedException {
         return take(Integer.MAX_VALUE, Integer.MAX_VALUE);
     }
 
-    /** Removes and returns the first characters of a history, whose values may have zeros. */
+    /** Removes and returns at most this many characters. Only the first two must not be NUL, since a history's values may contain it. */
     public String beginning(int most) throws IOException, MalformedException {
         return take(most, 2);
     }
 
-    private String take(int most, int withoutZero) throws IOException, MalformedException {
+    private String take(int most, int zeroFreeLength) throws IOException, MalformedException {
         StringBuilder rest = new StringBuilder();
-        while (ahead != END && rest.length() < most) {
+        while (nextCharacter != END && rest.length() < most) {
             // UTF-16 without its mark is valid UTF-8 with many zeros.
-            if (ahead == 0 && rest.length() < withoutZero) {
+            if (nextCharacter == 0 && rest.length() < zeroFreeLength) {
                 throw new MalformedException(
                         line,
                         column,
@@ -80,21 +80,21 @@ public final class Characters {
 
     /** Returns the next character without removing it. */
     public int peek() {
-        return ahead;
+        return nextCharacter;
     }
 
     /** Returns at most this many characters up to the end of the line, without removing them. */
     public String peek(int most) throws IOException {
         StringBuilder seen = new StringBuilder();
-        Iterator<Integer> known = List.copyOf(later).iterator();
-        int character = ahead;
+        Iterator<Integer> known = List.copyOf(peeked).iterator();
+        int character = nextCharacter;
         while (character != END && character != '\n' && seen.length() < most) {
             seen.appendCodePoint(character);
             if (known.hasNext()) {
                 character = known.next();
             } else {
-                character = decoded();
-                later.add(character);
+                character = readNormalised();
+                peeked.add(character);
             }
         }
         return seen.toString();
@@ -102,14 +102,14 @@ public final class Characters {
 
     /** Removes and returns the next character. */
     public int read() throws IOException {
-        int character = ahead;
+        int character = nextCharacter;
         if (character == '\n') {
             line++;
             column = 1;
         } else {
             column++;
         }
-        ahead = next();
+        nextCharacter = next();
         return character;
     }
 
@@ -124,10 +124,10 @@ public final class Characters {
     /** Removes and returns the rest of the line, without its end. */
     public String restOfLine() throws IOException {
         StringBuilder rest = new StringBuilder();
-        while (ahead != END && ahead != '\n') {
+        while (nextCharacter != END && nextCharacter != '\n') {
             rest.appendCodePoint(read());
         }
-        if (ahead == '\n') {
+        if (nextCharacter == '\n') {
             read();
         }
         return rest.toString();
@@ -135,10 +135,10 @@ public final class Characters {
 
     /** Reads the next character, with one newline for each end of a line. */
     private int next() throws IOException {
-        return later.isEmpty() ? decoded() : later.remove();
+        return peeked.isEmpty() ? readNormalised() : peeked.remove();
     }
 
-    private int decoded() throws IOException {
+    private int readNormalised() throws IOException {
         int character = codePoint();
         if (afterReturn && character == '\n') {
             character = codePoint();
@@ -148,17 +148,17 @@ public final class Characters {
     }
 
     private int codePoint() throws IOException {
-        int first = unit();
+        int first = readCodeUnit();
         return Character.isHighSurrogate((char) first)
-                ? Character.toCodePoint((char) first, (char) unit())
+                ? Character.toCodePoint((char) first, (char) readCodeUnit())
                 : first;
     }
 
-    private int unit() throws IOException {
-        if (at == filled) {
-            at = 0;
+    private int readCodeUnit() throws IOException {
+        if (position == filled) {
+            position = 0;
             filled = Math.max(0, in.read(buffer));
         }
-        return at < filled ? buffer[at++] : END;
+        return position < filled ? buffer[position++] : END;
     }
 }

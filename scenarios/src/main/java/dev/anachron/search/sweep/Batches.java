@@ -11,37 +11,41 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The remaining tasks of a sweep as numbered batches for a crew, and the resulting lines. */
+/**
+ * Splits the remaining tasks of a sweep into numbered batches, has the crew (the workers) run each
+ * batch, and turns the results into lines of the sweep's file. Tasks are numbered seed by seed, and
+ * within a seed by the combination of settings.
+ */
 final class Batches implements InOrder.Work<List<Task>, List<List<RunLine>>> {
     private final Plan plan;
     private final Design design;
     private final SweepFolder folder;
     private final Engine.Crew<Task, List<Ending>> crew;
-    private final int choices;
-    private final long from;
-    private final long until;
-    private final int size;
+    private final int combinations;
+    private final long firstTask;
+    private final long endTask;
+    private final int batchSize;
 
     Batches(Plan plan, SweepFolder folder, Engine.Crew<Task, List<Ending>> crew) {
         this.plan = plan;
         this.design = plan.design();
         this.folder = folder;
         this.crew = crew;
-        this.choices = design.choices();
-        this.from = folder.seeds() * choices;
-        this.until = design.seeds() * choices;
-        this.size = crew.batch(until - from);
+        this.combinations = design.choices();
+        this.firstTask = folder.seeds() * combinations;
+        this.endTask = design.seeds() * combinations;
+        this.batchSize = crew.batch(endTask - firstTask);
     }
 
     long count() {
-        return (until - from + size - 1) / size;
+        return (endTask - firstTask + batchSize - 1) / batchSize;
     }
 
     @Override
     public List<List<RunLine>> result(List<Task> tasks) {
-        List<Task> unknown = tasks.stream().filter(task -> known(task) == null).toList();
-        List<List<Ending>> endings = unknown.isEmpty() ? List.of() : crew.run(unknown);
-        return lines(tasks, task -> endings.get(unknown.indexOf(task)));
+        List<Task> toRun = tasks.stream().filter(task -> savedRuns(task) == null).toList();
+        List<List<Ending>> endings = toRun.isEmpty() ? List.of() : crew.run(toRun);
+        return lines(tasks, task -> endings.get(toRun.indexOf(task)));
     }
 
     @Override
@@ -56,9 +60,9 @@ final class Batches implements InOrder.Work<List<Task>, List<List<RunLine>>> {
 
     List<Task> tasks(long batch) {
         List<Task> tasks = new ArrayList<>();
-        long first = from + batch * size;
-        for (long task = first; task < Math.min(first + size, until); task++) {
-            tasks.add(new Task((int) (task % choices), design.seed(task / choices)));
+        long first = firstTask + batch * batchSize;
+        for (long task = first; task < Math.min(first + batchSize, endTask); task++) {
+            tasks.add(new Task((int) (task % combinations), design.seed(task / combinations)));
         }
         return tasks;
     }
@@ -66,18 +70,15 @@ final class Batches implements InOrder.Work<List<Task>, List<List<RunLine>>> {
     private List<List<RunLine>> lines(List<Task> tasks, Function<Task, List<Ending>> endings) {
         List<List<RunLine>> lines = new ArrayList<>();
         for (Task task : tasks) {
-            List<RunLine> known = known(task);
-            lines.add(known == null ? plan.lines(task, endings.apply(task)) : known);
+            List<RunLine> savedRuns = savedRuns(task);
+            lines.add(savedRuns == null ? plan.lines(task, endings.apply(task)) : savedRuns);
         }
         return lines;
     }
 
-    /**
-     * The runs of a task that an interrupted sweep had finished before an earlier task; null for
-     * none.
-     */
-    private @Nullable List<RunLine> known(Task task) {
-        int variants = design.cells().size() / choices;
+    /** The task's runs if an interrupted sweep has already saved them all; otherwise null. */
+    private @Nullable List<RunLine> savedRuns(Task task) {
+        int variants = design.cells().size() / combinations;
         int first = task.choice() * variants;
         List<RunLine> runs = design.cells().subList(first, first + variants).stream()
                 .flatMap(cell -> folder.early(cell, task.seed()).stream())

@@ -40,7 +40,11 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A scenario's own sweep with the changes of the command line. Every combination has been loaded, so none fails later. */
+/**
+ * Prepares a sweep: it merges the scenario's sweep section with the options of the command line,
+ * and makes the {@link Plan} of the runs. The constructor loads every combination of settings, so
+ * that none fails later.
+ */
 public final class Experiment {
     private static final Span USUAL_SEEDS = new Span(1, 100);
     private final Source source;
@@ -66,12 +70,12 @@ public final class Experiment {
         this.loader = new SweepLoader(source, varied, written);
         loader.reachVariants(grid.choices().stream().map(grid::sets).toList(), options.variants());
         this.trials =
-                Trials.of(loader, grid, options.variants(), limits, whole(source, options, limits));
+                Trials.of(loader, grid, options.variants(), limits, trialsOfAllVariants(source, options, limits));
         checkClients();
     }
 
     /** The runs of all variants; null if the options choose none, or do not fit one of the others. */
-    private static @Nullable Trials whole(Source source, Overrides options, RunLimits limits) {
+    private static @Nullable Trials trialsOfAllVariants(Source source, Overrides options, RunLimits limits) {
         if (options.variants().isEmpty()) {
             return null;
         }
@@ -91,25 +95,25 @@ public final class Experiment {
                 new RunLimits(RunLimits.USUAL_EVENTS, SimTime.seconds(300)));
     }
 
-    /** @param written receives the place in the file of each value, by its place as an option */
-    private List<List<String>> settings(Source source, Map<SourcePosition, SourcePosition> written)
+    /** @param placesInFile receives the place in the file of each value, by its place as an option */
+    private List<List<String>> settings(Source source, Map<SourcePosition, SourcePosition> placesInFile)
             throws InvalidScenarioException {
         List<List<String>> settings = new ArrayList<>();
-        Map<String, Integer> own = new HashMap<>();
+        Map<String, Integer> indexByPath = new HashMap<>();
         for (SweepSection.Varied dimension : section.vary()) {
-            own.put(dimension.path(), settings.size());
+            indexByPath.put(dimension.path(), settings.size());
             settings.add(dimension.values().stream()
                     .map(value -> dimension.path() + "=" + value.text())
                     .distinct()
                     .toList());
             dimension
                     .values()
-                    .forEach(value -> written.put(
+                    .forEach(value -> placesInFile.put(
                             SourcePosition.option("--set " + dimension.path() + "=" + value.text()),
                             value.place()));
         }
         for (String set : options.sets()) {
-            Integer replaced = own.get(Grid.path(set).strip());
+            Integer replaced = indexByPath.get(Grid.path(set).strip());
             if (replaced == null) {
                 settings.add(values(set, source));
             } else {
@@ -249,7 +253,7 @@ public final class Experiment {
                         loader.sets(grid.sets(cell.sets()), List.of(cell.variant()))));
     }
 
-    /** The author's text may be false for any experiment but the one that it was written for. */
+    /** The author's story; none if settings were changed, since it may then be false. */
     private Story story() {
         if (!section.isPresent() || !options.sets().isEmpty()) {
             return Story.NONE;

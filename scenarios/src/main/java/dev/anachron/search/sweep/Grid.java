@@ -4,7 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The combinations of the values of some settings. Settings with one value apply to all of them. The first one varies slowest.
+ * The combinations of the values of some settings. Settings with one value apply to all of them.
+ * The first setting varies slowest.
  *
  * @param fixed the options with one value, each as {@code path=value}
  * @param choices the combinations; a single empty one if nothing varies
@@ -26,20 +27,20 @@ public record Grid(List<String> fixed, List<List<String>> choices) {
             if (values.size() == 1) {
                 fixed.add(values.getFirst());
             } else {
-                choices = times(choices, values);
+                choices = product(choices, values);
             }
         }
         return new Grid(fixed, choices);
     }
 
-    /** All changes for a combination. */
+    /** All {@code path=value} options of a combination: the fixed ones, then its own. */
     public List<String> sets(List<String> choice) {
         List<String> sets = new ArrayList<>(fixed);
         sets.addAll(choice);
         return sets;
     }
 
-    private static List<List<String>> times(List<List<String>> choices, List<String> values) {
+    private static List<List<String>> product(List<List<String>> choices, List<String> values) {
         List<List<String>> product = new ArrayList<>();
         for (List<String> choice : choices) {
             for (String value : values) {
@@ -56,30 +57,30 @@ public record Grid(List<String> fixed, List<List<String>> choices) {
      * values.
      */
     static List<String> values(String set) {
-        int sign = set.indexOf('=');
+        int equalsAt = set.indexOf('=');
         List<String> values = new ArrayList<>();
         int depth = 0;
         char quote = 0;
-        int from = sign + 1;
-        for (int i = from; sign > 0 && i < set.length(); i++) {
-            char at = set.charAt(i);
+        int from = equalsAt + 1;
+        for (int i = from; equalsAt > 0 && i < set.length(); i++) {
+            char letter = set.charAt(i);
             if (quote != 0) {
-                quote = at == quote ? 0 : quote;
-            } else if (at == '"' || at == '\'') {
-                quote = at;
-            } else if (at == '[' || at == '{' || at == '(') {
+                quote = letter == quote ? 0 : quote;
+            } else if (letter == '"' || letter == '\'') {
+                quote = letter;
+            } else if (letter == '[' || letter == '{' || letter == '(') {
                 depth++;
-            } else if (at == ']' || at == '}' || at == ')') {
+            } else if (letter == ']' || letter == '}' || letter == ')') {
                 depth--;
-            } else if (at == ',' && depth == 0) {
-                values.add(set.substring(0, sign + 1) + set.substring(from, i).strip());
+            } else if (letter == ',' && depth == 0) {
+                values.add(set.substring(0, equalsAt + 1) + set.substring(from, i).strip());
                 from = i + 1;
             }
         }
         values.add(
                 values.isEmpty()
                         ? set
-                        : set.substring(0, sign + 1) + set.substring(from).strip());
+                        : set.substring(0, equalsAt + 1) + set.substring(from).strip());
         // A value that is given twice counts once, so that no two runs of a sweep are equal.
         return values.stream().distinct().toList();
     }

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The plan of a sweep.
+ * All that a {@link Sweep} needs to execute its runs. A cell is one variant with one combination of settings.
  *
  * @param design the sweep's seeds and cells
  * @param trials executes the sweep's runs
@@ -23,7 +23,7 @@ public record Plan(Design design, Variables variables, Trials trials, Commands c
         String run(Cell cell, long seed);
     }
 
-    /** The lines of a task's runs. */
+    /** Turns the endings of a task's runs, one per variant, into lines of the sweep's file. */
     List<RunLine> lines(Task task, List<Ending> endings) {
         List<RunLine> lines = new ArrayList<>();
         for (int variant = 0; variant < endings.size(); variant++) {

@@ -13,22 +13,24 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Ends a sweep when its answer is precise. This is checked after fixed numbers of seeds, so the result does not depend on the number of cores.
+ * Ends a sweep early when the confidence intervals of its answer are narrow enough, as in {@code
+ * --until 2%}. This is checked after fixed numbers of seeds, so the result does not depend on the
+ * number of cores.
  *
- * @param half the greatest half width of an interval; 0 to run all seeds
+ * @param half the greatest half width of a confidence interval; 0 to run all seeds
  * @param unit the unit of the measure, or {@code %}: percentage points of a share, or a percentage of any other mean
  */
 public record StoppingRule(double half, String unit) {
     /** Never ends a sweep early. */
     public static final StoppingRule NEVER = new StoppingRule(0, "%");
 
-    private static final long SEEDS_FOR_CHANCES = 100;
-    private static final long SEEDS_FOR_MEANS = 10;
+    private static final long SEED_STEP_FOR_CHANCES = 100;
+    private static final long SEED_STEP_FOR_MEANS = 10;
 
     /** Fewer seeds often all miss a rare event, and then agree on a wrong mean. */
     private static final long SEEDS_AT_LEAST = 50;
 
-    /** For a command. */
+    /** This rule as an option of the command line, after a space; empty for {@link #NEVER}. */
     public String option() {
         return half == 0 ? "" : " --until " + Digits.plain(half, 6) + unit;
     }
@@ -40,23 +42,23 @@ public record StoppingRule(double half, String unit) {
 
     boolean reached(long seeds, Variables variables, List<Tally> tallies) {
         return half > 0
-                && seeds % (number(variables).isPresent() ? SEEDS_FOR_MEANS : SEEDS_FOR_CHANCES)
+                && seeds % (averagedMeasure(variables).isPresent() ? SEED_STEP_FOR_MEANS : SEED_STEP_FOR_CHANCES)
                         == 0
                 && isPrecise(variables, tallies);
     }
 
     public boolean isPrecise(Variables variables, List<Tally> tallies) {
-        Optional<Measure> number = number(variables);
-        boolean chances = number.isEmpty() || (!variables.planned() && unit.equals("%"));
+        Optional<Measure> averaged = averagedMeasure(variables);
+        boolean chances = averaged.isEmpty() || (!variables.planned() && unit.equals("%"));
         return half == 0
                 || tallies.stream()
                         .allMatch(tally -> tally.runs() >= SEEDS_AT_LEAST
-                                && number.stream().allMatch(measure -> narrow(tally, measure))
-                                && (!chances || narrow(tally, variables, number.isPresent())));
+                                && averaged.stream().allMatch(measure -> isNarrow(tally, measure))
+                                && (!chances || isNarrow(tally, variables, averaged.isPresent())));
     }
 
-    /** A scenario that counts errors, and plans no sweep, asks how often they happen. */
-    private Optional<Measure> number(Variables variables) {
+    /** The measure whose mean must be precise; empty if the question is how often something happens, as with counted errors and no planned sweep. */
+    private Optional<Measure> averagedMeasure(Variables variables) {
         return Optional.ofNullable(Quantity.of(variables.about()).measure())
                 .filter(measure -> variables.planned()
                         || !unit.equals("%")
@@ -64,16 +66,16 @@ public record StoppingRule(double half, String unit) {
     }
 
     /** More seeds do not help a number that is missing or infinite, or that depends on the length of an overloaded run. */
-    private boolean narrow(Tally tally, Measure measure) {
+    private boolean isNarrow(Tally tally, Measure measure) {
         Spread spread = tally.measures().get(measure.name());
         if (spread == null || spread.endless() > 0 || tally.overloaded() == tally.runs()) {
             return true;
         }
-        double whole = Double.isFinite(measure.most()) ? measure.most() : Math.abs(spread.mean());
-        return spread.moments().half() <= (unit.equals("%") ? half / 100 * whole : half);
+        double fullScale = Double.isFinite(measure.most()) ? measure.most() : Math.abs(spread.mean());
+        return spread.moments().half() <= (unit.equals("%") ? half / 100 * fullScale : half);
     }
 
-    private boolean narrow(Tally tally, Variables variables, boolean onlyPromises) {
+    private boolean isNarrow(Tally tally, Variables variables, boolean onlyPromises) {
         return Stream.of(
                         tally.cell().expectations().stream()
                                 .map(expected -> expected.written().subject()),

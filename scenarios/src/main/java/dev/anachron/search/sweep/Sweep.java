@@ -30,7 +30,7 @@ public final class Sweep {
     private final List<Tally> tallies;
 
     /** The finished runs of the first unfinished seed. */
-    private final List<RunLine> seed = new ArrayList<>();
+    private final List<RunLine> pendingRuns = new ArrayList<>();
 
     private boolean interrupted;
 
@@ -64,35 +64,35 @@ public final class Sweep {
      *
      * @throws EngineException if the crew fails; finished runs are kept
      */
-    public void run(Engine.Crew<Task, List<Ending>> crew, StoppingRule enough, Watcher watcher)
+    public void run(Engine.Crew<Task, List<Ending>> crew, StoppingRule stopping, Watcher watcher)
             throws CannotWriteException, IOException, InterruptedException {
-        count(folder, tallies);
-        if (folder.seeds() > 0 && enough.reached(folder.seeds(), plan.variables(), tallies)) {
+        tallySavedRuns(folder, tallies);
+        if (folder.seeds() > 0 && stopping.reached(folder.seeds(), plan.variables(), tallies)) {
             return;
         }
         Batches batches = new Batches(plan, folder, crew);
         InOrder<List<Task>, List<List<RunLine>>> workers =
                 new InOrder<>(crew.jobs(), batches::tasks, batches);
         Pictures.canPaint(); // fonts cannot be loaded any more while Java ends
-        ShutdownHook keeper = ShutdownHook.add(() -> keep(workers, watcher));
+        ShutdownHook onInterrupt = ShutdownHook.add(() -> saveOnInterrupt(workers, watcher));
         try {
             workers.run(
                     0,
                     batches.count(),
                     (batch, tasks) -> tasks.stream().allMatch(runs -> {
-                        if (!take(runs)) {
-                            watcher.partlyDone(folder.seeds(), seed.size());
+                        if (!addRuns(runs)) {
+                            watcher.partlyDone(folder.seeds(), pendingRuns.size());
                             return true;
                         }
                         watcher.done(folder.seeds(), tallies);
-                        return !enough.reached(folder.seeds(), plan.variables(), tallies);
+                        return !stopping.reached(folder.seeds(), plan.variables(), tallies);
                     }));
         } catch (UncheckedIOException e) {
             throw new CannotWriteException("cannot write " + folder.named() + ": "
                     + Objects.requireNonNull(e.getCause()).getMessage()
                     + ". The finished runs are kept; go on with the same command and --resume");
         } finally {
-            if (!keeper.remove()) {
+            if (!onInterrupt.remove()) {
                 // Blocks until Java ends, so that only the hooks print after an interruption.
                 Thread.currentThread().join();
             }
@@ -100,7 +100,7 @@ public final class Sweep {
     }
 
     /** Counts the runs that a folder already has. */
-    private static void count(SweepFolder folder, List<Tally> tallies) {
+    private static void tallySavedRuns(SweepFolder folder, List<Tally> tallies) {
         for (Tally tally : tallies) {
             try (Stream<RunLine> lines = folder.lines(tally.cell())) {
                 lines.forEach(tally::add);
@@ -108,27 +108,27 @@ public final class Sweep {
         }
     }
 
-    /** Returns whether the runs complete a seed. */
-    private synchronized boolean take(List<RunLine> runs) {
-        seed.addAll(runs);
-        if (interrupted || seed.size() < design.cells().size()) {
+    /** Collects finished runs. Once they complete a seed, it saves and tallies them, and returns true. */
+    private synchronized boolean addRuns(List<RunLine> runs) {
+        pendingRuns.addAll(runs);
+        if (interrupted || pendingRuns.size() < design.cells().size()) {
             return false;
         }
-        folder.take(seed);
-        for (int cell = 0; cell < seed.size(); cell++) {
-            tallies.get(cell).add(seed.get(cell));
+        folder.take(pendingRuns);
+        for (int cell = 0; cell < pendingRuns.size(); cell++) {
+            tallies.get(cell).add(pendingRuns.get(cell));
         }
-        seed.clear();
+        pendingRuns.clear();
         return true;
     }
 
     /** Keeps all finished runs when the program is interrupted, and draws the finished seeds. */
-    private synchronized void keep(
+    private synchronized void saveOnInterrupt(
             InOrder<List<Task>, List<List<RunLine>>> workers, Watcher watcher) {
         interrupted = true;
         try {
             folder.keep(Stream.concat(
-                            seed.stream(),
+                            pendingRuns.stream(),
                             workers.beyond().stream().flatMap(List::stream).flatMap(List::stream))
                     .toList());
             if (folder.seeds() > 0) {
@@ -148,7 +148,7 @@ public final class Sweep {
     /** The summary of a complete folder. */
     static Summary summary(Design design, Variables variables, SweepFolder folder) {
         List<Tally> tallies = design.cells().stream().map(Tally::new).toList();
-        count(folder, tallies);
+        tallySavedRuns(folder, tallies);
         return Summary.of(design, variables, tallies, folder::lines);
     }
 }

@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Creates the files of a sweep besides its lines. */
+/** Creates the files of a finished sweep: page, tables, charts, summary and the report for build servers. */
 public final class SweepFiles {
     private SweepFiles() {}
 
@@ -79,7 +79,7 @@ public final class SweepFiles {
     private static List<Test> tests(Tally tally) {
         List<Test> tests = new ArrayList<>();
         tally.expectations().forEach(result -> tests.add(test(result)));
-        tests.add(endings(tally));
+        tests.add(allRunsEndTest(tally));
         tally.doubts()
                 .forEach(doubt -> tests.add(new Test(
                         "the runs are a real test", Outcome.SKIPPED, doubt.text(), List.of())));
@@ -103,7 +103,7 @@ public final class SweepFiles {
         };
     }
 
-    private static Test endings(Tally tally) {
+    private static Test allRunsEndTest(Tally tally) {
         String name = "every run comes to its end";
         List<String> lines = tally.failed().entrySet().stream()
                 .flatMap(failed -> failed.getValue().first().stream()

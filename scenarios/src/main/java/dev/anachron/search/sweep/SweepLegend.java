@@ -14,12 +14,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Describes a sweep as a run is described, but only by what is true of all its combinations and seeds. */
+/**
+ * Makes the legend of a sweep's page and charts, which describes the set-up and the variants. It
+ * names only the settings that are equal in all combinations and seeds.
+ */
 final class SweepLegend {
     private static final int LINE_LETTERS = 80;
 
-    /** A fault without its times would seem to last for the whole run. */
-    private static final Map<String, String> VARIED = Map.of(
+    /** The words in place of a fault's varied start or length. Without them, the fault would seem to last for the whole run. */
+    private static final Map<String, String> VARIED_TIME_WORDS = Map.of(
             Part.BEGINNING.name(), "at a varied time", Part.LENGTH.name(), "for a varied time");
 
     private SweepLegend() {}
@@ -31,7 +34,7 @@ final class SweepLegend {
      */
     static Legend of(List<List<Variant>> choices, List<Variant> whole, List<String> sets) {
         List<Variant> all = choices.getFirst().stream()
-                .map(variant -> unvaried(variant, choices))
+                .map(variant -> withCommonValues(variant, choices))
                 .toList();
         String shared =
                 SetUpLine.OfVariants.among(all).heading(text -> text.length() <= 2 * LINE_LETTERS);
@@ -42,16 +45,16 @@ final class SweepLegend {
                 VariantDescription.ofAll(all, text -> text.length() <= LINE_LETTERS));
     }
 
-    private static Variant unvaried(Variant first, List<List<Variant>> choices) {
-        List<Variant> same = choices.stream()
+    private static Variant withCommonValues(Variant first, List<List<Variant>> choices) {
+        List<Variant> sameName = choices.stream()
                 .flatMap(List::stream)
                 .filter(variant -> variant.name().equals(first.name()))
                 .toList();
         List<SetupValue> values = first.values().stream()
                 .filter(value -> !isDrawn(value, first))
-                .flatMap(value -> same.stream().allMatch(variant -> has(variant, value))
+                .flatMap(value -> sameName.stream().allMatch(variant -> hasValue(variant, value))
                         ? Stream.of(value)
-                        : varied(value))
+                        : asVariedTime(value))
                 .toList();
         return new Variant(
                 first.name(),
@@ -65,7 +68,7 @@ final class SweepLegend {
                 values);
     }
 
-    private static boolean has(Variant variant, SetupValue value) {
+    private static boolean hasValue(Variant variant, SetupValue value) {
         return variant.values().stream()
                 .anyMatch(own -> own.isLike(value) && own.value().equals(value.value()));
     }
@@ -77,8 +80,8 @@ final class SweepLegend {
                         .anyMatch(drawn -> drawn.name().equals("nodes"));
     }
 
-    private static Stream<SetupValue> varied(SetupValue value) {
-        return Stream.ofNullable(value.rank() == Rank.FAULT ? VARIED.get(value.key()) : null)
+    private static Stream<SetupValue> asVariedTime(SetupValue value) {
+        return Stream.ofNullable(value.rank() == Rank.FAULT ? VARIED_TIME_WORDS.get(value.key()) : null)
                 .map(words -> new SetupValue(Rank.FAULT, value.party(), value.key(), words));
     }
 }

@@ -64,23 +64,27 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Executes the runs of a sweep one by one. Several threads may use it. */
+/**
+ * Executes the tasks of a sweep. For one seed and one combination of settings (a choice), it
+ * simulates and judges every variant, and reduces each run to an {@link Ending}: its verdicts and
+ * numbers, or why it failed. Several threads may use it.
+ */
 public final class Trials implements Tasks<Task, List<Ending>> {
 
     private final List<Loaded> choices;
-    /** Each choice has its variants with a nemesis, by name. */
-    private final List<Map<String, EditableScenario>> drafts;
+    /** For each choice, the variants whose faults are drawn from the seed (by a nemesis), by name. */
+    private final List<Map<String, EditableScenario>> nemesisDrafts;
 
     private final RunLimits limits;
 
     /** Whether the command chose the variants, so that others may be missing. */
     private final boolean partial;
 
-    /** The sweep of all variants, which shows whether faults harm one that is missing here; null if there is none. */
+    /** The trials of all variants, to see whether the faults harm a variant that was left out; null if there are none. */
     private final @Nullable Trials whole;
 
-    /** The measures of the curves, which a run need not have. */
-    private final List<Measure> asked;
+    /** The measures that the sweep's charts need. They are computed even if a run does not report them. */
+    private final List<Measure> chartMeasures;
 
     /** The client, group or region of the answer; empty for all. */
     private final String clients;
@@ -88,20 +92,20 @@ public final class Trials implements Tasks<Task, List<Ending>> {
     private final Pooling pooling;
 
     /** Variants with a checker that reads every event. */
-    private final Set<String> readThrough = ConcurrentHashMap.newKeySet();
+    private final Set<String> needAllEvents = ConcurrentHashMap.newKeySet();
 
     private Trials(
             List<Loaded> choices, RunLimits limits, boolean partial, @Nullable Trials whole) {
         this.whole = whole;
         this.choices = List.copyOf(choices);
-        this.drafts = choices.stream().map(Trials::drafts).toList();
+        this.nemesisDrafts = choices.stream().map(Trials::nemesisDrafts).toList();
         this.limits = limits;
         this.partial = partial;
         SweepSection section = section(choices.getFirst());
         this.clients = SelectedMeasure.clientsOf(section.about());
         this.pooling = Pooling.of((whole == null ? this : whole).setups());
         // The columns of these two medians are part of sweep.csv.
-        this.asked = Stream.concat(
+        this.chartMeasures = Stream.concat(
                         Stream.of(
                                 section.about(), "latency.read.sent.p50", "latency.write.sent.p50"),
                         section.also().stream())
@@ -132,11 +136,11 @@ public final class Trials implements Tasks<Task, List<Ending>> {
                 : new Trials(choices, limits, !only.isEmpty(), whole);
     }
 
-    /** The runs of an errand. */
+    /** Rebuilds the trials from a job that was sent to another machine. */
     static Trials of(SweepJob errand) {
         SweepJob whole = errand.whole();
         return new Trials(
-                errand.choices().stream().map(Trials::again).toList(),
+                errand.choices().stream().map(Trials::reload).toList(),
                 errand.limits(),
                 errand.partial(),
                 whole == null ? null : of(whole));
@@ -159,7 +163,7 @@ public final class Trials implements Tasks<Task, List<Ending>> {
         }
     }
 
-    private static Map<String, EditableScenario> drafts(Loaded loaded) {
+    private static Map<String, EditableScenario> nemesisDrafts(Loaded loaded) {
         return loaded.scenario().variants().stream()
                 .filter(variant -> !variant.drawn().isNothing())
                 .collect(Collectors.toMap(
@@ -167,10 +171,10 @@ public final class Trials implements Tasks<Task, List<Ending>> {
                         variant -> EditableScenario.of(loaded.variantYaml(variant.name()))));
     }
 
-    private static Loaded again(String yaml) {
+    private static Loaded reload(String yaml) {
         try {
             Loaded loaded = ScenarioLoader.load(new Source("the scenario", yaml), Overrides.NONE);
-            return OwnProtocols.changeFor(loaded.scenario()) ? again(yaml) : loaded;
+            return OwnProtocols.changeFor(loaded.scenario()) ? reload(yaml) : loaded;
         } catch (InvalidScenarioException e) {
             throw new IllegalStateException("what was read cannot be read again", e);
         }
@@ -221,9 +225,9 @@ public final class Trials implements Tasks<Task, List<Ending>> {
     @Override
     public List<Ending> result(Task task) {
         List<Trial> trials = trials(task, List.of());
-        List<Seen> all = new ArrayList<>(seen(trials));
+        List<Seen> all = new ArrayList<>(faultEffects(trials));
         if (whole != null && trials.stream().anyMatch(trial -> trial.isOpenAmong(all))) {
-            all.addAll(seen(whole.trials(
+            all.addAll(faultEffects(whole.trials(
                     task, variants(task.choice()).stream().map(Variant::name).toList())));
         }
         return trials.stream()
@@ -235,19 +239,19 @@ public final class Trials implements Tasks<Task, List<Ending>> {
         List<Variant> variants = variants(task.choice());
         return variants.stream()
                 .filter(variant -> !except.contains(variant.name()))
-                .map(variant -> trial(drawn(variant, task), task, partial || variants.size() > 1))
+                .map(variant -> trial(withDrawnFaults(variant, task), task, partial || variants.size() > 1))
                 .toList();
     }
 
-    private static List<Seen> seen(List<Trial> trials) {
+    private static List<Seen> faultEffects(List<Trial> trials) {
         return trials.stream().flatMap(trial -> Stream.ofNullable(trial.seen())).toList();
     }
 
     /**
      * A run before its comparison with the other variants.
      *
-     * @param seen null if there is nothing to compare
-     * @param excusable whether nothing but faults without an effect keeps it from being a real test
+     * @param seen the effects of its faults; null if there is nothing to compare
+     * @param excusable whether the run is a real test, provided that its faults harm another variant
      */
     private record Trial(Ending ending, @Nullable Seen seen, boolean excusable) {
         Trial(Ending ending) {
@@ -286,8 +290,8 @@ public final class Trials implements Tasks<Task, List<Ending>> {
     }
 
     /** The variant with the choices that its nemesis draws from the task's seed. */
-    private Variant drawn(Variant variant, Task task) {
-        EditableScenario draft = drafts.get(task.choice()).get(variant.name());
+    private Variant withDrawnFaults(Variant variant, Task task) {
+        EditableScenario draft = nemesisDrafts.get(task.choice()).get(variant.name());
         if (draft == null) {
             return variant;
         }
@@ -314,7 +318,7 @@ public final class Trials implements Tasks<Task, List<Ending>> {
             RunResult result = new BoundedRun(
                             variant.setup(), task.seed(), limits, new VariantPromises(variant))
                     .run(
-                            readThrough.contains(variant.name())
+                            needAllEvents.contains(variant.name())
                                     ? Recording.whole(stores)
                                     : Recording.onDemand(stores));
             if (result instanceof RunResult.OutOfBudget over && over.limit() != null) {
@@ -324,12 +328,12 @@ public final class Trials implements Tasks<Task, List<Ending>> {
             }
             Judged judged = Objects.requireNonNull(result.judged());
             Trial trial = new Trial(
-                    ran(judged, (whole == null ? this : whole).variants(task.choice())),
+                    summarise(judged, (whole == null ? this : whole).variants(task.choice())),
                     compared && !judged.run().faults().isEmpty() ? Seen.of(judged) : null,
                     isRealTest(judged.compared(WithstoodFaults.Result.WITHSTOOD)));
             if (judged.run().trace().events() instanceof InsightEvents insights
                     && insights.wasTooLittle()) {
-                readThrough.add(variant.name());
+                needAllEvents.add(variant.name());
             }
             return trial;
         } catch (IOException | RuntimeException | OutOfMemoryError e) {
@@ -362,13 +366,13 @@ public final class Trials implements Tasks<Task, List<Ending>> {
                                                 && judged.measure(expectation.subject()) > 0));
     }
 
-    private Ran ran(Judged judged, List<Variant> rivals) {
+    private Ran summarise(Judged judged, List<Variant> rivals) {
         SortedMap<String, Measurement> results = new TreeMap<>();
         judged.measures().forEach(measured -> results.put(measured.measure(), measured.result()));
-        asked.forEach(measure -> results.computeIfAbsent(
+        chartMeasures.forEach(measure -> results.computeIfAbsent(
                 measure.name(), name -> measure.measurement(judged.dossier())));
         boolean ofAvailability = LoadNotices.asksAboutAvailability(judged)
-                || asked.stream()
+                || chartMeasures.stream()
                         .map(Measure::name)
                         .map(Subject::named)
                         .anyMatch(Subject::isOfAvailability);
@@ -397,9 +401,9 @@ public final class Trials implements Tasks<Task, List<Ending>> {
                 judged.run().trace().hash(),
                 judged.run().events(),
                 !isRealTest(judged),
-                isRealTest(judged) || isIdle(judged) ? List.of() : tested(judged),
-                with(judged, Verdict.Status.INVALID),
-                with(judged, Verdict.Status.UNKNOWN),
+                isRealTest(judged) || isIdle(judged) ? List.of() : testedExpectations(judged),
+                checkersWith(judged, Verdict.Status.INVALID),
+                checkersWith(judged, Verdict.Status.UNKNOWN),
                 measures,
                 unmet,
                 judged.findings().stream()
@@ -414,21 +418,21 @@ public final class Trials implements Tasks<Task, List<Ending>> {
                         judged,
                         rows,
                         Stream.concat(
-                                        asked.stream().map(Measure::name),
+                                        chartMeasures.stream().map(Measure::name),
                                         judged.variant().expectations().stream()
                                                 .map(Expectation::subject))
                                 .toList()),
                 RunCounts.of(judged, rows, rivals));
     }
 
-    private static List<String> tested(Judged judged) {
+    private static List<String> testedExpectations(Judged judged) {
         return judged.expectations().stream()
                 .filter(met -> met.met() && !judged.vacuity().idle(met))
                 .map(met -> met.expectation().text())
                 .toList();
     }
 
-    private static List<String> with(Judged judged, Verdict.Status status) {
+    private static List<String> checkersWith(Judged judged, Verdict.Status status) {
         return judged.findings().stream()
                 .filter(finding -> finding.verdict().status() == status)
                 .map(Judged.Finding::checker)

@@ -20,7 +20,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
-/** Finds the variables of a sweep from its scenario and its cells, which a stored sweep has, too. */
+/** Finds what a sweep varies and what it measures. It reads only the scenario and the design, so it also works for a stored sweep. */
 final class VariablesReader {
     private VariablesReader() {}
 
@@ -45,11 +45,11 @@ final class VariablesReader {
                 name -> SweepLabels.ofQuantity(name, section.labels()));
     }
 
-    /** A value such as {@code 150ms..300ms} counts as its lower end. */
+    /** One varied setting: numeric if its values are distinct amounts of one unit. A range such as {@code 150ms..300ms} counts as its lower end. */
     private static Factor factor(int index, Map<String, String> labels, List<String> sets) {
         String path = Grid.path(sets.getFirst());
-        String words = labels.getOrDefault(path, SweepLabels.ofPath(path));
-        Factor names = new Factor(index, path, words, "", Map.of());
+        String label = labels.getOrDefault(path, SweepLabels.ofPath(path));
+        Factor categorical = new Factor(index, path, label, "", Map.of());
         Map<String, Double> numbers = new LinkedHashMap<>();
         SortedSet<String> units = new TreeSet<>();
         for (String set : sets) {
@@ -61,14 +61,14 @@ final class VariablesReader {
                     units.add(amount.unit());
                 }
             } catch (Malformed noNumber) {
-                return names;
+                return categorical;
             }
         }
         if (units.size() != 1 || Set.copyOf(numbers.values()).size() < sets.size()) {
-            return names;
+            return categorical;
         }
         boolean ranges = sets.stream().anyMatch(set -> set.contains(".."));
         return new Factor(
-                index, path, words, units.first() + (ranges ? ", lower end" : ""), numbers);
+                index, path, label, units.first() + (ranges ? ", lower end" : ""), numbers);
     }
 }

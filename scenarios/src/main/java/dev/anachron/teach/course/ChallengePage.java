@@ -25,7 +25,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The page of a "Break it" exercise.
+ * Builds the page of a "Break it" exercise, and checks for its author that it can be solved.
+ * Readers first attack a cluster, then choose settings that withstand the attack. A choice of
+ * settings is beaten if one of the counterattacks breaks it.
  *
  * @param name the name of its file, without the extension
  * @param start the scenario that readers take over
@@ -50,7 +52,7 @@ public record ChallengePage(
         return pages;
     }
 
-    /** Makes a page on which settings count only if no attack on them was found. */
+    /** Searches for an attack on each choice of settings. The resulting page accepts only unbeaten choices. */
     public ChallengePage withCounterattacks() throws InvalidScenarioException {
         List<Counterattack> found = AttackSearch.of(challenge, start);
         return new ChallengePage(AttackSearch.beaten(challenge, found), name, start, found);
@@ -69,7 +71,7 @@ public record ChallengePage(
                                 + String.join("", choices));
     }
 
-    /** Tells the author if only beaten choices withstand the solution, which the page then refuses. */
+    /** A warning for the author if the page will refuse the stored solution, because no unbeaten choice withstands it. */
     public Optional<String> refusal() throws InvalidScenarioException {
         if (challenge.solution().isEmpty()
                 || !List.of(Result.UNAVOIDABLE, Result.UNTESTABLE)
@@ -81,7 +83,7 @@ public record ChallengePage(
                         + "' will refuse your solution: no unbeaten choice withstands it and still serves clients. Change the solution, the settings or the clients.");
     }
 
-    /** The notices of a scenario that stay true in an exercise, in which readers let idle clients send requests. */
+    /** The loader's notices, except those that vanish once the idle clients send requests, as they do in an exercise. */
     public static List<String> notices(Source source, Loaded loaded) {
         List<String> reads = loaded.scenario().variants().getFirst().setup().clients().stream()
                 .filter(client -> client.workload() == null)

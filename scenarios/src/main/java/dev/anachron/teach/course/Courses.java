@@ -19,11 +19,11 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The syllabus of the catalogue, and the pages for its exercises. */
+/** Loads the shipped syllabus, builds the pages for a lesson's exercises, and checks that those exercises work. */
 public final class Courses {
     private static final String FILE = "syllabus.yaml";
 
-    /** The guide for courses has published this path. */
+    /** The guide for courses names this path, so it must not change. */
     private static final String FOLDER = "/dev/anachron/run/course/";
 
     private Courses() {}
@@ -52,15 +52,15 @@ public final class Courses {
         return new Practice(lesson, editor(start(lesson, source), version, lesson, request -> {}));
     }
 
-    /** A page that begins with the text of its scenario. */
+    /** A page that opens with its scenario in an editor. {@code extend} adds to the JSON that the page's script gets. */
     static Site.Part editor(
-            Source start, String version, @Nullable Lesson lesson, Consumer<JsonObject> more)
+            Source start, String version, @Nullable Lesson lesson, Consumer<JsonObject> extend)
             throws InvalidScenarioException {
         Loaded loaded = ScenarioLoader.load(start, Overrides.NONE);
         long seed = loaded.scenario().seed();
         JsonObject request =
                 Embedded.request(start, Overrides.NONE, start.name(), version, seed, true, lesson);
-        more.accept(request);
+        extend.accept(request);
         String command = "anachron run " + start.name() + " --seed " + seed;
         return new Site.Part("", loaded, command, request.pretty());
     }
@@ -69,10 +69,7 @@ public final class Courses {
         return new Source(lesson.scenario() + ".yaml", StartingPoint.of(source, lesson.start()));
     }
 
-    /**
-     * The first exercise that is solved from the start, or whose stored solution does not solve it;
-     * empty if there is none.
-     */
+    /** Describes the first exercise that is solved from the start, or whose stored solution fails; empty if there is none. */
     public static String flaw(Lesson lesson, Source source) throws InvalidScenarioException {
         Source start = start(lesson, source);
         for (Exercise exercise : lesson.exercises()) {

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Turns the runs of a lesson's script into its page. */
+/** Builds a lesson's page from its script and its runs: the steps as JSON for the page's script, a film of each variant, and the charts. */
 final class LessonPage {
     private LessonPage() {}
 
@@ -35,10 +35,10 @@ final class LessonPage {
                     .put("to", step.toNanos())
                     .put("term", step.term())
                     .put("say", step.say());
-            JsonObject plain = stepJson.putObject("plain");
-            step.draws().forEach(plain.putArray("draws")::add);
-            step.messages().forEach(plain.putObject("messages")::put);
-            QuorumDetails.add(plain, step.draws(), report.variants().get(step.variant()));
+            JsonObject picture = stepJson.putObject("plain");
+            step.draws().forEach(picture.putArray("draws")::add);
+            step.messages().forEach(picture.putObject("messages")::put);
+            QuorumDetails.add(picture, step.draws(), report.variants().get(step.variant()));
             step.pointsNanos().forEach(stepJson.putArray("points")::add);
             step.ladder().forEach(stepJson.putArray("ladder")::add);
             if (!step.ask().isEmpty()) {
@@ -54,14 +54,14 @@ final class LessonPage {
                                 figure.only(step.curves()).compact(), "chart-" + charts.size()));
                     });
         }
-        long events = PageView.eventsOfEach(report.variants().size());
+        long eventsPerFilm = PageView.eventsOfEach(report.variants().size());
         return new LessonView(
                 script.title(),
                 steps.pretty(),
                 report.variants().stream()
                         .map(judged -> FilmText.of(FilmRecorder.record(
                                         judged,
-                                        HighlightSelector.withoutVerdicts(judged, 0, events))
+                                        HighlightSelector.withoutVerdicts(judged, 0, eventsPerFilm))
                                 .film()))
                         .toList(),
                 charts,

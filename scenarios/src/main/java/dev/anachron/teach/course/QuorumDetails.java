@@ -20,7 +20,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 
-/** The quorums and versions that a lesson can draw on the nodes of a quorum store. */
+/** Adds to the picture of a lesson's step what it shows of a quorum store: the nodes in each operation's quorum, and a label for each version. */
 final class QuorumDetails {
     private QuorumDetails() {}
 
@@ -49,8 +49,8 @@ final class QuorumDetails {
         Map<NodeId, VersionVector> contexts = new TreeMap<>();
         Map<Version, VersionVector> vectors = new TreeMap<>();
         for (TraceEvent event : judged.run().trace().events()) {
-            if (event instanceof TraceEvent.Delivered got
-                    && got.message() instanceof Request request) {
+            if (event instanceof TraceEvent.Delivered delivered
+                    && delivered.message() instanceof Request request) {
                 contexts.put(request.client(), request.context());
             } else if (event instanceof TraceEvent.Noted noted
                     && noted.fact() instanceof Fact.Written write) {

@@ -14,8 +14,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The goal that every exercise has without saying: a cluster that does nothing breaks no promise, so a solution must
- * meet the faults in working order. During and after them, it may be right to refuse.
+ * Checks the implicit goal of every exercise: the cluster must serve its clients before the first
+ * fault. Otherwise a cluster that does nothing would be a solution, since it breaks no promise.
+ * During and after faults, it may refuse requests.
  */
 final class ServiceGoal {
 
@@ -30,21 +31,21 @@ final class ServiceGoal {
      * @param start runs that scenario, which is only needed in case of doubt
      */
     static Optional<Goal> missed(Run solution, Supplier<Run> start) {
-        long calmNanos = solution.faults().stream()
+        long firstFaultNanos = solution.faults().stream()
                 .mapToLong(FaultReport::atNanos)
                 .min()
                 .orElse(SimTime.NEVER);
-        List<String> failures = failures(solution, calmNanos);
+        List<String> failures = failures(solution, firstFaultNanos);
         if (!failures.isEmpty()) {
-            failures.removeAll(failures(start.get(), calmNanos));
+            failures.removeAll(failures(start.get(), firstFaultNanos));
         }
         return failures.stream().findFirst().map(failure -> new Goal(false, failure, MEANING));
     }
 
-    private static List<String> failures(Run run, long calmNanos) {
+    private static List<String> failures(Run run, long firstFaultNanos) {
         Map<String, Boolean> served = new LinkedHashMap<>();
         for (Operation operation : run.history().operations()) {
-            if (operation.invokedNanos() < calmNanos) {
+            if (operation.invokedNanos() < firstFaultNanos) {
                 served.merge(
                         (operation.isRead() ? "read" : "write") + " of "
                                 + operation.client().owner(),
@@ -56,7 +57,7 @@ final class ServiceGoal {
         served.forEach((requests, ok) -> {
             if (!ok) {
                 failures.add("No " + requests + " succeeds"
-                        + (calmNanos == SimTime.NEVER ? "" : " before the first fault"));
+                        + (firstFaultNanos == SimTime.NEVER ? "" : " before the first fault"));
             }
         });
         if (run.history().count(Outcome.OK) == 0) {

@@ -54,11 +54,11 @@ public final class Site {
     private final SiteFolder folder;
     private final Path scratch;
     private final String version;
-    private final SiteMap map;
+    private final SiteMap siteMap;
     private final String address;
     private boolean previews = true;
     private final List<SiteView.Experiment> experiments = new ArrayList<>();
-    private final Map<String, Figure> curves = new HashMap<>();
+    private final Map<String, Figure> curvesByScenario = new HashMap<>();
 
     /**
      * Prepares the site.
@@ -67,16 +67,16 @@ public final class Site {
      * @param address the address of the published site, which ends with a slash; empty if it is not
      *     known
      */
-    public Site(SiteFolder folder, Path scratch, String version, SiteMap map, String address) {
+    public Site(SiteFolder folder, Path scratch, String version, SiteMap siteMap, String address) {
         this.folder = folder;
         this.scratch = scratch;
         this.version = version;
-        this.map = map;
+        this.siteMap = siteMap;
         this.address = address;
     }
 
     /**
-     * A scenario of the site.
+     * The input for one page of the site: a loaded scenario and the name of its family.
      *
      * @param command the command that repeats its run
      * @param request the data with which its page runs it, as JSON
@@ -111,11 +111,11 @@ public final class Site {
             try (TraceStores stores = new TraceStores(scratch, TraceStores.room(pagesAtOnce()))) {
                 Report report = report(part.loaded().scenario(), part.command(), stores);
                 PageView page = PageView.of(report, FilmText::of);
-                String level = map.syllabus().level(report.scenario().name()).word();
+                String level = siteMap.syllabus().level(report.scenario().name()).word();
                 SiteView.Entry entry = SiteView.Entry.of(
                         part.family(), level, report.scenario().tags(), page);
                 ReportPage.Place place =
-                        new ReportPage.Place(map.catalogue(), address, file, map.links(file));
+                        new ReportPage.Place(siteMap.catalogue(), address, file, siteMap.links(file));
                 folder.add(file, Content.of(ReportPage.html(page, part.request(), place, false)));
                 // Exercises share the picture of their scenario.
                 if (previews && file.equals(entry.file()) && Pictures.canPaint()) {
@@ -142,7 +142,7 @@ public final class Site {
         folder.add(file, Content.of(ReportPage.inSite(page)));
         SweepCharts.curves(page.summary(), page.summary().variables().question()).values().stream()
                 .findFirst()
-                .ifPresent(curve -> curves.put(page.summary().design().scenario(), curve));
+                .ifPresent(curve -> curvesByScenario.put(page.summary().design().scenario(), curve));
         experiments.add(new SiteView.Experiment(
                 file, page.question(), page.summary().design().story().text()));
     }
@@ -156,7 +156,7 @@ public final class Site {
             folder.add(
                     file,
                     Content.of(ReportPage.html(
-                            LessonPage.of(script, report, curves, map.links(file)))));
+                            LessonPage.of(script, report, curvesByScenario, siteMap.links(file)))));
             return Judgement.outcome(report);
         }
     }
@@ -179,7 +179,7 @@ public final class Site {
     public void finish(List<Written> pages, @Nullable Written playground)
             throws CannotWriteException {
         String editor = playground == null ? "" : playground.entry().file();
-        for (String file : new TreeSet<>(List.of(SiteView.INDEX, map.catalogue()))) {
+        for (String file : new TreeSet<>(List.of(SiteView.INDEX, siteMap.catalogue()))) {
             folder.add(file, Content.of(ReportPage.html(view(file, pages), editor)));
         }
         for (var script : ReportPage.engineScripts().entrySet()) {
@@ -194,10 +194,10 @@ public final class Site {
         return new SiteView(
                 version,
                 file,
-                map.catalogue(),
-                chapters.isEmpty() ? "" : map.syllabus().title(),
+                siteMap.catalogue(),
+                chapters.isEmpty() ? "" : siteMap.syllabus().title(),
                 chapters,
-                map.challenges().stream()
+                siteMap.challenges().stream()
                         .map(challenge -> new SiteView.BreakIt(
                                 challenge.name(),
                                 challenge.file(),
@@ -205,14 +205,14 @@ public final class Site {
                                 challenge.challenge().task()))
                         .toList(),
                 experiments,
-                map.syllabus().choices().stream()
+                siteMap.syllabus().choices().stream()
                         .map(choice -> new Advice(choice.data(), choice.need(), choice.level()))
                         .filter(advice -> !chapters.isEmpty())
                         .toList(),
                 TextbookClaims.about(entries),
                 SiteView.families(entries),
-                map.topics(),
-                map.order());
+                siteMap.topics(),
+                siteMap.order());
     }
 
     /** Lessons whose scenario is not in the site are left out. */
@@ -220,7 +220,7 @@ public final class Site {
         Map<String, List<Step>> chapters = new LinkedHashMap<>();
         String title = "";
         int number = 0;
-        for (Lesson lesson : map.syllabus().lessons()) {
+        for (Lesson lesson : siteMap.syllabus().lessons()) {
             title = lesson.part().isEmpty() ? title : lesson.part();
             Optional<Entry> entry = SiteView.find(entries, lesson.scenario());
             if (entry.isPresent()) {
@@ -228,13 +228,13 @@ public final class Site {
                         .add(new Step(
                                 ++number,
                                 entry.get(),
-                                Optional.ofNullable(map.scripts().get(lesson.scenario()))
+                                Optional.ofNullable(siteMap.scripts().get(lesson.scenario()))
                                         .map(LessonScript::title)
                                         .orElse(entry.get().question()),
-                                map.addressOf(lesson),
+                                siteMap.addressOf(lesson),
                                 lesson.teaches(),
                                 lesson.exercises().stream().map(Exercise::task).toList(),
-                                map.exercisesOf(lesson),
+                                siteMap.exercisesOf(lesson),
                                 questions(lesson, entries)));
             }
         }
@@ -251,7 +251,7 @@ public final class Site {
                         asked.answer(),
                         SiteView.find(entries, asked.scenario())
                                 .map(entry -> entry.link(asked.variant()))
-                                .orElse(new Link("Its lesson", map.addressOf(lesson)))))
+                                .orElse(new Link("Its lesson", siteMap.addressOf(lesson)))))
                 .toList();
     }
 }

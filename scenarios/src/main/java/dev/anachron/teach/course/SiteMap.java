@@ -41,8 +41,8 @@ public record SiteMap(
 
     /** The file that lists all scenarios: the index, if there is no lesson or a scenario has the catalogue's name. */
     String catalogue() {
-        boolean taken = scenarios.stream().anyMatch(CATALOGUE::equalsIgnoreCase);
-        return taken || lessons().isEmpty() ? SiteView.INDEX : page(CATALOGUE);
+        boolean nameTaken = scenarios.stream().anyMatch(CATALOGUE::equalsIgnoreCase);
+        return nameTaken || lessons().isEmpty() ? SiteView.INDEX : page(CATALOGUE);
     }
 
     /** The file of a lesson's exercises; empty if there is none. */
@@ -50,24 +50,24 @@ public record SiteMap(
         return exercises.contains(lesson.scenario()) ? Courses.file(lesson) : "";
     }
 
-    /** The links of the page in this file. */
+    /** The links from the page in this file to its lesson, exercises and next lesson; none if it belongs to no lesson. */
     LessonLinks links(String file) {
         List<Lesson> lessons = lessons();
         for (int i = 0; i < lessons.size(); i++) {
             String lesson = page(lessons.get(i).scenario());
             String practice = exercisesOf(lessons.get(i));
-            List<String> attacks = challengesOf(lessons.get(i));
-            if (attacks.contains(file)
+            List<String> challengeFiles = challengesOf(lessons.get(i));
+            if (challengeFiles.contains(file)
                     || List.of(lesson, addressOf(lessons.get(i)), practice).contains(file)) {
                 String next = i + 1 < lessons.size() ? addressOf(lessons.get(i + 1)) : "";
-                int done = attacks.indexOf(file) + 1;
+                int challengesDone = challengeFiles.indexOf(file) + 1;
                 return new LessonLinks(
                         i + 1,
                         lessons.size(),
                         addressOf(lessons.get(i)),
                         lesson,
-                        done == 0 ? practice : "",
-                        done < attacks.size() ? attacks.get(done) : "",
+                        challengesDone == 0 ? practice : "",
+                        challengesDone < challengeFiles.size() ? challengeFiles.get(challengesDone) : "",
                         next,
                         order());
             }
@@ -100,7 +100,7 @@ public record SiteMap(
         return names;
     }
 
-    /** By scenario, the words with which the course teaches it or asks about it. */
+    /** By scenario, the text of its lesson and questions, so that a search of the site finds it. */
     Map<String, String> topics() {
         Map<String, String> topics = new TreeMap<>();
         BiConsumer<String, String> add = (scenario, words) ->
@@ -130,7 +130,7 @@ public record SiteMap(
                 .toList();
     }
 
-    /** Pages to which stored links may lead, each with the one that replaces it. */
+    /** The redirects of the site: the file of each page that may be missing, with the address that replaces it. */
     public Map<String, String> retired(boolean wholeCourse) {
         Map<String, String> pages = new TreeMap<>();
         for (Lesson lesson : lessons()) {

@@ -57,31 +57,31 @@ public record Solution(List<String> outside, long seed, List<Goal> goals) {
      * Runs a solution.
      *
      * @param start the scenario with which the exercise begins
-     * @param made the reader's scenario
+     * @param edited the reader's scenario
      * @param sets further changes of the reader, each as {@code path=value}
      * @throws InvalidScenarioException if the reader's scenario is invalid
      */
     public static Solution of(
             Exercise exercise,
             Source start,
-            Source made,
+            Source edited,
             List<String> sets,
             Runs.Simulator simulator)
             throws InvalidScenarioException {
         List<String> outside = Stream.concat(
-                        Difference.between(start, made).stream(),
+                        Difference.between(start, edited).stream(),
                         sets.stream().map(set -> set.replaceFirst("=", ": ")))
                 .filter(change -> !exercise.allows(change.substring(0, change.indexOf(": "))))
                 .toList();
-        Scenario given = ScenarioLoader.load(start, Overrides.NONE).scenario();
-        long seed = given.seed();
+        Scenario original = ScenarioLoader.load(start, Overrides.NONE).scenario();
+        long seed = original.seed();
         List<String> changes = new ArrayList<>(sets);
         changes.add("expect=" + exercise.goal());
-        Loaded loaded = ScenarioLoader.load(made, new Overrides(changes, seed, List.of()));
+        Loaded loaded = ScenarioLoader.load(edited, new Overrides(changes, seed, List.of()));
         Variant variant = loaded.scenario().variants().getFirst();
         List<Goal> goals = List.of();
         for (int i = 0; i < SEEDS; i++) {
-            goals = goals(variant, given.variants().getFirst(), simulator, seed + i);
+            goals = goals(variant, original.variants().getFirst(), simulator, seed + i);
             if (!goals.stream().allMatch(Goal::met)) {
                 return new Solution(outside, seed + i, goals);
             }

@@ -15,9 +15,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Statements of course texts, with the scenarios that test them. They are the table of
- * {@code docs/reference/textbooks.md} with the column "the text says", whose last column has the
- * result. The other tables there help only readers of particular texts.
+ * Reads statements of textbooks, and the scenarios that test them, from {@code
+ * docs/reference/textbooks.md}, for the site's index. It takes only the table with the column "the
+ * text says", whose last column has the result.
  */
 public final class TextbookClaims {
     private static final String FILE = "textbooks.md";
@@ -26,7 +26,7 @@ public final class TextbookClaims {
 
     private final List<Entry> entries;
     private final List<Saying> found = new ArrayList<>();
-    private List<String> titles = List.of();
+    private List<String> columnTitles = List.of();
 
     private TextbookClaims(List<Entry> entries) {
         this.entries = entries;
@@ -40,40 +40,40 @@ public final class TextbookClaims {
     /** The statements in a Markdown page. */
     public static List<Saying> in(String markdown, List<Entry> entries) {
         TextbookClaims sayings = new TextbookClaims(entries);
-        markdown.lines().forEach(sayings::line);
+        markdown.lines().forEach(sayings::readLine);
         return List.copyOf(sayings.found);
     }
 
-    private void line(String line) {
+    private void readLine(String line) {
         if (!line.startsWith("|")) {
-            titles = List.of();
+            columnTitles = List.of();
             return;
         }
         List<String> cells = Arrays.stream(
                         line.substring(1).replaceFirst("\\|\\s*$", "").split("(?<!\\\\)\\|", -1))
                 .map(String::strip)
                 .toList();
-        if (titles.isEmpty()) {
-            titles = cells.stream().map(cell -> cell.toLowerCase(Locale.ROOT)).toList();
+        if (columnTitles.isEmpty()) {
+            columnTitles = cells.stream().map(cell -> cell.toLowerCase(Locale.ROOT)).toList();
         } else if (!cells.getFirst().startsWith("--")) {
-            row(cells);
+            readRow(cells);
         }
     }
 
-    private void row(List<String> cells) {
-        int says = column("the text says");
-        int run = column("run");
-        if (says < 0 || run < 0 || cells.size() < titles.size()) {
+    private void readRow(List<String> cells) {
+        int claimColumn = columnIndex("the text says");
+        int runColumn = columnIndex("run");
+        if (claimColumn < 0 || runColumn < 0 || cells.size() < columnTitles.size()) {
             return;
         }
-        List<Link> links = CODE.matcher(cells.get(run))
+        List<Link> links = CODE.matcher(cells.get(runColumn))
                 .results()
                 .flatMap((MatchResult code) -> links(List.of(code.group(1).split("\\s+", -1))))
                 .distinct()
                 .toList();
         if (!links.isEmpty()) {
-            String result = cells.size() - 1 == run ? "" : cells.getLast();
-            found.add(new Saying(plain(cells.get(says)), links, plain(result)));
+            String result = cells.size() - 1 == runColumn ? "" : cells.getLast();
+            found.add(new Saying(plain(cells.get(claimColumn)), links, plain(result)));
         }
     }
 
@@ -95,9 +95,9 @@ public final class TextbookClaims {
                         : variants.stream().map(entry::link));
     }
 
-    private int column(String title) {
-        for (int i = 0; i < titles.size(); i++) {
-            if (titles.get(i).startsWith(title)) {
+    private int columnIndex(String title) {
+        for (int i = 0; i < columnTitles.size(); i++) {
+            if (columnTitles.get(i).startsWith(title)) {
                 return i;
             }
         }

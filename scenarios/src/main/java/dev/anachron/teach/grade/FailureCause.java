@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /** Says why a run earns no points. */
 record FailureCause(Judged judged) {
-    /** The broken promise to report. The first wrong step comes first, then a storm, since they cause the other violations. Empty if no promise is broken. */
+    /** The broken promise to report; empty if none. A node's wrong step comes first, then a storm of messages, since these cause the others. */
     String promise() {
         return checkedSteps().broken().keySet().stream()
                 .map(StepRule::text)
@@ -71,7 +71,7 @@ record FailureCause(Judged judged) {
                         + ".";
     }
 
-    /** A share is written as the task writes its bound. */
+    /** The measured value as text; a percentage if the task writes its bound as one. */
     private String measured(Met met) {
         String shown = Judgement.shown(judged, met);
         if (met.expectation().demand() instanceof Expectation.Compares demand

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * The result of a student's protocol.
  *
  * @param marks the result of each task
- * @param hint how the first failed task can go wrong
+ * @param hint an example of the first failure
  * @param repeats whether the protocol did the same when a run was repeated; otherwise the points
  *     depend on chance
  */
@@ -57,8 +57,8 @@ public record Grade(List<Mark> marks, Hint hint, boolean repeats) {
     /**
      * A failure for the student.
      *
-     * @param run the run that the lines tell; null if there is none
-     * @param yaml the scenario of a failure that is not told; otherwise empty
+     * @param run the run that the lines describe; null if there is none
+     * @param yaml the failing scenario, if its run could not be made; otherwise empty
      */
     public record Hint(List<String> lines, @Nullable Specimen run, String yaml) {
         Hint(List<String> lines, @Nullable Specimen run) {

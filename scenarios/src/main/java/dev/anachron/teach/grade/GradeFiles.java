@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 
-/** The files of a grade: for build servers, for Gradescope and for the student. */
+/** Writes a student's grade into a folder: points for Gradescope, JUnit XML for build servers, and a log and the first failure for the student. */
 public record GradeFiles(Path folder) {
     public static final String TABLE = "grades.csv";
     private static final String KIND = "a grade";
@@ -36,19 +36,19 @@ public record GradeFiles(Path folder) {
         return folder.resolve(Grade.Hint.SCENARIO);
     }
 
-    /** Fails if the files could not be written. */
+    /** Throws if the files may not be written, for example because they would replace foreign ones. */
     public void check() throws CannotWriteException {
-        listed().check(List.of(POINTS, JUNIT, SCENARIO));
+        guardedFolder().check(List.of(POINTS, JUNIT, SCENARIO));
         ResultFolder.check(failure(), Grade.Hint.SCENARIO);
     }
 
     /** As {@link #check}, for a student of a class, who also gets a log. */
     public void checkWithLog() throws CannotWriteException {
         check();
-        listed().check(List.of(LOG));
+        guardedFolder().check(List.of(LOG));
     }
 
-    private ListedFolder listed() {
+    private ListedFolder guardedFolder() {
         return new ListedFolder(folder, KIND, hasGrade() ? NAMES : List.of());
     }
 
@@ -62,11 +62,11 @@ public record GradeFiles(Path folder) {
     }
 
     /** The folder with the table of a class, and with a folder for each student. */
-    public static ListedFolder ofClass(Path all) {
-        boolean graded = Stream.ofNullable(all.toFile().listFiles())
+    public static ListedFolder ofClass(Path classFolder) {
+        boolean graded = Stream.ofNullable(classFolder.toFile().listFiles())
                 .flatMap(Stream::of)
                 .anyMatch(student -> new GradeFiles(student.toPath()).hasGrade());
-        return new ListedFolder(all, KIND, graded ? List.of(TABLE) : List.of());
+        return new ListedFolder(classFolder, KIND, graded ? List.of(TABLE) : List.of());
     }
 
     /** The file with the points, for Gradescope. */
@@ -75,12 +75,12 @@ public record GradeFiles(Path folder) {
     }
 
     public void deletePoints() throws CannotWriteException {
-        listed().delete(POINTS);
+        guardedFolder().delete(POINTS);
     }
 
     public void writePoints(Lab lab, Grade grade) throws CannotWriteException {
-        listed().write(POINTS, Content.of(gradescope(grade).pretty()));
-        listed().write(JUNIT, junit(lab, grade));
+        guardedFolder().write(POINTS, Content.of(gradescope(grade).pretty()));
+        guardedFolder().write(JUNIT, junit(lab, grade));
     }
 
     public Path log() {
@@ -88,10 +88,10 @@ public record GradeFiles(Path folder) {
     }
 
     public void writeLog(Content printed) throws CannotWriteException {
-        listed().write(LOG, printed);
+        guardedFolder().write(LOG, printed);
     }
 
-    /** The file of a failure that has no result. */
+    /** The file with the failing scenario, which is written if there is no run to show. */
     public Path scenario() {
         return folder.resolve(SCENARIO);
     }
@@ -99,9 +99,9 @@ public record GradeFiles(Path folder) {
     public void write(Lab lab, Grade grade) throws CannotWriteException {
         writePoints(lab, grade);
         if (grade.hint().yaml().isEmpty()) {
-            listed().delete(SCENARIO);
+            guardedFolder().delete(SCENARIO);
         } else {
-            listed().write(SCENARIO, Content.of(grade.hint().yaml()));
+            guardedFolder().write(SCENARIO, Content.of(grade.hint().yaml()));
         }
         Specimen run = grade.hint().run();
         if (run != null) {
@@ -152,8 +152,8 @@ public record GradeFiles(Path folder) {
     }
 
     /** The folder of one student among others. */
-    public static GradeFiles of(Path all, String student) {
-        return new GradeFiles(all.resolve(URLEncoder.encode(student, StandardCharsets.UTF_8)
+    public static GradeFiles of(Path classFolder, String student) {
+        return new GradeFiles(classFolder.resolve(URLEncoder.encode(student, StandardCharsets.UTF_8)
                 .replace("*", "%2A")
                 .replaceFirst("^\\.", "%2E")));
     }

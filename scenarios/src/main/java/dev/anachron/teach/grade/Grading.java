@@ -37,8 +37,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the scenarios of a lab with the seeds of one student. The result does not depend on the
- * machine, since work is limited by events and runs, not by time.
+ * Grades one student: runs each task of a lab with the student's own seeds, then hunts for further
+ * failures if the task asks for that. The first failure becomes a hint. The points do not depend on
+ * the machine, since events and runs limit the work, not time.
  */
 public final class Grading {
     /** More than any task needs. */
@@ -49,10 +50,10 @@ public final class Grading {
 
     private final Lab lab;
     private final String student;
-    private final StudentsPart part = new StudentsPart(OwnProtocols.namesInUse());
-    private boolean repeats = true;
+    private final StudentsPart studentCode = new StudentsPart(OwnProtocols.namesInUse());
+    private boolean deterministic = true;
     private boolean hasFailed;
-    private final Set<String> repeated = new HashSet<>();
+    private final Set<String> rerunScenarios = new HashSet<>();
 
     private Grading(Lab lab, String student) {
         this.lab = lab;
@@ -62,18 +63,18 @@ public final class Grading {
     /**
      * The points of a student, for the protocols that scenarios can currently name.
      *
-     * @param kept holds the trace of the hint
-     * @param marked gets the result of each task at once
+     * @param hintStores holds the trace of the hint
+     * @param onMark gets the result of each task at once
      */
-    public static Grade of(Lab lab, String student, TraceStores kept, Consumer<Grade.Mark> marked)
+    public static Grade of(Lab lab, String student, TraceStores hintStores, Consumer<Grade.Mark> onMark)
             throws InvalidScenarioException, IOException, InterruptedException {
-        return new Grading(lab, student).grade(kept, marked);
+        return new Grading(lab, student).grade(hintStores, onMark);
     }
 
-    private Grade grade(TraceStores kept, Consumer<Grade.Mark> marked)
+    private Grade grade(TraceStores hintStores, Consumer<Grade.Mark> onMark)
             throws InvalidScenarioException, IOException, InterruptedException {
         for (Lab.Task task : lab.tasks()) {
-            part.check(
+            studentCode.check(
                     task, ScenarioLoader.load(task.scenario(), Overrides.NONE).scenario());
         }
         List<Grade.Mark> marks = new ArrayList<>();
@@ -81,21 +82,21 @@ public final class Grading {
         for (Lab.Task task : lab.tasks()) {
             try (TraceStores stores = TraceStores.temporary()) {
                 TaskFailure failure = firstFailure(task, stores);
-                failure = failure == null ? hunted(task) : failure;
+                failure = failure == null ? huntFailure(task) : failure;
                 Grade.Mark mark = new Grade.Mark(task, failure == null ? "" : failure.cause());
                 marks.add(mark);
-                marked.accept(mark);
+                onMark.accept(mark);
                 first = first == null ? failure : first;
             }
         }
-        return new Grade(marks, first == null ? Grade.Hint.NONE : hint(first, kept), repeats);
+        return new Grade(marks, first == null ? Grade.Hint.NONE : hint(first, hintStores), deterministic);
     }
 
     private @Nullable TaskFailure firstFailure(Lab.Task task, TraceStores stores)
             throws InvalidScenarioException {
         // One unlucky seed must not cost a student the points, so one real test of each variant is
         // enough.
-        Map<String, List<String>> vacuity = new LinkedHashMap<>();
+        Map<String, List<String>> whyUntested = new LinkedHashMap<>();
         for (int i = 0; i < task.seeds(); i++) {
             long seed = Seeds.of(lab, task, student, i);
             Loaded loaded =
@@ -104,20 +105,20 @@ public final class Grading {
                 List<Judged> runs = runs(loaded, stores);
                 for (Judged judged : runs) {
                     if (breaksRule(judged) || !passes(judged)) {
-                        repeats &= hasFailed || hashes(runs).equals(hashes(runs(loaded, stores)));
+                        deterministic &= hasFailed || hashes(runs).equals(hashes(runs(loaded, stores)));
                         hasFailed = true;
                         return new TaskFailure.Unmet(new FailureCause(judged), loaded);
                     }
-                    if (part.isGraded(judged.variant())) {
-                        vacuity.merge(
+                    if (studentCode.isGraded(judged.variant())) {
+                        whyUntested.merge(
                                 judged.variant().name(),
                                 judged.vacuity().reasons(),
                                 (before, now) -> now.isEmpty() ? now : before);
                     }
                 }
-                repeats &= !repeated.add(task.scenario().name())
+                deterministic &= !rerunScenarios.add(task.scenario().name())
                         || hashes(runs).equals(hashes(runs(loaded, stores)));
-                if (!part.workedIn(runs)) {
+                if (!studentCode.workedIn(runs)) {
                     return new TaskFailure.Plain(
                             "Your nodes served no operation, so the run shows nothing about them.");
                 }
@@ -131,7 +132,7 @@ public final class Grading {
                 return new TaskFailure.Plain(e + " in " + line);
             }
         }
-        return vacuity.values().stream()
+        return whyUntested.values().stream()
                 .filter(reasons -> !reasons.isEmpty())
                 .findFirst()
                 .map(reasons -> new TaskFailure.Plain("The runs show nothing about your nodes: "
@@ -140,7 +141,7 @@ public final class Grading {
     }
 
     /** The student's line that threw an exception, after ' in '; empty if there is none. */
-    private static String place(@Nullable Throwable cause) {
+    private static String faultyLine(@Nullable Throwable cause) {
         String line = cause == null ? null : OwnProtocols.lineAtFault(cause);
         return line == null ? "" : " in " + line;
     }
@@ -157,7 +158,7 @@ public final class Grading {
                 (setup, from, overseer) -> Watchdog.over(alive -> Simulation.of(setup, from)
                                 .into(stores.store())
                                 .overseenBy(overseer.andThen(alive))
-                                .run(answersForRules(variant)))
+                                .run(mustKeepStepRules(variant)))
                         .orElseThrow(() -> new NoEndException(Watchdog.STOOD_STILL));
         long seed = loaded.scenario().seed();
         RunResult result = new BoundedRun(
@@ -172,10 +173,10 @@ public final class Grading {
             throw new NoEndException(
                     thrown instanceof SimulationException e
                             ? new TaskFailure.Thrown(
-                                    reason + place(e.getCause()),
+                                    reason + faultyLine(e.getCause()),
                                     EditableScenario.of(loaded.variantYaml(variant.name())),
                                     e)
-                            : new TaskFailure.Plain(reason + place(thrown)));
+                            : new TaskFailure.Plain(reason + faultyLine(thrown)));
         }
         throw new NoEndException(
                 "the protocol has not come to an end after " + LIMITS.events() + " events");
@@ -198,8 +199,8 @@ public final class Grading {
                                 judged.verdict(expectation.subject()).tested());
     }
 
-    /** A task says which operations it needs, so the hunt adds no other kinds. */
-    private @Nullable TaskFailure hunted(Lab.Task task)
+    /** Searches generated faults for a failure; null if there is none. The hunt adds no kinds of operations beyond those of the task. */
+    private @Nullable TaskFailure huntFailure(Lab.Task task)
             throws InvalidScenarioException, InterruptedException {
         Lab.HuntPlan plan = task.hunt();
         if (plan == null) {
@@ -215,7 +216,7 @@ public final class Grading {
         Hunt.Budget budget = new Hunt.Budget(plan.runs(), Hunt.Budget.UNLIMITED, Design.Part.WHOLE);
         Loaded loaded = ScenarioLoader.load(task.scenario(), Overrides.NONE);
         for (Variant variant :
-                loaded.scenario().variants().stream().filter(part::isGraded).toList()) {
+                loaded.scenario().variants().stream().filter(studentCode::isGraded).toList()) {
             Hunt hunt = new Hunt(EditableScenario.of(loaded.variantYaml(variant.name())), scope);
             int jobs = TaskFailure.jobs(variant.setup());
             Hunt.Result result = hunt.run(
@@ -240,7 +241,7 @@ public final class Grading {
         return null;
     }
 
-    /** Code that does not repeat its runs may fail in another way meanwhile, which must not end the grading. */
+    /** Makes the hint. Nondeterministic code may fail in another way meanwhile, which must not end the grading. */
     private static Grade.Hint hint(TaskFailure failure, TraceStores stores) {
         return Watchdog.over(HINT_SECONDS, _ -> {
                     try {
@@ -255,13 +256,13 @@ public final class Grading {
                         "Its story was given up after " + HINT_SECONDS + " s of real time."));
     }
 
-    /** A program that claims complete facts answers for all rules of steps, also those that the run need not test. */
-    private static boolean answersForRules(Variant variant) {
+    /** Whether every step is checked against all step rules, which is so if the program claims to report all its facts. */
+    private static boolean mustKeepStepRules(Variant variant) {
         return OwnProtocols.claimCompleteFacts(variant.setup().cluster().settings());
     }
 
     static boolean breaksRule(Judged judged) {
-        return answersForRules(judged.variant())
+        return mustKeepStepRules(judged.variant())
                 && !judged.run().trace().aftermath().steps().broken().isEmpty();
     }
 }

@@ -22,7 +22,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part that a student's code has in a task. Points need one.
+ * Checks that a task really runs the student's code, and that this code did some work in a run.
+ * Otherwise the task must give no points.
  *
  * @param protocols the names of the student's protocols
  */
@@ -59,17 +60,17 @@ record StudentsPart(List<String> protocols) {
 
     private boolean runsIn(Variant variant) {
         Cluster cluster = variant.setup().cluster();
-        return upgradesToIt(variant)
-                || cluster.nodes().stream().anyMatch(node -> isOwn(cluster.version(node)));
+        return upgradesToStudents(variant)
+                || cluster.nodes().stream().anyMatch(node -> isStudents(cluster.version(node)));
     }
 
-    private boolean upgradesToIt(Variant variant) {
+    private boolean upgradesToStudents(Variant variant) {
         return variant.setup().faults().stream()
                 .anyMatch(planned -> planned.fault() instanceof Upgrade upgrade
-                        && isOwn(variant.setup().cluster().versions().get(upgrade.version())));
+                        && isStudents(variant.setup().cluster().versions().get(upgrade.version())));
     }
 
-    private boolean isOwn(@Nullable Version version) {
+    private boolean isStudents(@Nullable Version version) {
         return version != null && protocols.contains(version.protocol().name());
     }
 
@@ -85,10 +86,10 @@ record StudentsPart(List<String> protocols) {
         List<Operation> operations = judged.operations();
         return operations.isEmpty()
                 || operations.stream().anyMatch(Operation::ok)
-                || judged.variant().expectations().stream().anyMatch(StudentsPart::limitsAnswers);
+                || judged.variant().expectations().stream().anyMatch(StudentsPart::capsAvailability);
     }
 
-    private static boolean limitsAnswers(Expectation expectation) {
+    private static boolean capsAvailability(Expectation expectation) {
         return expectation.subject().startsWith("availability")
                 && expectation.demand() instanceof Expectation.Compares bound
                 && bound.relation() != Expectation.Relation.AT_LEAST
@@ -101,10 +102,10 @@ record StudentsPart(List<String> protocols) {
         Run run = judged.run();
         List<NodeId> fromStart = cluster.nodes().stream()
                 .filter(node -> !cluster.shards().routers().contains(node))
-                .filter(node -> isOwn(cluster.version(node)))
+                .filter(node -> isStudents(cluster.version(node)))
                 .toList();
         return actedSince(0, fromStart, run)
-                || (upgradesToIt(judged.variant())
+                || (upgradesToStudents(judged.variant())
                         && run.faults().stream()
                                 .anyMatch(fault -> fault.type() == FaultType.UPGRADE
                                         && actedAfterRestart(fault, run)));

@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Why a task gave no points. */
+/** Why a task gave no points. Each kind of failure makes its own hint for the student, if possible from a shrunk scenario. */
 sealed interface TaskFailure {
     /** The number of smaller scenarios that are tried for a hint. */
     int SMALLER = 50;
@@ -40,13 +40,13 @@ sealed interface TaskFailure {
         return null;
     }
 
-    /** A hint that needs no further run. */
+    /** A hint with only the cause and the scenario, for when the run cannot be repeated. {@code why} is its last line. */
     default Grade.Hint untold(String why) {
         EditableScenario draft = draft();
         return new Grade.Hint(
                 Stream.concat(cause().lines(), Stream.of(why)).toList(),
                 null,
-                draft == null ? "" : named(draft).yaml());
+                draft == null ? "" : namedAsHint(draft).yaml());
     }
 
     /** A failure that no single run shows. */
@@ -64,7 +64,7 @@ sealed interface TaskFailure {
         public Grade.Hint hint(TraceStores stores) throws InvalidScenarioException {
             return new Grade.Hint(
                     cause.lines().toList(),
-                    Specimen.crashing(named(draft), failure, stores).orElse(null));
+                    Specimen.crashing(namedAsHint(draft), failure, stores).orElse(null));
         }
     }
 
@@ -77,7 +77,7 @@ sealed interface TaskFailure {
     record Unmet(String cause, String promise, EditableScenario draft, long events)
             implements TaskFailure {
         /** All smaller scenarios together get about this many events. */
-        private static final long EVENTS = 200_000;
+        private static final long SHRINK_EVENTS = 200_000;
 
         Unmet(FailureCause why, Loaded loaded) {
             this(
@@ -87,7 +87,7 @@ sealed interface TaskFailure {
                     why.judged().run().events());
         }
 
-        /** The hint ends where the graded run did, unless that would move the final reads. */
+        /** The scenario cut off where the graded run ended at a wrong step, unless that would move the final reads. */
         private static EditableScenario asRun(Judged judged, Loaded loaded) {
             Setup setup = judged.setup();
             String name = judged.variant().name();
@@ -104,7 +104,7 @@ sealed interface TaskFailure {
         @Override
         public Grade.Hint hint(TraceStores stores) throws InvalidScenarioException {
             Specimen whole = Specimen.of(
-                    named(promise.isEmpty() ? draft : draft.withText("expect." + promise, "holds")),
+                    namedAsHint(promise.isEmpty() ? draft : draft.withText("expect." + promise, "holds")),
                     stores);
             if (promise.isEmpty()) {
                 Stream<String> story = whole.judged().limits().stream()
@@ -114,7 +114,7 @@ sealed interface TaskFailure {
             }
             int most = Grading.breaksRule(whole.judged()) ? SMALLER : 6 * SMALLER;
             Shrink.Budget budget = new Shrink.Budget(
-                    (int) Math.min(most, EVENTS / Math.max(1, events)),
+                    (int) Math.min(most, SHRINK_EVENTS / Math.max(1, events)),
                     SimTime.seconds(Grading.HINT_SECONDS / 2),
                     jobs(whole.judged().setup()));
             List<NodeId> nodes = whole.judged().setup().cluster().nodes();
@@ -126,8 +126,8 @@ sealed interface TaskFailure {
                     (runs, found) -> {},
                     setup -> setup.cluster().nodes().equals(nodes));
             EditableScenario smallest = EditableScenario.of(shrunk.yaml());
-            Specimen told = Specimen.of(named(smallest), stores);
-            return new Grade.Hint(story(told, told.finding(promise)), told);
+            Specimen example = Specimen.of(namedAsHint(smallest), stores);
+            return new Grade.Hint(story(example, example.finding(promise)), example);
         }
     }
 
@@ -147,26 +147,26 @@ sealed interface TaskFailure {
         public Grade.Hint hint(TraceStores stores) throws InvalidScenarioException {
             String promise = run.symptom().promise();
             EditableScenario smallest =
-                    named(hunt.smallest(run, tries(promise), jobs, (runs, found) -> {}));
+                    namedAsHint(hunt.smallest(run, shrinkTries(promise), jobs, (runs, found) -> {}));
             // Blaming faults would take many more runs.
-            Specimen told = List.of(FailureSignature.Kind.RULE, FailureSignature.Kind.VIOLATION)
+            Specimen example = List.of(FailureSignature.Kind.RULE, FailureSignature.Kind.VIOLATION)
                             .contains(run.symptom().kind())
                     ? Specimen.of(smallest, stores)
                     : hunt.told(run, smallest, stores).orElse(null);
-            if (told == null) {
+            if (example == null) {
                 return new Plain(cause()).hint(stores);
             }
             List<String> lines = new ArrayList<>(Stream.concat(
-                            told.judged().findings().stream()
+                            example.judged().findings().stream()
                                     .filter(finding -> finding.checker().equals(promise)),
-                            told.judged().limits().stream())
+                            example.judged().limits().stream())
                     .findFirst()
-                    .map(finding -> story(told, finding))
+                    .map(finding -> story(example, finding))
                     .orElse(List.of(cause())));
             hunt.firstWrongStep(run, smallest)
                     .ifPresent(step -> lines.add("The first wrong step violates the rule "
                             + step.getKey().text() + ". " + step.getValue().reason()));
-            return new Grade.Hint(lines, told);
+            return new Grade.Hint(lines, example);
         }
     }
 
@@ -177,12 +177,12 @@ sealed interface TaskFailure {
                 : 1;
     }
 
-    /** Runs with a storm or a stall are long. */
-    private static int tries(String promise) {
+    /** The number of smaller scenarios to try; fewer for a storm of messages or a stall, whose runs are long. */
+    private static int shrinkTries(String promise) {
         return List.of(Storm.PROMISE, Scope.LIVENESS).contains(promise) ? SMALLER / 10 : SMALLER;
     }
 
-    private static EditableScenario named(EditableScenario draft) {
+    private static EditableScenario namedAsHint(EditableScenario draft) {
         return draft.withText("name", Grade.Hint.SCENARIO);
     }
 

@@ -123,7 +123,7 @@ public final class Manual {
         }
     }
 
-    /** A picture of the gallery has the name of its scenario. */
+    /** Adds a link to the lesson below a picture of the gallery, whose file is named after the lesson's scenario. */
     private void linkLesson(Image image, Target picture, String root) {
         lessons.forEach((scenario, lesson) -> {
             if (picture.path().equals("docs/pictures/gallery/" + scenario + ".svg")) {
@@ -147,7 +147,7 @@ public final class Manual {
         }
     }
 
-    /** The repository has no known address, so readers get the path in it. */
+    /** Replaces a link to a file outside the manual by its text and the file's path, since the repository has no known address. */
     private static void replaceByPath(Link link, String path) {
         while (link.getFirstChild() != null) {
             link.insertBefore(link.getFirstChild());

@@ -59,10 +59,10 @@ public final class ManualSources {
 
     /** Whether the manual has this file, or all of this folder. */
     boolean has(String path) {
-        return isFile(path) || (path.startsWith("docs/") && !below(path).isEmpty());
+        return isFile(path) || (path.startsWith("docs/") && !filesBelow(path).isEmpty());
     }
 
-    /** The page's text. A folder gets a list, and an example a page, since browsers would only download it. */
+    /** The Markdown of a path's page. A folder becomes a list of its files, and an example file a block of code. */
     String markdown(String path) {
         if (isMarkdown(path)) {
             return text(path);
@@ -73,19 +73,19 @@ public final class ManualSources {
             String fence = "\n" + "`".repeat(10) + "\n";
             return title + fence + text(path).stripTrailing() + fence;
         }
-        return below(path).stream()
+        return filesBelow(path).stream()
                 .map(file -> "- [`" + file + "`](<" + name + "/" + file + ">)\n")
                 .collect(Collectors.joining("", title, ""));
     }
 
-    private List<String> below(String folder) {
+    private List<String> filesBelow(String folder) {
         return files.keySet().stream()
                 .filter(path -> path.startsWith(folder + "/"))
                 .map(path -> path.substring(folder.length() + 1))
                 .toList();
     }
 
-    /** The place of the unchanged file. */
+    /** The path in the manual to which a file is copied unchanged. */
     static String copy(String path) {
         return path.replaceFirst("^docs/", "");
     }

@@ -21,8 +21,10 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Attacks each choice of settings of an exercise: with {@link SplitAttacks}, with the author's actions, with variations of them, and with random ones.
- * Any other attack than a split counts by the rule for readers: some other choice must withstand it.
+ * Finds out which choices of settings in a "Break it" exercise can be broken, so that the page
+ * accepts only the others. It tries {@link SplitAttacks}, the author's attack, variations of it,
+ * and random ones. An attack is a list of scenario lines. Except for a split, it counts only if
+ * some other choice withstands it, as for readers.
  */
 public final class AttackSearch {
     private static final int RANDOM_ATTACKS = 120;
@@ -35,14 +37,14 @@ public final class AttackSearch {
     private final String start;
     private final Setup setup;
     private final RandomStream random = RandomStream.root(1);
-    private final List<List<String>> standing;
+    private final List<List<String>> unbeaten;
     private final List<Counterattack> found = new ArrayList<>();
 
     private AttackSearch(Challenge challenge, String start) throws InvalidScenarioException {
         this.challenge = challenge;
         this.start = start;
         this.setup = TakenOver.of(start, List.of()).setup();
-        this.standing = new ArrayList<>(challenge.combinations());
+        this.unbeaten = new ArrayList<>(challenge.combinations());
     }
 
     /** Finds at most one attack for each choice, and the same attacks each time. */
@@ -56,17 +58,17 @@ public final class AttackSearch {
                                 .value(),
                         TREES.place()))
                 .toList());
-        for (int i = 0; i < RANDOM_ATTACKS && search.standing.size() > 1; i++) {
-            List<String> settings = search.standing.get(i % search.standing.size());
+        for (int i = 0; i < RANDOM_ATTACKS && search.unbeaten.size() > 1; i++) {
+            List<String> settings = search.unbeaten.get(i % search.unbeaten.size());
             List<Tree.Mapping> lines = search.randomAttack(settings);
-            if (search.wins(lines, settings)) {
+            if (search.tryAttack(lines, settings)) {
                 search.tryVariations(lines);
             }
         }
         return List.copyOf(search.found);
     }
 
-    /** Quorums that need not overlap are no remedy, even if the exercise offers no better quorums or no partitions. */
+    /** Attacks a store without a leader by partitions, even if the exercise offers none: quorums that need not overlap are no solution. */
     private void trySplits() {
         if (!setup.cluster().service(setup.cluster().shards().all().getFirst()).leaderless()) {
             return;
@@ -74,9 +76,9 @@ public final class AttackSearch {
         SplitAttacks splits = new SplitAttacks(setup.cluster().nodes(), challenge.fromNanos());
         for (List<Tree.Mapping> pair : writesAndReads()) {
             for (List<Tree.Mapping> lines : splits.with(pair.get(0), pair.get(1))) {
-                for (List<String> settings : List.copyOf(standing)) {
-                    if (judge(lines).reachesByStaleRead(settings, end(lines))) {
-                        keep(lines, settings);
+                for (List<String> settings : List.copyOf(unbeaten)) {
+                    if (judge(lines).reachesByStaleRead(settings, endNanos(lines))) {
+                        recordWin(lines, settings);
                     }
                 }
             }
@@ -100,21 +102,21 @@ public final class AttackSearch {
     }
 
     private List<Tree.Mapping> firstSteps(ActionKind kind) {
-        return possible(List.of(kind), List.of(), List.of(), challenge.fromNanos()).stream()
+        return possibleActions(List.of(kind), List.of(), List.of(), challenge.fromNanos()).stream()
                 .flatMap(List::stream)
                 .toList();
     }
 
-    /** With other settings another node may lead, and everything may take longer. */
+    /** Retries an attack at other nodes and more slowly, since with other settings another node may lead, and everything may take longer. */
     private void tryVariations(List<Tree.Mapping> lines) {
-        for (int slower : List.of(1, 3)) {
-            for (int turn = 0; turn < setup.cluster().nodes().size(); turn++) {
+        for (int slowdown : List.of(1, 3)) {
+            for (int shift = 0; shift < setup.cluster().nodes().size(); shift++) {
                 List<Tree.Mapping> varied = new ArrayList<>();
                 for (Tree.Mapping line : lines) {
-                    Tree.Mapping later = stretched((Tree.Mapping) turned(line, turn), "at", slower);
-                    varied.add(stretched(later, "for", slower));
+                    Tree.Mapping later = stretched((Tree.Mapping) rotated(line, shift), "at", slowdown);
+                    varied.add(stretched(later, "for", slowdown));
                 }
-                List.copyOf(standing).forEach(settings -> wins(varied, settings));
+                List.copyOf(unbeaten).forEach(settings -> tryAttack(varied, settings));
             }
         }
     }
@@ -126,24 +128,24 @@ public final class AttackSearch {
                 : line.with(TREES.entry(key, Quantities.durationText(factor * nanos)));
     }
 
-    /** Each node is replaced by a later one. */
-    private Tree turned(Tree tree, int turn) {
+    /** Replaces each node's name by the one that comes {@code shift} places later in the cluster. */
+    private Tree rotated(Tree tree, int shift) {
         if (tree instanceof Tree.Items list) {
             return TREES.of(
-                    list.items().stream().map(item -> turned(item, turn)).toList());
+                    list.items().stream().map(item -> rotated(item, shift)).toList());
         } else if (tree instanceof Tree.Mapping map) {
             return new Tree.Mapping(
                     map.place(),
                     map.entries().stream()
-                            .map(entry -> TREES.entry(entry.key(), turned(entry.value(), turn)))
+                            .map(entry -> TREES.entry(entry.key(), rotated(entry.value(), shift)))
                             .toList());
         }
         List<String> nodes = setup.cluster().nodes().stream().map(NodeId::name).toList();
         int index = nodes.indexOf(Tree.textOf(tree));
-        return index < 0 ? tree : TREES.of(nodes.get((index + turn) % nodes.size()));
+        return index < 0 ? tree : TREES.of(nodes.get((index + shift) % nodes.size()));
     }
 
-    private long end(List<Tree.Mapping> lines) {
+    private long endNanos(List<Tree.Mapping> lines) {
         long lastNanos = lines.stream()
                 .mapToLong(
                         line -> Counterattack.nanos(line, "at") + Counterattack.nanos(line, "for"))
@@ -152,24 +154,24 @@ public final class AttackSearch {
         return Math.min(setup.durationNanos(), lastNanos + AFTERWARDS_NANOS);
     }
 
-    private boolean wins(List<Tree.Mapping> lines, List<String> settings) {
+    private boolean tryAttack(List<Tree.Mapping> lines, List<String> settings) {
         try {
-            if (judge(lines).attack(settings, end(lines)) != ChallengeJudge.Result.REACHED) {
+            if (judge(lines).attack(settings, endNanos(lines)) != ChallengeJudge.Result.REACHED) {
                 return false;
             }
         } catch (InvalidScenarioException e) {
             return false; // some values exclude each other, and a variation may outlast the run
         }
-        keep(lines, settings);
+        recordWin(lines, settings);
         return true;
     }
 
-    private void keep(List<Tree.Mapping> lines, List<String> settings) {
-        standing.remove(settings);
-        found.add(new Counterattack(settings, lines, end(lines)));
+    private void recordWin(List<Tree.Mapping> lines, List<String> settings) {
+        unbeaten.remove(settings);
+        found.add(new Counterattack(settings, lines, endNanos(lines)));
     }
 
-    /** A choice that is beaten may withstand an attack by luck, which does not make that attack fair. */
+    /** A judge that ignores the choices beaten so far: they may withstand an attack by luck, which does not make it fair. */
     private ChallengeJudge judge(List<Tree.Mapping> lines) {
         return new ChallengeJudge(
                 beaten(challenge, found), start, Counterattack.changes(lines), events -> {});
@@ -185,20 +187,20 @@ public final class AttackSearch {
     private List<Tree.Mapping> randomAttack(List<String> settings) {
         List<Tree.Mapping> lines = new ArrayList<>();
         long atNanos = challenge.fromNanos();
-        for (int left = Math.min(challenge.atMost(), ACTIONS_AT_MOST); left > 0; left--) {
+        for (int actionsLeft = Math.min(challenge.atMost(), ACTIONS_AT_MOST); actionsLeft > 0; actionsLeft--) {
             atNanos += SimTime.millis(random.pick(PAUSES_MILLIS));
             List<List<Tree.Mapping>> kinds =
-                    possible(challenge.actions(), lines, settings, atNanos);
+                    possibleActions(challenge.actions(), lines, settings, atNanos);
             if (kinds.isEmpty()) {
                 break;
             }
             Tree.Mapping line = random.pick(random.pick(kinds));
-            if (left > 1
+            if (actionsLeft > 1
                     && Set.of(ActionKind.CUT, ActionKind.CRASH, ActionKind.PAUSE, ActionKind.HOLD)
                             .contains(ActionKind.of(line))
                     && random.nextLong(2) == 0) {
                 line = line.with(TREES.entry("for", Quantities.durationText(AFTERWARDS_NANOS)));
-                left--;
+                actionsLeft--;
             }
             lines.add(line);
         }
@@ -206,7 +208,7 @@ public final class AttackSearch {
     }
 
     /** Lists the actions that a reader could begin at this moment, by kind. */
-    private List<List<Tree.Mapping>> possible(
+    private List<List<Tree.Mapping>> possibleActions(
             List<ActionKind> kinds, List<Tree.Mapping> lines, List<String> settings, long atNanos) {
         Offers offers;
         try {

@@ -20,10 +20,11 @@ import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
 /**
- * Decides how far a reader has come in a "Break it" exercise.
+ * Judges both halves of a "Break it" exercise: whether a reader's actions do the harm that is its
+ * goal, and whether the reader's settings withstand these actions.
  *
  * @param start the scenario with which it begins
- * @param actions the reader's, each as {@code path=value}
+ * @param actions the reader's actions, each as {@code path=value}
  */
 public record ChallengeJudge(
         Challenge challenge, String start, List<String> actions, LongConsumer overseer) {
@@ -75,7 +76,7 @@ public record ChallengeJudge(
         for (List<String> settings : challenge.combinations()) {
             Result result = challenge.isBeaten(settings)
                     ? Result.COUNTERED
-                    : tried(settings, attacked, attack, atNanos);
+                    : trySettings(settings, attacked, attack, atNanos);
             if (result == Result.SOLVED) {
                 return Result.REACHED;
             }
@@ -96,7 +97,7 @@ public record ChallengeJudge(
         }
     }
 
-    private Result tried(List<String> settings, TakenOver attacked, Run attack, long atNanos) {
+    private Result trySettings(List<String> settings, TakenOver attacked, Run attack, long atNanos) {
         try {
             return compare(with(settings), attacked, attack, atNanos);
         } catch (InvalidScenarioException e) {
@@ -128,18 +129,18 @@ public record ChallengeJudge(
         if (!avoidsGoal(defended, defended.until(atNanos, overseer).run())) {
             return Result.STILL_BROKEN;
         }
-        Run whole = defended.until(SimTime.LAST, overseer).run();
-        if (!avoidsGoal(defended, whole)) {
+        Run fullRun = defended.until(SimTime.LAST, overseer).run();
+        if (!avoidsGoal(defended, fullRun)) {
             return Result.STILL_BROKEN;
         }
-        for (long nanos : moments(attack, attacked.setup())) {
-            if (served(defended, nanos) < served(attacked, nanos)) {
+        for (long nanos : probeMoments(attack, attacked.setup())) {
+            if (commandsServed(defended, nanos) < commandsServed(attacked, nanos)) {
                 return Result.NOT_SERVING;
             }
         }
         List<Integer> missed = attack.faults().stream()
                 .filter(fault -> fault.hadEffect()
-                        && whole.faults().stream()
+                        && fullRun.faults().stream()
                                 .noneMatch(report ->
                                         report.planned() == fault.planned() && report.hadEffect()))
                 .map(FaultReport::planned)
@@ -161,8 +162,8 @@ public record ChallengeJudge(
                 .noneMatch(met -> met.met() || Judgement.undecided(judged, met));
     }
 
-    /** The moments of all lines of the scenario so far, and that of the harm. */
-    private static List<Long> moments(Run attack, Setup setup) {
+    /** The moments at which to probe whether the cluster serves: each step and fault so far, and the end of the attack. */
+    private static List<Long> probeMoments(Run attack, Setup setup) {
         return Stream.of(
                         setup.script().stream().map(Setup.ScriptStep::atNanos),
                         setup.faults().stream().map(Setup.PlannedFault::atNanos),
@@ -173,7 +174,7 @@ public record ChallengeJudge(
                 .toList();
     }
 
-    private long served(TakenOver scenario, long atNanos) {
+    private long commandsServed(TakenOver scenario, long atNanos) {
         return ProbeClient.served(
                 ProbeClient.run(scenario.setup(), scenario.seed(), atNanos, overseer));
     }

@@ -19,7 +19,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A command that readers can give to a client.
+ * A command that readers can give to a client by a button. {@link #all} derives the commands that
+ * suit a scenario from its script and workloads.
  *
  * @param label the text of the command's button
  * @param entry the command in a line of the script
@@ -27,21 +28,21 @@ import org.jspecify.annotations.Nullable;
 record ClientCommand(String label, Command command, Tree.Entry entry) {
     private static final int OBJECTS_AT_MOST = 2;
     private static final int SAMPLES = 20;
-    private static final long AMOUNT = 10;
+    private static final long TRANSFER_AMOUNT = 10;
 
     /** Values from here on are easy to tell from those of workloads. */
-    private static final long BESIDE_WORKLOADS = 100_001;
+    private static final long ABOVE_WORKLOAD_VALUES = 100_001;
 
     /** Commands for the first objects that the scenario uses, and of their types. A change comes first. */
     static List<ClientCommand> all(Setup setup) {
-        List<Command> used = used(setup);
+        List<Command> samples = sampleCommands(setup);
         long value = freshValue(setup);
         Setup.Cluster cluster = setup.cluster();
         if (cluster.transactions()) {
-            return transactions(used, value, cluster.settings().has("initially"));
+            return transactions(samples, value, cluster.settings().has("initially"));
         }
         boolean locks = cluster.service(cluster.shards().all().getFirst()).keepsLocks();
-        String lock = used.stream()
+        String lock = samples.stream()
                 .filter(Command::locks)
                 .map(Command::key)
                 .findFirst()
@@ -55,16 +56,16 @@ record ClientCommand(String label, Command command, Tree.Entry entry) {
                     new Command.Release(lock, Command.Write.OWN_TOKEN),
                     TREES.entry("release", lock)));
         }
-        for (String key : objects(
-                used.stream().filter(command -> !command.locks()).map(Command::key),
+        for (String key : firstKeys(
+                samples.stream().filter(command -> !command.locks()).map(Command::key),
                 List.of("x"))) {
-            Command like = used.stream()
+            Command example = samples.stream()
                     .filter(command -> command.key().equals(key) && !command.readsOnly())
                     .filter(command -> !(command instanceof Command.Delete)) // it fits any type
                     .findFirst()
                     .orElse(null);
-            if (!(like instanceof Command.Append)) { // a script cannot append
-                all.add(change(key, value, like, locks));
+            if (!(example instanceof Command.Append)) { // a script cannot append
+                all.add(changeCommand(key, value, example, locks));
             }
             all.add(new ClientCommand(
                     "Read " + key, new Command.Read(key), TREES.entry("read", key)));
@@ -72,9 +73,9 @@ record ClientCommand(String label, Command command, Tree.Entry entry) {
         return all;
     }
 
-    private static List<Command> used(Setup setup) {
-        List<Command> used = new ArrayList<>();
-        setup.script().forEach(step -> used.add(step.command()));
+    private static List<Command> sampleCommands(Setup setup) {
+        List<Command> samples = new ArrayList<>();
+        setup.script().forEach(step -> samples.add(step.command()));
         RandomStream random = RandomStream.root(0);
         for (Setup.ClientPlan client : setup.clients()) {
             WorkloadKind kind = client.workload();
@@ -82,20 +83,20 @@ record ClientCommand(String label, Command command, Tree.Entry entry) {
                 Workload workload = kind.factory().apply(client.workloadSettings(), 1);
                 workload.share(new Values());
                 for (int i = 0; i < SAMPLES; i++) {
-                    used.add(workload.next(random));
+                    samples.add(workload.next(random));
                 }
             }
         }
-        return used;
+        return samples;
     }
 
-    /** Checkers tell writes apart by their values. */
+    /** A value that the scenario does not write yet, since checkers tell writes apart by their values. */
     private static long freshValue(Setup setup) {
         Set<Value> taken = setup.script().stream()
                 .flatMap(step -> values(step.command()))
                 .collect(Collectors.toSet());
         long value = setup.clients().stream().anyMatch(client -> client.workload() != null)
-                ? BESIDE_WORKLOADS
+                ? ABOVE_WORKLOAD_VALUES
                 : 1;
         while (taken.contains(Value.of(value))) {
             value++;
@@ -121,19 +122,19 @@ record ClientCommand(String label, Command command, Tree.Entry entry) {
         };
     }
 
-    private static List<String> objects(Stream<String> used, List<String> otherwise) {
-        List<String> keys = used.distinct().limit(OBJECTS_AT_MOST).sorted().toList();
+    private static List<String> firstKeys(Stream<String> samples, List<String> otherwise) {
+        List<String> keys = samples.distinct().limit(OBJECTS_AT_MOST).sorted().toList();
         return keys.isEmpty() ? otherwise : keys;
     }
 
-    private static ClientCommand change(
-            String key, long value, @Nullable Command like, boolean locks) {
-        if (like instanceof Command.Add) {
+    private static ClientCommand changeCommand(
+            String key, long value, @Nullable Command example, boolean locks) {
+        if (example instanceof Command.Add) {
             return new ClientCommand(
                     "Add 1 to " + key,
                     new Command.Add(key, 1, true),
                     TREES.entry("add", TREES.map(key, 1)));
-        } else if (like instanceof Command.Insert || like instanceof Command.Remove) {
+        } else if (example instanceof Command.Insert || example instanceof Command.Remove) {
             return new ClientCommand(
                     "Put " + value + " into " + key,
                     new Command.Insert(key, Value.of(value)),
@@ -149,23 +150,23 @@ record ClientCommand(String label, Command command, Tree.Entry entry) {
     }
 
     private static List<ClientCommand> transactions(
-            List<Command> used, long value, boolean accounts) {
-        List<Statement> known = used.stream()
+            List<Command> samples, long value, boolean accounts) {
+        List<Statement> known = samples.stream()
                 .flatMap(command -> ((Command.Transaction) command).statements().stream())
                 .filter(statement -> statement.writes() || statement instanceof Statement.Read)
                 .toList();
-        List<String> keys = objects(known.stream().map(Statement::target), List.of("x", "y"));
+        List<String> keys = firstKeys(known.stream().map(Statement::target), List.of("x", "y"));
         List<Statement> reads =
                 keys.stream().<Statement>map(Statement.Read::new).toList();
         boolean lists = known.stream().anyMatch(Statement.Append.class::isInstance);
-        String both = String.join(" and ", keys);
+        String keyNames = String.join(" and ", keys);
         List<ClientCommand> all = new ArrayList<>();
         if (accounts && !lists && keys.size() == 2) {
             all.add(transaction(
-                    "Move " + AMOUNT + " from " + keys.get(0) + " to " + keys.get(1),
+                    "Move " + TRANSFER_AMOUNT + " from " + keys.get(0) + " to " + keys.get(1),
                     reads,
-                    new Statement.Change(keys.get(0), -AMOUNT),
-                    new Statement.Change(keys.get(1), AMOUNT)));
+                    new Statement.Change(keys.get(0), -TRANSFER_AMOUNT),
+                    new Statement.Change(keys.get(1), TRANSFER_AMOUNT)));
         } else {
             for (String key : keys) {
                 List<Statement> ofKey = known.stream()
@@ -175,10 +176,10 @@ record ClientCommand(String label, Command command, Tree.Entry entry) {
                         || (lists && ofKey.stream().noneMatch(Statement::writes));
                 Statement change =
                         list ? new Statement.Append(key, value) : new Statement.Write(key, value);
-                all.add(transaction("Read " + both + ", then " + change.text(), reads, change));
+                all.add(transaction("Read " + keyNames + ", then " + change.text(), reads, change));
             }
         }
-        all.add(transaction("Read " + both, reads));
+        all.add(transaction("Read " + keyNames, reads));
         return all;
     }
 

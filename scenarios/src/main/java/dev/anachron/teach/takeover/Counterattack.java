@@ -10,9 +10,10 @@ import dev.anachron.load.yaml.TreeWriter;
 import java.util.List;
 
 /**
- * Allowed actions that reach an exercise's goal in spite of some settings.
+ * An attack that breaks one choice of settings in a "Break it" exercise. The page replays it to a
+ * reader who picks that choice.
  *
- * @param lines of {@code faults} and {@code script}, in the order of time
+ * @param lines the attack's lines of {@code faults} and {@code script}, in the order of time
  * @param untilNanos a moment by which the goal is reached
  */
 public record Counterattack(List<String> settings, List<Tree.Mapping> lines, long untilNanos) {

@@ -33,7 +33,11 @@ import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 
-/** The actions that can have an effect at the end of a run so far. */
+/**
+ * Lists the actions that a reader can take when a run is stopped in the page: start or end a fault,
+ * give a client a command, or intercept a message. Each is an {@link Offer} with the scenario line
+ * that performs it.
+ */
 public final class Offers {
     static final Trees TREES = new Trees(SourcePosition.option(""));
 
@@ -45,23 +49,23 @@ public final class Offers {
 
     private final TakenOver scenario;
     private final Setup setup;
-    private final RunSoFar now;
+    private final RunSoFar soFar;
     private final long atNanos;
     private final List<Party> parties = new ArrayList<>();
-    private final List<Offer> all = new ArrayList<>();
+    private final List<Offer> offers = new ArrayList<>();
 
-    public Offers(TakenOver scenario, RunSoFar now, LongConsumer overseer) {
+    public Offers(TakenOver scenario, RunSoFar soFar, LongConsumer overseer) {
         this.scenario = scenario;
         this.setup = scenario.setup();
-        this.now = now;
-        this.atNanos = freeInstant(now.run());
+        this.soFar = soFar;
+        this.atNanos = nextFreeInstant(soFar.run());
         if (atNanos >= Math.min(setup.durationNanos(), setup.finalReads().healNanos())) {
             return;
         }
-        int count = setup.cluster().nodes().size();
-        List<Party> nodes = now.parties().subList(0, count);
-        List<Party> clients = now.parties().stream()
-                .skip(count)
+        int nodeCount = setup.cluster().nodes().size();
+        List<Party> nodes = soFar.parties().subList(0, nodeCount);
+        List<Party> clients = soFar.parties().stream()
+                .skip(nodeCount)
                 .sorted(Comparator.comparing(Party::id))
                 .limit(CLIENTS_AT_MOST)
                 .toList();
@@ -69,14 +73,14 @@ public final class Offers {
         parties.addAll(clients);
         boolean wallClocks = readsWallClocks(overseer);
         List<ClientCommand> commands = ClientCommand.all(setup);
-        now.faults().forEach(this::offerEnd);
+        soFar.faults().forEach(this::offerEnd);
         nodes.forEach(node -> offerAtNode(node, wallClocks));
         clients.forEach(client -> offerAtClient(client, commands));
         offerAtMessages();
     }
 
-    /** A line of a scenario acts before the other events of its instant, which the reader has already seen. */
-    private static long freeInstant(Run run) {
+    /** The run's end, or just after it if an event happened then: a new line would act before that event, which the reader has seen. */
+    private static long nextFreeInstant(Run run) {
         long lastNanos = 0;
         for (TraceEvent event : run.trace().events()) {
             lastNanos = event.atNanos();
@@ -96,12 +100,12 @@ public final class Offers {
 
     /** All actions except cuts, whose groups the reader chooses from {@link #links}. */
     public List<Offer> all() {
-        return List.copyOf(all);
+        return List.copyOf(offers);
     }
 
     /** For each party, those that its messages still reach. Clients send nothing to each other. */
     public Map<NodeId, List<NodeId>> links() {
-        Set<FaultReport.Gripped> cut = now.faults().stream()
+        Set<FaultReport.Gripped> cut = soFar.faults().stream()
                 .flatMap(fault -> fault.report().links().stream())
                 .collect(Collectors.toSet());
         List<NodeId> nodes = setup.cluster().nodes();
@@ -119,7 +123,7 @@ public final class Offers {
         return links;
     }
 
-    /** Timers ignore a jump, so it matters only if a short trial finds a node that reads its wall clock. */
+    /** Whether a short trial run finds a node that reads its wall clock. Only then is a jump worth offering, since timers ignore it. */
     private boolean readsWallClocks(LongConsumer overseer) {
         ClockFault jump = new ClockFault(
                 List.of("all"), new ClockFault.Jump(SimTime.SECOND), ClockFault.Back.STAY);
@@ -130,7 +134,7 @@ public final class Offers {
                 .hadEffect();
     }
 
-    /** A fault ends by its own {@code for}, so that no line refers to another one. */
+    /** Offers to end an active fault by giving its own line a {@code for}, so that no line refers to another one. */
     private void offerEnd(ActiveFault fault) {
         FaultReport report = fault.report();
         String path = "faults." + (report.planned() + 1);
@@ -149,7 +153,7 @@ public final class Offers {
                 .with(TREES.entry("for", Quantities.durationText(forNanos)));
         if (isCrash(report)) {
             NodeId node = report.parties().getFirst();
-            all.add(new Offer(node.name(), 0, RESTART, "", node + ": " + RESTART, path, line));
+            offers.add(new Offer(node.name(), 0, RESTART, "", node + ": " + RESTART, path, line));
             return;
         }
         String verb = switch (report.type()) {
@@ -159,12 +163,12 @@ public final class Offers {
         };
         Envelope held = fault.held();
         String label = verb + ": " + report.label();
-        all.add(new Offer("", held == null ? 0 : held.id(), label, "", label, path, line));
+        offers.add(new Offer("", held == null ? 0 : held.id(), label, "", label, path, line));
     }
 
     /** Whether this fault alone keeps one node down, so that a restart can be written as the end of the fault. */
     private boolean isOnlyCrash(FaultReport crash) {
-        long crashes = now.faults().stream()
+        long crashes = soFar.faults().stream()
                 .map(ActiveFault::report)
                 .filter(fault -> isCrash(fault) && fault.parties().containsAll(crash.parties()))
                 .count();
@@ -177,15 +181,15 @@ public final class Offers {
 
     private void offerAtNode(Party node, boolean wallClocks) {
         NodeId id = node.id();
-        boolean cached =
-                setup.cluster().work().flushEveryNanos() > 0 && !acts(FaultType.POWER_CUT, id);
+        boolean hasUnflushed =
+                setup.cluster().work().flushEveryNanos() > 0 && !hasActiveFault(FaultType.POWER_CUT, id);
         if (node.up()) {
             offerFault(id, "Crash", "crash", id);
         }
-        if (all.stream().noneMatch(offer -> offer.endsFault() && offer.party().equals(id.name()))) {
+        if (offers.stream().noneMatch(offer -> offer.endsFault() && offer.party().equals(id.name()))) {
             offerFault(id, RESTART, "restart", id);
         }
-        if (node.up() || cached) {
+        if (node.up() || hasUnflushed) {
             offerFault(id, "Cut the power", "power-cut", id);
         }
         if (!node.up() || node.paused()) {
@@ -203,21 +207,21 @@ public final class Offers {
             offerFault(id, "Clock 1 s ahead", "clock", TREES.map("on", id, "jump", "1s"));
             offerFault(id, "Clock 1 s back", "clock", TREES.map("on", id, "jump", "-1s"));
         }
-        if (!acts(FaultType.CLOCK, id)) {
+        if (!hasActiveFault(FaultType.CLOCK, id)) {
             offerFault(id, "Clock fast", "clock", TREES.map("on", id, "drift", "90%"));
             offerFault(id, "Clock slow", "clock", TREES.map("on", id, "drift", "-90%"));
         }
     }
 
-    private boolean acts(FaultType type, NodeId node) {
-        return now.faults().stream()
+    private boolean hasActiveFault(FaultType type, NodeId node) {
+        return soFar.faults().stream()
                 .map(ActiveFault::report)
                 .anyMatch(fault -> fault.type() == type && fault.parties().contains(node));
     }
 
     private void offerFault(NodeId party, String label, String kind, Object argument) {
         Tree line = TREES.map("at", at(), kind, argument);
-        all.add(new Offer(party.name(), 0, label, "", party + ": " + label, "faults.+", line));
+        offers.add(new Offer(party.name(), 0, label, "", party + ": " + label, "faults.+", line));
     }
 
     private void offerAtClient(Party client, List<ClientCommand> commands) {
@@ -239,11 +243,11 @@ public final class Offers {
                         .with(TREES.entry("asks", node));
                 String label = clientCommand.label();
                 String summary = id + ": " + label + " at " + node;
-                all.add(new Offer(id.name(), 0, label, node.name(), summary, "script.+", line));
+                offers.add(new Offer(id.name(), 0, label, node.name(), summary, "script.+", line));
             }
         }
         offerFault(id, "Pause", "pause", id);
-        if (hasLock(id) && !acts(FaultType.PAUSE, id)) {
+        if (hasLock(id) && !hasActiveFault(FaultType.PAUSE, id)) {
             offerFault(
                     id,
                     "Pause just before its next write leaves",
@@ -261,7 +265,7 @@ public final class Offers {
 
     private boolean hasLock(NodeId client) {
         long endsNanos = 0;
-        for (Operation operation : now.run().history().operations()) {
+        for (Operation operation : soFar.run().history().operations()) {
             if (operation.client().equals(client) && operation.command().locks()) {
                 endsNanos = operation.value() instanceof Value.Grant grant
                         ? operation.returnedNanos() + grant.leaseNanos()
@@ -284,21 +288,21 @@ public final class Offers {
                 .toList();
     }
 
-    /** A line names a message by its link and type, since its number would change with every setting. */
+    /** Offers to lose, hold or duplicate each message in flight. Lines name it by link and type, since its number changes with the settings. */
     private void offerAtMessages() {
-        Map<String, Integer> alike = new HashMap<>();
-        for (Envelope envelope : now.inFlight().stream().limit(MESSAGES_AT_MOST).toList()) {
+        Map<String, Integer> countByName = new HashMap<>();
+        for (Envelope envelope : soFar.inFlight().stream().limit(MESSAGES_AT_MOST).toList()) {
             String type = envelope.message().type();
             NodeId from = envelope.from().owner();
             NodeId to = envelope.to().owner();
             String name = type + " from " + from + " to " + to;
-            int nth = alike.merge(name, 1, Integer::sum);
+            int nth = countByName.merge(name, 1, Integer::sum);
             Tree.Mapping message =
                     TREES.map("from", from, "to", to, "type", type, "nth", nth == 1 ? null : nth);
             for (String label : List.of("Lose", "Hold", "Duplicate")) {
                 Tree argument = message.with(TREES.entry("then", label.toLowerCase(Locale.ROOT)));
                 Tree line = TREES.map("at", at(), "intercept", argument);
-                all.add(new Offer(
+                offers.add(new Offer(
                         "", envelope.id(), label, "", label + " " + name, "faults.+", line));
             }
         }

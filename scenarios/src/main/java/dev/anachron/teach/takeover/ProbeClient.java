@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
 
-/** One more client, which no fault names. It finds out whether a cluster serves. */
+/** Finds out whether a cluster still serves at some moment, by running it with an extra client that no fault targets. */
 final class ProbeClient {
     /** No scenario can have this name. */
     private static final NodeId NAME = new NodeId("the probe");
@@ -21,22 +21,22 @@ final class ProbeClient {
 
     private ProbeClient() {}
 
-    /** Runs the set-up with a client that gives each command that readers have, once from this moment on. */
+    /** Runs the set-up with the extra client, which sends each {@link ClientCommand} once, from this moment on. */
     static Run run(Setup setup, long seed, long atNanos, LongConsumer overseer) {
         List<Setup.ClientPlan> clients = new ArrayList<>(setup.clients());
         List<Setup.ScriptStep> script = new ArrayList<>(setup.script());
         setup.clients().stream().findFirst().ifPresent(first -> {
-            ClientSettings like = first.settings();
-            ClientSettings own = new ClientSettings(
+            ClientSettings template = first.settings();
+            ClientSettings probeSettings = new ClientSettings(
                     NAME,
                     setup.cluster().nodes(),
                     new ClientSettings.Pace.Scripted(),
-                    like.levels(),
-                    like.policy(),
-                    like.rules(),
+                    template.levels(),
+                    template.policy(),
+                    template.rules(),
                     RETRY_NANOS,
                     TIMEOUT_NANOS);
-            clients.add(new Setup.ClientPlan(own, null, first.workloadSettings()));
+            clients.add(new Setup.ClientPlan(probeSettings, null, first.workloadSettings()));
             ClientCommand.all(setup)
                     .forEach(command -> script.add(
                             new Setup.ScriptStep(atNanos, NAME, command.command(), null)));

@@ -10,14 +10,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The verdicts on a run that may go on. */
+/** Selects and orders the verdicts that the page shows while a reader steps through a run that may not have ended yet. */
 public final class PromisesSoFar {
     /** The promises about the end of a run, which a part of a run can neither keep nor break. */
     private static final List<String> EVENTUAL =
             List.of("convergence", "termination", "nothing-lost");
 
     /** Readers know these best. */
-    private static final List<String> FIRST = List.of(
+    private static final List<String> BEST_KNOWN = List.of(
             "durability",
             "mutual-exclusion",
             "linearizable",
@@ -37,9 +37,9 @@ public final class PromisesSoFar {
                         || !judged.operations().isEmpty())
                 .sorted(Comparator.comparing(
                                 (Finding finding) -> !judged.variant().expects(finding.checker()))
-                        .thenComparingInt(finding -> FIRST.contains(finding.checker())
-                                ? FIRST.indexOf(finding.checker())
-                                : FIRST.size()))
+                        .thenComparingInt(finding -> BEST_KNOWN.contains(finding.checker())
+                                ? BEST_KNOWN.indexOf(finding.checker())
+                                : BEST_KNOWN.size()))
                 .toList();
     }
 

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * A setting that a reader can change under the same actions.
+ * A setting that the page offers as a menu, so that a reader can repeat the same attack with another value.
  *
  * @param value the setting's present value; empty for a default that has no name
  * @param main whether it is shown at once, since the scenario or the exercise names it

@@ -9,9 +9,12 @@ import dev.anachron.load.yaml.Tree;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Writes at some nodes and reads at the others. For every R + W ≤ N, one of these attacks gives a stale read (Gifford, 1979). */
+/**
+ * Builds attacks on a quorum store: partition the nodes, write on one side and read on the other.
+ * For every R + W ≤ N, one of these attacks gives a stale read (Gifford, 1979).
+ */
 record SplitAttacks(List<NodeId> nodes, long fromNanos) {
-    private static final long GAP_NANOS = SimTime.millis(100);
+    private static final long WRITE_NANOS = SimTime.millis(100);
     private static final long READ_NANOS = SimTime.millis(1100);
 
     /** A read that repairs needs W nodes in its second round, so the partition may also end this long after the read began. */
@@ -23,17 +26,17 @@ record SplitAttacks(List<NodeId> nodes, long fromNanos) {
         names.removeAll(List.of(asked(write), asked(read)));
         names.addFirst(asked(write));
         names.add(asked(read));
-        Tree.Mapping first = write.with(TREES.entry("at", after(GAP_NANOS)));
-        Tree.Mapping second = read.with(TREES.entry("at", after(READ_NANOS)));
+        Tree.Mapping timedWrite = write.with(TREES.entry("at", after(WRITE_NANOS)));
+        Tree.Mapping timedRead = read.with(TREES.entry("at", after(READ_NANOS)));
         List<List<Tree.Mapping>> attacks = new ArrayList<>();
         for (int size = 1; size < names.size(); size++) {
             List<String> writing = names.subList(0, size);
             List<String> reading = names.subList(size, names.size());
             Tree.Mapping split = TREES.map("at", after(0), "partition", List.of(writing, reading));
-            attacks.add(List.of(split, first, second));
+            attacks.add(List.of(split, timedWrite, timedRead));
             for (long millis : HEALING_MILLIS) {
                 String length = Quantities.durationText(READ_NANOS + SimTime.millis(millis));
-                attacks.add(List.of(split.with(TREES.entry("for", length)), first, second));
+                attacks.add(List.of(split.with(TREES.entry("for", length)), timedWrite, timedRead));
             }
         }
         return attacks;

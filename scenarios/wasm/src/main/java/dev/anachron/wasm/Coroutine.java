@@ -5,17 +5,20 @@ import java.lang.management.ThreadMXBean;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** Work that goes on only while another thread waits for it. So of two threads one works at any time. */
+/**
+ * Runs work on a thread of its own, but only while a caller waits in {@link #resume}. The work
+ * hands control back with {@link #pause}, so the two threads never run at the same time.
+ */
 final class Coroutine {
-    /** For programs that call themselves deeply. */
+    /** A large stack, for deeply recursive programs. */
     private static final long STACK_BYTES = 64L << 20;
 
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
     private final Thread thread;
-    private volatile boolean works;
+    private volatile boolean running;
     private volatile boolean ended;
-    private volatile @Nullable Thread waiting;
+    private volatile @Nullable Thread caller;
 
     /** Ends the work from within. */
     private static final class EndedException extends RuntimeException {
@@ -35,41 +38,41 @@ final class Coroutine {
         try {
             work.run();
         } catch (EndedException e) {
-            // as it was told to
+            // end() was called
         } finally {
-            rest();
+            wakeCaller();
         }
     }
 
-    /** Lets it work until it pauses or is done; false if it has used this much processor time and still works. */
+    /** Runs the work until it pauses or is done; false if it still runs after this much processor time. */
     boolean resume(long patienceNanos) {
         long endNanos = usedNanos() + patienceNanos;
-        waiting = Thread.currentThread();
-        works = true;
+        caller = Thread.currentThread();
+        running = true;
         if (thread.getState() == Thread.State.NEW) {
             thread.start();
         } else {
             LockSupport.unpark(thread);
         }
-        while (works) {
-            long left = endNanos - usedNanos();
-            if (left <= 0 || Thread.currentThread().isInterrupted()) {
+        while (running) {
+            long leftNanos = endNanos - usedNanos();
+            if (leftNanos <= 0 || Thread.currentThread().isInterrupted()) {
                 return false;
             }
-            LockSupport.parkNanos(this, left);
+            LockSupport.parkNanos(this, leftNanos);
         }
         return true;
     }
 
-    /** The work cannot block, so processor time notices every hang, and a busy machine causes none. */
+    /** The work's processor time. The work cannot block, so this time reveals every hang, and does not grow on a busy machine. */
     private long usedNanos() {
         return Math.max(0, THREADS.getThreadCpuTime(thread.threadId()));
     }
 
     /** Waits, as a part of the work, for the next {@link #resume}. */
     void pause() {
-        rest();
-        while (!works) {
+        wakeCaller();
+        while (!running) {
             if (ended) {
                 throw new EndedException();
             }
@@ -77,12 +80,12 @@ final class Coroutine {
         }
     }
 
-    private void rest() {
-        works = false;
-        LockSupport.unpark(waiting);
+    private void wakeCaller() {
+        running = false;
+        LockSupport.unpark(caller);
     }
 
-    /** Ends it, at whatever it is. */
+    /** Ends the work, whether it is running or paused. */
     void end() {
         ended = true;
         thread.interrupt();

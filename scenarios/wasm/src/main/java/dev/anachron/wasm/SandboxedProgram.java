@@ -10,11 +10,14 @@ import run.endive.wasm.WasmEngineException;
 import run.endive.wasm.WasmModule;
 import run.endive.wasm.types.MemoryLimits;
 
-/** One node. Its program waits in its own thread, and works only while the simulation waits for it. */
+/**
+ * Runs a WebAssembly program as one node: passes it lines of input, and collects the lines that it
+ * prints. The program has its own thread, and runs only while the simulation waits for it.
+ */
 final class SandboxedProgram implements Guest {
     static final String START = "_start";
 
-    /** 256 MB; a program that wants more is told that there is none. */
+    /** 256 MB; a program's request for more memory fails. */
     private static final int PAGES_AT_MOST = 4096;
 
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
@@ -23,7 +26,7 @@ final class SandboxedProgram implements Guest {
     private final long patienceNanos;
     private final SystemCalls system;
     private final Coroutine work;
-    private volatile @Nullable String end;
+    private volatile @Nullable String endReason;
 
     SandboxedProgram(WasmModule module, String name, long seed, long patienceNanos) {
         this.module = module;
@@ -41,15 +44,15 @@ final class SandboxedProgram implements Guest {
                     .withStart(false)
                     .build();
             instance.export(START).apply();
-            end = "the program has ended with exit code 0";
+            endReason = "the program has ended with exit code 0";
         } catch (SystemCalls.ExitException e) {
-            end = "the program has ended with exit code " + e.code;
+            endReason = "the program has ended with exit code " + e.code;
         } catch (MisbehavedProgramException e) {
-            end = e.getMessage();
+            endReason = e.getMessage();
         } catch (WasmEngineException | IllegalArgumentException | IndexOutOfBoundsException e) {
-            end = "the program has trapped: " + e.getMessage();
+            endReason = "the program has trapped: " + e.getMessage();
         } catch (StackOverflowError e) {
-            end = "the program has trapped: its calls go too deep";
+            endReason = "the program has trapped: its calls go too deep";
         }
     }
 
@@ -60,7 +63,7 @@ final class SandboxedProgram implements Guest {
 
     @Override
     public void wake() {
-        // it looks at its clock itself
+        // nothing to do: the program checks its clock when it is resumed
     }
 
     @Override
@@ -70,13 +73,13 @@ final class SandboxedProgram implements Guest {
 
     @Override
     public List<String> untilQuiet() {
-        if (end == null && !work.resume(patienceNanos)) {
+        if (endReason == null && !work.resume(patienceNanos)) {
             throw new MisbehavedProgramException("the program hangs: it still works after "
                     + patienceNanos / NANOS_PER_SECOND + " s" + system.lastWords());
         }
         List<String> lines = system.lines();
-        if (end != null && lines.isEmpty()) {
-            throw new MisbehavedProgramException(end + system.lastWords());
+        if (endReason != null && lines.isEmpty()) {
+            throw new MisbehavedProgramException(endReason + system.lastWords());
         }
         return lines;
     }

@@ -15,8 +15,12 @@ import run.endive.wasm.WasmModule;
 import run.endive.wasm.types.FunctionImport;
 
 /**
- * What WASI 0.1 gives a program: standard input and output, two clocks and random numbers. There are no files, sockets
- * or variables of the environment. Names and layouts are those of its witx files.
+ * Implements the system calls of WASI 0.1 for a simulated program: standard input and output, two
+ * simulated clocks and seeded random numbers. There are no files, sockets or environment variables.
+ * When the program waits, control returns to the simulation.
+ *
+ * <p>A call's arguments are in {@code args}. Their order, and all offsets into memory, are those of
+ * WASI's witx files.
  */
 final class SystemCalls {
     static final String MODULE = "wasi_snapshot_preview1";
@@ -28,8 +32,8 @@ final class SystemCalls {
     private static final int NOT_SUPPORTED = 58;
     private static final int NO_SEEK = 70;
 
-    private static final int INPUT = 0;
-    private static final int ERRORS = 2;
+    private static final int STDIN = 0;
+    private static final int STDERR = 2;
     private static final int CHARACTER_DEVICE = 2;
     private static final int NON_BLOCKING = 4;
     private static final long READ_WRITE_AND_POLL = 1L << 1 | 1L << 3 | 1L << 6 | 1L << 27;
@@ -37,24 +41,24 @@ final class SystemCalls {
     private static final int WALL_CLOCK = 0;
     private static final int OUTPUT_AT_MOST = 64 << 20;
     private static final int ERRORS_KEPT = 1 << 16;
-    private static final int LAST_WORDS = 5;
+    private static final int LAST_ERROR_LINES = 5;
 
-    /** A loop that only looks at the clock would never end: after so many questions the clock moves with each. */
-    private static final int PATIENT = 200_000;
+    /** A loop that only reads the clock would never end, so after this many reads, each further read advances the clock. */
+    private static final int FREE_CLOCK_READS = 200_000;
 
-    private static final long QUESTION_NANOS = 10_000;
+    private static final long CLOCK_READ_NANOS = 10_000;
 
-    /** After so many looks at an idle input, a look takes a millisecond. */
-    private static final int LOOKS = 1000;
+    /** After this many polls of an empty input, the program sleeps for a millisecond. */
+    private static final int IDLE_POLLS = 1000;
 
-    private static final long LOOK_NANOS = 1_000_000;
+    private static final long IDLE_POLL_NANOS = 1_000_000;
 
     private final Runnable pause;
-    private long random;
+    private long randomState;
     private long monotonic;
     private long wallAhead;
-    private int questions;
-    private int looks;
+    private int clockReads;
+    private int idlePolls;
     private long wakesAt = Long.MAX_VALUE;
     private boolean inputBlocks = true;
 
@@ -84,7 +88,7 @@ final class SystemCalls {
 
     SystemCalls(Runnable pause, long seed) {
         this.pause = pause;
-        this.random = seed;
+        this.randomState = seed;
     }
 
     // For the simulation, while the program waits
@@ -92,8 +96,8 @@ final class SystemCalls {
     void setClocks(long monotonicNanos, long wallNanos) {
         wallAhead = Guest.EPOCH_NANOS + wallNanos - (Guest.UP_NANOS + monotonicNanos);
         monotonic = Math.max(monotonic, Guest.UP_NANOS + monotonicNanos); // it never goes back
-        questions = 0;
-        looks = 0;
+        clockReads = 0;
+        idlePolls = 0;
     }
 
     long wakesAtNanos() {
@@ -156,7 +160,7 @@ final class SystemCalls {
         return all.isEmpty()
                 ? ""
                 : "; its standard error ended with"
-                        + all.subList(Math.max(0, all.size() - LAST_WORDS), all.size()).stream()
+                        + all.subList(Math.max(0, all.size() - LAST_ERROR_LINES), all.size()).stream()
                                 .map(line -> "\n  " + line)
                                 .collect(Collectors.joining());
     }
@@ -182,12 +186,12 @@ final class SystemCalls {
     private Call call(String name) {
         return switch (name) {
             case "args_get" -> SystemCalls::arguments;
-            case "args_sizes_get" -> (memory, in) -> sizes(memory, in, 1, NAME.length);
-            case "environ_get" -> (memory, in) -> SUCCESS;
-            case "environ_sizes_get" -> (memory, in) -> sizes(memory, in, 0, 0);
+            case "args_sizes_get" -> (memory, args) -> sizes(memory, args, 1, PROGRAM_NAME.length);
+            case "environ_get" -> (memory, args) -> SUCCESS;
+            case "environ_sizes_get" -> (memory, args) -> sizes(memory, args, 0, 0);
             case "clock_res_get" ->
-                (memory, in) -> {
-                    memory.writeLong((int) in[1], 1);
+                (memory, args) -> {
+                    memory.writeLong((int) args[1], 1);
                     return SUCCESS;
                 };
             case "clock_time_get" -> this::time;
@@ -197,57 +201,57 @@ final class SystemCalls {
             case "fd_fdstat_get" -> this::status;
             case "fd_fdstat_set_flags" -> this::setFlags;
             case "fd_filestat_get" -> SystemCalls::fileStatus;
-            case "fd_seek", "fd_tell" -> (memory, in) -> in[0] <= ERRORS ? NO_SEEK : BAD_FILE;
-            case "fd_close", "sched_yield" -> (memory, in) -> SUCCESS;
+            case "fd_seek", "fd_tell" -> (memory, args) -> args[0] <= STDERR ? NO_SEEK : BAD_FILE;
+            case "fd_close", "sched_yield" -> (memory, args) -> SUCCESS;
             case "poll_oneoff" -> this::poll;
             case "proc_exit" ->
-                (memory, in) -> {
-                    throw new ExitException((int) in[0]);
+                (memory, args) -> {
+                    throw new ExitException((int) args[0]);
                 };
             default ->
                 name.startsWith("fd_")
-                        ? (memory, in) -> BAD_FILE // programs ask for folders until there are none
-                        : (memory, in) -> NOT_SUPPORTED;
+                        ? (memory, args) -> BAD_FILE // programs ask for folders until there are none
+                        : (memory, args) -> NOT_SUPPORTED;
         };
     }
 
-    private static final byte[] NAME = {'n', 'o', 'd', 'e', 0};
+    private static final byte[] PROGRAM_NAME = {'n', 'o', 'd', 'e', 0};
 
-    private static int arguments(Memory memory, long... in) {
-        memory.writeI32((int) in[0], (int) in[1]);
-        memory.write((int) in[1], NAME);
+    private static int arguments(Memory memory, long... args) {
+        memory.writeI32((int) args[0], (int) args[1]);
+        memory.write((int) args[1], PROGRAM_NAME);
         return SUCCESS;
     }
 
-    private static int sizes(Memory memory, long[] in, int count, int bytes) {
-        memory.writeI32((int) in[0], count);
-        memory.writeI32((int) in[1], bytes);
+    private static int sizes(Memory memory, long[] args, int count, int bytes) {
+        memory.writeI32((int) args[0], count);
+        memory.writeI32((int) args[1], bytes);
         return SUCCESS;
     }
 
-    private int time(Memory memory, long... in) {
-        if (++questions > PATIENT) {
-            monotonic += QUESTION_NANOS;
+    private int time(Memory memory, long... args) {
+        if (++clockReads > FREE_CLOCK_READS) {
+            monotonic += CLOCK_READ_NANOS;
         }
-        memory.writeLong((int) in[2], in[0] == WALL_CLOCK ? monotonic + wallAhead : monotonic);
+        memory.writeLong((int) args[2], args[0] == WALL_CLOCK ? monotonic + wallAhead : monotonic);
         return SUCCESS;
     }
 
     /** SplitMix64. */
-    private int random(Memory memory, long... in) {
-        byte[] drawn = new byte[(int) in[1]];
+    private int random(Memory memory, long... args) {
+        byte[] drawn = new byte[(int) args[1]];
         for (int i = 0; i < drawn.length; i++) {
-            random += 0x9E3779B97F4A7C15L;
-            long mixed = (random ^ (random >>> 30)) * 0xBF58476D1CE4E5B9L;
+            randomState += 0x9E3779B97F4A7C15L;
+            long mixed = (randomState ^ (randomState >>> 30)) * 0xBF58476D1CE4E5B9L;
             mixed = (mixed ^ (mixed >>> 27)) * 0x94D049BB133111EBL;
             drawn[i] = (byte) (mixed >>> 31);
         }
-        memory.write((int) in[0], drawn);
+        memory.write((int) args[0], drawn);
         return SUCCESS;
     }
 
-    private int read(Memory memory, long... in) {
-        if (in[0] != INPUT) {
+    private int read(Memory memory, long... args) {
+        if (args[0] != STDIN) {
             return BAD_FILE;
         }
         while (inputFrom == inputTo) {
@@ -257,25 +261,25 @@ final class SystemCalls {
             pause.run();
         }
         int before = inputFrom;
-        for (int i = 0; i < in[2]; i++) {
-            int part = (int) in[1] + i * 8;
-            int length = Math.min(memory.readInt(part + 4), inputTo - inputFrom);
-            memory.write(memory.readInt(part), input, inputFrom, length);
+        for (int i = 0; i < args[2]; i++) {
+            int iovec = (int) args[1] + i * 8;
+            int length = Math.min(memory.readInt(iovec + 4), inputTo - inputFrom);
+            memory.write(memory.readInt(iovec), input, inputFrom, length);
             inputFrom += length;
         }
-        memory.writeI32((int) in[3], inputFrom - before);
+        memory.writeI32((int) args[3], inputFrom - before);
         return SUCCESS;
     }
 
-    private int write(Memory memory, long... in) {
-        if (in[0] == INPUT || in[0] > ERRORS) {
+    private int write(Memory memory, long... args) {
+        if (args[0] == STDIN || args[0] > STDERR) {
             return BAD_FILE;
         }
-        ByteArrayOutputStream to = in[0] == ERRORS ? errors : output;
+        ByteArrayOutputStream to = args[0] == STDERR ? errors : output;
         int written = 0;
-        for (int i = 0; i < in[2]; i++) {
-            int part = (int) in[1] + i * 8;
-            byte[] bytes = memory.readBytes(memory.readInt(part), memory.readInt(part + 4));
+        for (int i = 0; i < args[2]; i++) {
+            int iovec = (int) args[1] + i * 8;
+            byte[] bytes = memory.readBytes(memory.readInt(iovec), memory.readInt(iovec + 4));
             to.write(bytes, 0, bytes.length);
             written += bytes.length;
         }
@@ -283,7 +287,7 @@ final class SystemCalls {
             throw new MisbehavedProgramException("the program floods: it wrote more than "
                     + (OUTPUT_AT_MOST >> 20) + " MB without a pause");
         }
-        if (in[0] == ERRORS) {
+        if (args[0] == STDERR) {
             errorsUnread = Math.min(errors.size(), errorsUnread + written);
         }
         if (errors.size() > 2 * ERRORS_KEPT) {
@@ -291,37 +295,37 @@ final class SystemCalls {
             errors.reset();
             errors.write(all, all.length - ERRORS_KEPT, ERRORS_KEPT);
         }
-        memory.writeI32((int) in[3], written);
+        memory.writeI32((int) args[3], written);
         return SUCCESS;
     }
 
-    /** As a terminal, so that a program writes each line at once. */
-    private int status(Memory memory, long... in) {
-        if (in[0] > ERRORS) {
+    /** Reports the stream as a terminal, so that the program flushes each line at once. */
+    private int status(Memory memory, long... args) {
+        if (args[0] > STDERR) {
             return BAD_FILE;
         }
-        int to = (int) in[1];
+        int to = (int) args[1];
         memory.writeLong(to, CHARACTER_DEVICE);
-        memory.writeShort(to + 2, (short) (in[0] != INPUT || inputBlocks ? 0 : NON_BLOCKING));
+        memory.writeShort(to + 2, (short) (args[0] != STDIN || inputBlocks ? 0 : NON_BLOCKING));
         memory.writeLong(to + 8, READ_WRITE_AND_POLL);
         memory.writeLong(to + 16, 0);
         return SUCCESS;
     }
 
-    private int setFlags(Memory memory, long... in) {
-        if (in[0] == INPUT) {
-            inputBlocks = (in[1] & NON_BLOCKING) == 0;
+    private int setFlags(Memory memory, long... args) {
+        if (args[0] == STDIN) {
+            inputBlocks = (args[1] & NON_BLOCKING) == 0;
         }
         return SUCCESS;
     }
 
-    private static int fileStatus(Memory memory, long... in) {
-        if (in[0] > ERRORS) {
+    private static int fileStatus(Memory memory, long... args) {
+        if (args[0] > STDERR) {
             return BAD_FILE;
         }
         byte[] status = new byte[64];
         status[16] = CHARACTER_DEVICE;
-        memory.write((int) in[1], status);
+        memory.write((int) args[1], status);
         return SUCCESS;
     }
 
@@ -332,32 +336,32 @@ final class SystemCalls {
     private static final int ON_CLOCK = 0;
     private static final int ON_READ = 1;
 
-    private int poll(Memory memory, long... in) {
-        int from = (int) in[0];
-        int count = (int) in[2];
+    private int poll(Memory memory, long... args) {
+        int from = (int) args[0];
+        int count = (int) args[2];
         if (count == 0) {
             return INVALID;
         }
         long[] ends = new long[count];
         Arrays.fill(ends, Long.MAX_VALUE);
         for (int i = 0; i < count; i++) {
-            int one = from + i * SUBSCRIPTION_BYTES;
-            if (memory.read(one + 8) == ON_CLOCK) {
-                ends[i] = end(memory, one);
+            int entry = from + i * SUBSCRIPTION_BYTES;
+            if (memory.read(entry + 8) == ON_CLOCK) {
+                ends[i] = deadline(memory, entry);
             }
         }
-        if (inputFrom == inputTo && earliest(ends) <= monotonic && ++looks % LOOKS == 0) {
-            wakesAt = monotonic + LOOK_NANOS;
+        if (inputFrom == inputTo && earliest(ends) <= monotonic && ++idlePolls % IDLE_POLLS == 0) {
+            wakesAt = monotonic + IDLE_POLL_NANOS;
             pause.run();
         }
-        int ready = events(memory, from, (int) in[1], ends);
+        int ready = writeEvents(memory, from, (int) args[1], ends);
         while (ready == 0) {
             wakesAt = earliest(ends);
             pause.run();
-            ready = events(memory, from, (int) in[1], ends);
+            ready = writeEvents(memory, from, (int) args[1], ends);
         }
         wakesAt = Long.MAX_VALUE;
-        memory.writeI32((int) in[3], ready);
+        memory.writeI32((int) args[3], ready);
         return SUCCESS;
     }
 
@@ -366,7 +370,7 @@ final class SystemCalls {
     }
 
     /** When a wait for a clock ends, by the monotonic one. */
-    private long end(Memory memory, int subscription) {
+    private long deadline(Memory memory, int subscription) {
         long time = memory.readLong(subscription + 24);
         if ((memory.readShort(subscription + 40) & 1) == 0) {
             return time < 0 || time > Long.MAX_VALUE - monotonic
@@ -376,18 +380,18 @@ final class SystemCalls {
         return memory.readInt(subscription + 16) == WALL_CLOCK ? time - wallAhead : time;
     }
 
-    /** Writes what has happened of that for which the program waits. */
-    private int events(Memory memory, int from, int to, long... ends) {
+    /** Writes an event for each subscription that is ready, and returns their number. */
+    private int writeEvents(Memory memory, int from, int to, long... ends) {
         int ready = 0;
         for (int i = 0; i < ends.length; i++) {
-            int one = from + i * SUBSCRIPTION_BYTES;
-            byte kind = memory.read(one + 8);
+            int entry = from + i * SUBSCRIPTION_BYTES;
+            byte kind = memory.read(entry + 8);
             boolean happened = kind == ON_CLOCK
                     ? ends[i] <= monotonic
                     : kind != ON_READ || inputFrom < inputTo;
             if (happened) {
                 int event = to + ready++ * EVENT_BYTES;
-                memory.writeLong(event, memory.readLong(one));
+                memory.writeLong(event, memory.readLong(entry));
                 memory.writeLong(event + 8, (long) kind << 16);
                 memory.writeLong(event + 16, kind == ON_READ ? inputTo - inputFrom : 0);
                 memory.writeLong(event + 24, 0);
