@@ -7,113 +7,114 @@ final class Abridgement implements Description {
     private static final int FIRST_WORDS = 40;
     private static final int LAST_WORDS = 16;
 
-    private final Description to;
-    private final int omitted;
+    private final Description target;
+    private final int omittedWords;
     private final Fingerprint checksum = Fingerprint.wordByWord();
     private int words;
 
     /** @param words as {@link WordCount#own} counts them */
-    Abridgement(Description to, int words) {
-        this.to = to;
-        this.omitted = words - FIRST_WORDS - LAST_WORDS;
+    Abridgement(Description target, int words) {
+        this.target = target;
+        this.omittedWords = words - FIRST_WORDS - LAST_WORDS;
     }
 
-    private Description next() {
+    /** Counts a word and returns its receiver: the checksum in the middle part, otherwise the target. */
+    private Description nextTarget() {
         int beyond = words++ - FIRST_WORDS;
-        if (beyond == omitted) {
-            to.value(BriefText.omission(omitted, "words", checksum.hash()));
+        if (beyond == omittedWords) {
+            target.value(BriefText.omission(omittedWords, "words", checksum.hash()));
         }
-        return beyond >= 0 && beyond < omitted ? checksum : to;
+        return beyond >= 0 && beyond < omittedWords ? checksum : target;
     }
 
     @Override
     public Description word(String word) {
-        next().word(word);
+        nextTarget().word(word);
         return this;
     }
 
     @Override
     public Description value(long number) {
-        next().value(number);
+        nextTarget().value(number);
         return this;
     }
 
     @Override
     public Description value(String text) {
-        next().value(text);
+        nextTarget().value(text);
         return this;
     }
 
     @Override
     public Description key(String key) {
-        next().key(key);
+        nextTarget().key(key);
         return this;
     }
 
     @Override
     public Description put(String name, long number) {
-        next().put(name, number);
+        nextTarget().put(name, number);
         return this;
     }
 
     @Override
     public Description put(String name, String text) {
-        next().put(name, text);
+        nextTarget().put(name, text);
         return this;
     }
 
     @Override
     public Description put(String name, Version version) {
-        next().put(name, version);
+        nextTarget().put(name, version);
         return this;
     }
 
     @Override
     public Description value(Version version) {
-        next().value(version);
+        nextTarget().value(version);
         return this;
     }
 
     @Override
     public Description serial(long number) {
-        next().serial(number);
+        nextTarget().serial(number);
         return this;
     }
 
     @Override
     public Description assign(String key, long number) {
-        next().assign(key, number);
+        nextTarget().assign(key, number);
         return this;
     }
 
     @Override
     public Description assign(String key, Value value) {
-        next().assign(key, value);
+        nextTarget().assign(key, value);
         return this;
     }
 
     @Override
     public Description assign(String key, long number, long other) {
-        next().assign(key, number, other);
+        nextTarget().assign(key, number, other);
         return this;
     }
 
     @Override
     public Description operation(NodeId client, long serial) {
-        next().operation(client, serial);
+        nextTarget().operation(client, serial);
         return this;
     }
 
     @Override
     public Description value(Described other) {
-        next().value(other);
+        nextTarget().value(other);
         return this;
     }
 
     @Override
     public Description values(List<Value> items) {
         int from = Math.clamp(FIRST_WORDS - words, 0, items.size());
-        int until = Math.clamp(FIRST_WORDS + omitted - words, from, items.size());
+        int until = Math.clamp(FIRST_WORDS + omittedWords - words, from, items.size());
         items.subList(0, from).forEach(this::value);
         checksum.values(items.subList(from, until));
         words += until - from;
@@ -123,31 +124,31 @@ final class Abridgement implements Description {
 
     @Override
     public Description entry(Version version, Described content) {
-        next().entry(version, content);
+        nextTarget().entry(version, content);
         return this;
     }
 
     @Override
     public Description list(List<? extends Described> items) {
-        next().list(items);
+        nextTarget().list(items);
         return this;
     }
 
     @Override
     public Description value(NodeId party) {
-        next().value(party);
+        nextTarget().value(party);
         return this;
     }
 
     @Override
     public Description instant(long atNanos) {
-        next().instant(atNanos);
+        nextTarget().instant(atNanos);
         return this;
     }
 
     @Override
     public Description span(long nanos) {
-        next().span(nanos);
+        nextTarget().span(nanos);
         return this;
     }
 }

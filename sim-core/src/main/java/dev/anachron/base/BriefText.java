@@ -5,10 +5,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The text of a message, a saved state or a value in traces and pages, which has a bounded length: a leader may send its whole
- * backlog again and again, and a text or a set grows all the time.
- * An omitted part leaves its size and checksum, so different objects still have different texts:
- * {@code [a, b, c, … 4092 items #1f3a9c2e …, z]}.
+ * Shortens the text of a message, a saved state or a value for traces and pages, since logs and
+ * sets may grow without limit. An omitted part leaves its size and checksum, so different objects
+ * still have different texts: {@code [a, b, c, … 4092 items #1f3a9c2e …, z]}.
  */
 public final class BriefText {
     /** A list of up to this many items stays whole. */
@@ -47,8 +46,8 @@ public final class BriefText {
     }
 
     /**
-     * Whether a line with omissions stands for a line without any, as in stored traces whose texts are all whole. Of the omitted
-     * part it knows only the size, so the hash of the runs decides whether they are equal.
+     * Whether {@code brief} can be a shortened form of {@code whole}, a line of a stored trace
+     * without omissions. Of the omitted part, only the size is compared.
      */
     public static boolean abbreviates(String brief, String whole) {
         Matcher omission = OMISSION.matcher(brief);
@@ -70,7 +69,7 @@ public final class BriefText {
         return size >= Integer.parseInt(omission.group(1));
     }
 
-    /** The words in place of some items, none of which is put into words. */
+    /** The placeholder for omitted items, with their number and checksum. */
     static String omission(List<? extends Described> items) {
         return omission(items.size(), "items", Fingerprint.wordByWord().take(to -> to.list(items)));
     }

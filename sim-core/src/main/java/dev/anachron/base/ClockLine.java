@@ -49,9 +49,9 @@ public record ClockLine(long sinceNanos, long shownNanos, long driftPpb) {
         }
         // The guess is inexact: the clock shows whole nanoseconds, and a double has 53 bits.
         long guess = notBeforeNanos + (long) wait;
-        long doubt = 2 + (long) (1 / pace + wait * 0x1p-50);
-        long low = Math.max(notBeforeNanos, guess - doubt);
-        long high = SimTime.plus(guess, doubt);
+        long margin = 2 + (long) (1 / pace + wait * 0x1p-50);
+        long low = Math.max(notBeforeNanos, guess - margin);
+        long high = SimTime.plus(guess, margin);
         while (high - low > 1) { // the clock shows enough at high, but not at low
             long middle = low + (high - low) / 2;
             if (at(middle) < nanos) {
@@ -90,10 +90,7 @@ public record ClockLine(long sinceNanos, long shownNanos, long driftPpb) {
         return wrapped ? (nanos < 0 ? -SimTime.NEVER : SimTime.NEVER) : sum;
     }
 
-    /**
-     * The error in words, such as {@code 3s ahead, running 10% slow}; {@code true} if there is
-     * none.
-     */
+    /** The error in words, such as {@code 3s ahead, running 10% slow}; {@code true} if there is none. */
     public String text(long trueNanos) {
         long error = errorAt(trueNanos);
         String off = error == 0

@@ -1,8 +1,9 @@
 package dev.anachron.base;
 
 /**
- * Words a command for people, also within an entry or a message. The description of an addition, {@code add likes=1}, looks like
- * an assignment, but is part of a run's hash. All other commands keep their text.
+ * Words a command for readers. It differs from the command's own text only for additions: {@code
+ * add likes=1} looks like an assignment and becomes {@code add 1 to likes}. The own text cannot
+ * change, since it is part of a run's hash.
  */
 public final class CommandWords {
     /** A way to word an addition. */

@@ -1,6 +1,6 @@
 package dev.anachron.base;
 
-/** Characters such as escapes and bells, which control a terminal and which XML forbids. */
+/** Escapes control characters, such as escape and bell, which would steer a terminal and which XML forbids. */
 public final class ControlCharacters {
     private ControlCharacters() {}
 

@@ -19,8 +19,8 @@ public final class DescriptionSearch extends SimpleDescriptionVisitor {
     private OptionalLong number = OptionalLong.empty();
     private Version version = Version.NONE;
     private String text = "";
-    private Predicate<Version> sought = version -> false;
-    private @Nullable Predicate<Value> held;
+    private Predicate<Version> wantedVersion = version -> false;
+    private @Nullable Predicate<Value> wantedValue;
 
     private DescriptionSearch(String name, LongPredicate wanted, String key) {
         this.name = name;
@@ -30,25 +30,25 @@ public final class DescriptionSearch extends SimpleDescriptionVisitor {
 
     /** Whether the description contains {@code name=number}. */
     public static boolean saysNumber(Described described, String name, long number) {
-        return new DescriptionSearch(name, value -> value == number, "").in(described);
+        return new DescriptionSearch(name, value -> value == number, "").searchIn(described);
     }
 
     /** The first number with this name. */
     public static OptionalLong number(Described described, String name) {
         DescriptionSearch search = new DescriptionSearch(name, value -> true, "");
-        search.in(described);
+        search.searchIn(described);
         return search.number;
     }
 
     /** Whether the description contains this key. */
     public static boolean saysKey(Described described, String key) {
-        return new DescriptionSearch("", value -> false, key).in(described);
+        return new DescriptionSearch("", value -> false, key).searchIn(described);
     }
 
     /** The first version with this name; {@link Version#NONE} if there is none. */
     public static Version version(Described described, String name) {
         DescriptionSearch search = new DescriptionSearch(name, value -> false, "");
-        search.in(described);
+        search.searchIn(described);
         return search.version;
     }
 
@@ -60,21 +60,21 @@ public final class DescriptionSearch extends SimpleDescriptionVisitor {
     /** Whether the description contains a version that {@code wanted} accepts. */
     public static boolean saysVersion(Described described, Predicate<Version> wanted) {
         DescriptionSearch search = new DescriptionSearch("", value -> false, "");
-        search.sought = wanted;
-        return search.in(described);
+        search.wantedVersion = wanted;
+        return search.searchIn(described);
     }
 
     /** Whether the description contains this item in an object's state. An item that a command names does not count. */
     public static boolean holdsItem(Described described, Value item) {
         DescriptionSearch search = new DescriptionSearch("", value -> false, "");
-        search.held = value -> value.equals(item) || Value.items(value).contains(item);
-        return search.in(described);
+        search.wantedValue = value -> value.equals(item) || Value.items(value).contains(item);
+        return search.searchIn(described);
     }
 
     /** Whether the description is a value with siblings, or contains one in an object's state. */
     static boolean holdsSiblings(Described described) {
         DescriptionSearch search = new DescriptionSearch("", value -> false, "");
-        search.held = Value.Siblings.class::isInstance;
+        search.wantedValue = Value.Siblings.class::isInstance;
         search.value(described);
         return search.found;
     }
@@ -82,18 +82,18 @@ public final class DescriptionSearch extends SimpleDescriptionVisitor {
     /** The first text with this name; empty if there is none. */
     public static String text(Described described, String name) {
         DescriptionSearch search = new DescriptionSearch(name, value -> false, "");
-        search.in(described);
+        search.searchIn(described);
         return search.text;
     }
 
-    private boolean in(Described described) {
+    private boolean searchIn(Described described) {
         described.describe(this);
         return found;
     }
 
     @Override
-    public Description put(String called, long value) {
-        if (!found && called.equals(name) && wanted.test(value)) {
+    public Description put(String givenName, long value) {
+        if (!found && givenName.equals(name) && wanted.test(value)) {
             found = true;
             number = OptionalLong.of(value);
         }
@@ -101,34 +101,34 @@ public final class DescriptionSearch extends SimpleDescriptionVisitor {
     }
 
     @Override
-    public Description key(String called) {
-        found |= called.equals(key);
+    public Description key(String givenName) {
+        found |= givenName.equals(key);
         return this;
     }
 
     @Override
-    public Description assign(String called, long value) {
-        return key(called);
+    public Description assign(String givenName, long value) {
+        return key(givenName);
     }
 
     @Override
-    public Description assign(String called, long value, long other) {
-        return key(called);
+    public Description assign(String givenName, long value, long other) {
+        return key(givenName);
     }
 
     @Override
     public Description value(Described other) {
-        if (held != null && other instanceof Value value) {
-            found |= held.test(value);
-        } else if (held == null || !(other instanceof Command)) {
+        if (wantedValue != null && other instanceof Value value) {
+            found |= wantedValue.test(value);
+        } else if (wantedValue == null || !(other instanceof Command)) {
             other.describe(this);
         }
         return this;
     }
 
     @Override
-    public Description assign(String called, Value value) {
-        return held != null ? value(value) : super.assign(called, value);
+    public Description assign(String givenName, Value value) {
+        return wantedValue != null ? value(value) : super.assign(givenName, value);
     }
 
     @Override
@@ -138,16 +138,16 @@ public final class DescriptionSearch extends SimpleDescriptionVisitor {
     }
 
     @Override
-    public Description put(String called, String said) {
-        if (called.equals(name) && text.isEmpty()) {
-            text = said;
+    public Description put(String givenName, String givenText) {
+        if (givenName.equals(name) && text.isEmpty()) {
+            text = givenText;
         }
         return this;
     }
 
     @Override
-    public Description put(String called, Version value) {
-        if (called.equals(name) && version.equals(Version.NONE)) {
+    public Description put(String givenName, Version value) {
+        if (givenName.equals(name) && version.equals(Version.NONE)) {
             version = value;
         }
         return value(value);
@@ -155,7 +155,7 @@ public final class DescriptionSearch extends SimpleDescriptionVisitor {
 
     @Override
     public Description value(Version value) {
-        found |= !value.equals(Version.NONE) && sought.test(value);
+        found |= !value.equals(Version.NONE) && wantedVersion.test(value);
         return this;
     }
 

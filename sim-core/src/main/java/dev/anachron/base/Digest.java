@@ -20,8 +20,8 @@ public final class Digest {
     /** Words for the lanes, collected because many at once cost less than one by one. */
     private final long[] waiting = new long[128];
 
-    private int count;
-    private int words;
+    private int waitingCount;
+    private int flushedCount;
 
     /** The next state of a lane after a word. */
     static long round(long state, long word) {
@@ -29,32 +29,32 @@ public final class Digest {
     }
 
     public void mix(long word) {
-        if (count == waiting.length) {
-            take();
+        if (waitingCount == waiting.length) {
+            flush();
         }
-        waiting[count++] = word;
+        waiting[waitingCount++] = word;
     }
 
     /** A short hash of all words so far. More may follow. */
     public long soFar() {
-        long state = words;
+        long state = flushedCount;
         for (long lane : lanes) {
             state = round(state, lane);
         }
-        for (int i = 0; i < count; i++) {
+        for (int i = 0; i < waitingCount; i++) {
             state = round(state, waiting[i]);
         }
         return state;
     }
 
     /** Gives the waiting words to the lanes, every fourth word to the same lane. */
-    private void take() {
+    private void flush() {
         long first = lanes[0];
         long second = lanes[1];
         long third = lanes[2];
         long fourth = lanes[3];
         int i = 0;
-        for (; i + 3 < count; i += 4) {
+        for (; i + 3 < waitingCount; i += 4) {
             first = round(first, waiting[i]);
             second = round(second, waiting[i + 1]);
             third = round(third, waiting[i + 2]);
@@ -64,11 +64,11 @@ public final class Digest {
         lanes[1] = second;
         lanes[2] = third;
         lanes[3] = fourth;
-        for (; i < count; i++) {
+        for (; i < waitingCount; i++) {
             lanes[i & 3] = round(lanes[i & 3], waiting[i]);
         }
-        words += count;
-        count = 0;
+        flushedCount += waitingCount;
+        waitingCount = 0;
     }
 
     /**
@@ -103,8 +103,8 @@ public final class Digest {
      * in afterwards.
      */
     public String hex() {
-        take();
-        long carry = words;
+        flush();
+        long carry = flushedCount;
         for (int i = 0; i < 2 * lanes.length; i++) {
             int lane = i % lanes.length;
             carry = RandomStream.splitMix(carry ^ lanes[lane]);

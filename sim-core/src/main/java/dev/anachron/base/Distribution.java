@@ -70,10 +70,7 @@ public sealed interface Distribution {
         }
     }
 
-    /**
-     * Pareto, by inversion: at least {@code scale}, with a heavier tail for a smaller
-     * {@code alpha}.
-     */
+    /** Pareto, by inversion: at least {@code scale}, with a heavier tail for a smaller {@code alpha}. */
     record Pareto(double scale, double alpha) implements Distribution {
         @Override
         public double sample(RandomStream random) {
@@ -149,8 +146,8 @@ public sealed interface Distribution {
     }
 
     /**
-     * The values in order, without chance; after the last one, always that one. A stream of its own
-     * counts the samples.
+     * The values in order, without randomness; after the last one, always that one. The number of
+     * draws from a child stream serves as the position.
      *
      * @param values at least one
      */

@@ -12,7 +12,7 @@ import java.util.List;
 public final class Fingerprint implements Description {
     private long state;
 
-    /** Whether this fingerprint passes over the fingerprints that nested objects offer. */
+    /** Whether nested objects are hashed from their descriptions, ignoring any fingerprint that they have cached. */
     private boolean wordByWord;
 
     /** The fingerprint of an object. */
@@ -71,23 +71,23 @@ public final class Fingerprint implements Description {
 
     @Override
     public Description put(String name, long number) {
-        mix(number + named(name));
+        mix(number + nameBits(name));
         return this;
     }
 
-    private static long named(String name) {
+    private static long nameBits(String name) {
         return (long) name.hashCode() << 32;
     }
 
     @Override
     public Description put(String name, String text) {
-        mix(Fnv.hash(text) + named(name));
+        mix(Fnv.hash(text) + nameBits(name));
         return this;
     }
 
     @Override
     public Description put(String name, Version version) {
-        mix(word(version) + named(name));
+        mix(word(version) + nameBits(name));
         return this;
     }
 

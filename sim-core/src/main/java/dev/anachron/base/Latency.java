@@ -36,8 +36,8 @@ public record Latency(Distribution nanos, String text) {
         return (long) percentile90(nanos);
     }
 
-    private static double percentile90(Distribution of) {
-        return switch (of) {
+    private static double percentile90(Distribution distribution) {
+        return switch (distribution) {
             case Distribution.Constant(double value) -> value;
             case Distribution.Uniform(double low, double high) -> low + 0.9 * (high - low);
             case Distribution.Exponential(double floor, double mean) ->

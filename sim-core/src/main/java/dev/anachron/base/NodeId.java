@@ -3,7 +3,10 @@ package dev.anachron.base;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The name of a party on the network: a node of the cluster or a client. */
+/**
+ * The name of a party on the network: a node of the cluster or a client. A client with several
+ * requests at once has further connections, named {@code c~2}, {@code c~3} and so on.
+ */
 public final class NodeId implements Comparable<NodeId> {
     private static final char CONNECTION = '~';
 
@@ -27,13 +30,13 @@ public final class NodeId implements Comparable<NodeId> {
         this.hash = name.hashCode();
         this.digested = Fnv.hash(name);
         int at = name.lastIndexOf(CONNECTION);
-        this.owner = at > 0 && isFurther(name.substring(at + 1))
+        this.owner = at > 0 && isConnectionNumber(name.substring(at + 1))
                 ? new NodeId(name.substring(0, at))
                 : null;
     }
 
-    /** The clients of a recorded history may have any name, such as {@code ~ann} or {@code host~a}. */
-    private static boolean isFurther(String number) {
+    /** Whether the text after a tilde is a number from 2 on. Recorded clients may have any name, such as {@code host~a}. */
+    private static boolean isConnectionNumber(String number) {
         return number.chars().allMatch(digit -> digit >= '0' && digit <= '9')
                 && !number.isEmpty()
                 && !number.startsWith("0")

@@ -18,13 +18,13 @@ final class Power {
     private static final double FACTOR_HIGH = 0.9617967009544373;
     private static final double FACTOR_LOW = -7.028461650952758e-09;
     /** The logarithm of 1.5. */
-    private static final double LOG_HIGH = 0.5849624872207642;
+    private static final double LOG_1_5_HIGH = 0.5849624872207642;
 
-    private static final double LOG_LOW = 1.350039202129749e-08;
+    private static final double LOG_1_5_LOW = 1.350039202129749e-08;
     /** The distance below 1024 at which the exponent already gives an infinite result. */
-    private static final double TOLERATED = 8.008566259537294e-17;
+    private static final double OVERFLOW_MARGIN = 8.008566259537294e-17;
 
-    private static final double[] OF_LOG = {
+    private static final double[] LOG_COEFFICIENTS = {
         0.5999999999999946,
         0.4285714285785502,
         0.33333332981837743,
@@ -36,7 +36,7 @@ final class Power {
     private final double high;
     private final double low;
 
-    /** The logarithm of a number to base 2. */
+    /** An instance is a logarithm to base 2, as the sum of a high and a low part for more precision. */
     private Power(double high, double low) {
         this.high = high;
         this.low = low;
@@ -60,7 +60,7 @@ final class Power {
             return y > 0 ? x : 1 / x;
         }
         if (Math.abs(y) <= 0x1.00000ffffffffp31) {
-            return logarithm(x).times(y);
+            return logarithm(x).raiseTwo(y);
         }
         if (x < 0x1.fffffp-1) {
             return y < 0 ? Double.POSITIVE_INFINITY : 0;
@@ -68,7 +68,7 @@ final class Power {
         if (x > 0x1.00000ffffffffp0) {
             return y > 0 ? Double.POSITIVE_INFINITY : 0;
         }
-        return logarithmNearOne(x).times(y);
+        return logarithmNearOne(x).raiseTwo(y);
     }
 
     private static Power logarithmNearOne(double x) {
@@ -76,7 +76,7 @@ final class Power {
         double w = t * t * (0.5 - t * (0.3333333333333333 - t * 0.25));
         double u = PER_LN2_HIGH * t;
         double v = t * PER_LN2_LOW - w * PER_LN2;
-        double high = upper(u + v);
+        double high = upperHalf(u + v);
         return new Power(high, v - (high - u));
     }
 
@@ -99,34 +99,34 @@ final class Power {
         double u = x - near;
         double v = 1 / (x + near);
         double s = u * v;
-        double sHigh = upper(s);
+        double sHigh = upperHalf(s);
         double sum =
                 PureMath.withHigh(0, ((word >> 1) | 0x20000000) + 0x80000 + (middle ? 0x40000 : 0));
         double sLow = v * (u - sHigh * sum - sHigh * (x - (sum - near)));
 
         double s2 = s * s;
-        double r = s2 * s2 * PureMath.polynomial(s2, OF_LOG) + sLow * (sHigh + s);
+        double r = s2 * s2 * PureMath.polynomial(s2, LOG_COEFFICIENTS) + sLow * (sHigh + s);
         double square = sHigh * sHigh;
-        double tHigh = upper(3 + square + r);
+        double tHigh = upperHalf(3 + square + r);
         double tLow = r - (tHigh - 3 - square);
         double a = sHigh * tHigh;
         double b = sLow * tHigh + tLow * s;
-        double pHigh = upper(a + b);
+        double pHigh = upperHalf(a + b);
         double pLow = b - (pHigh - a);
         double zHigh = FACTOR_HIGH * pHigh;
-        double zLow = FACTOR_LOW * pHigh + pLow * FACTOR + (middle ? LOG_LOW : 0);
-        double of = middle ? LOG_HIGH : 0;
-        double high = upper(zHigh + zLow + of + n);
-        return new Power(high, zLow - (high - n - of - zHigh));
+        double zLow = FACTOR_LOW * pHigh + pLow * FACTOR + (middle ? LOG_1_5_LOW : 0);
+        double logOfNear = middle ? LOG_1_5_HIGH : 0;
+        double high = upperHalf(zHigh + zLow + logOfNear + n);
+        return new Power(high, zLow - (high - n - logOfNear - zHigh));
     }
 
     /** 2 to the power of y times this logarithm. */
-    private double times(double y) {
-        double yHigh = upper(y);
+    private double raiseTwo(double y) {
+        double yHigh = upperHalf(y);
         double pLow = (y - yHigh) * high + y * low;
         double pHigh = yHigh * high;
         double z = pLow + pHigh;
-        if (z > 1024 || (z == 1024 && pLow + TOLERATED > z - pHigh)) {
+        if (z > 1024 || (z == 1024 && pLow + OVERFLOW_MARGIN > z - pHigh)) {
             return Double.POSITIVE_INFINITY;
         }
         if (z < -1075 || (z == -1075 && pLow <= z - pHigh)) {
@@ -137,7 +137,7 @@ final class Power {
             n = (int) (z + (z < 0 ? -0.5 : 0.5));
             pHigh -= n;
         }
-        double t = upper(pLow + pHigh);
+        double t = upperHalf(pLow + pHigh);
         double u = t * LN2_HIGH;
         double v = (pLow - (t - pHigh)) * LN2 + t * LN2_LOW;
         double r = u + v;
@@ -148,7 +148,7 @@ final class Power {
     }
 
     /** The number without the lower half of its bits. */
-    private static double upper(double x) {
+    private static double upperHalf(double x) {
         return Double.longBitsToDouble(Double.doubleToRawLongBits(x) & 0xffffffff00000000L);
     }
 }

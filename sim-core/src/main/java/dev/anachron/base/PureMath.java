@@ -2,8 +2,9 @@ package dev.anachron.base;
 
 /**
  * The functions of {@link StrictMath}, bit for bit, by basic arithmetic only. The functions of a
- * browser may differ in the last bit, which would change a run. The algorithms and constants are
- * those of fdlibm, which defines the results of {@code StrictMath}:
+ * browser may differ in the last bit, which would change a run. Hexadecimal limits apply to the
+ * upper 32 bits of a double. The algorithms, constants and one-letter names are those of fdlibm,
+ * which defines the results of {@code StrictMath}:
  *
  * <p>Copyright (C) 1993, 2004 by Sun Microsystems, Inc. All rights reserved. Permission to use,
  * copy, modify, and distribute this software is freely granted, provided that this notice is
@@ -21,14 +22,14 @@ public final class PureMath {
 
     private static final double TWO_TO_54 = 0x1p54;
 
-    private static final double[] EVEN = {
+    private static final double[] EXP_COEFFICIENTS = {
         0.16666666666666602,
         -0.0027777777777015593,
         6.613756321437934e-05,
         -1.6533902205465252e-06,
         4.1381367970572385e-08
     };
-    private static final double[] NEAR_ONE = {
+    private static final double[] EXPM1_COEFFICIENTS = {
         1,
         -0.03333333333333313,
         0.0015873015872548146,
@@ -36,7 +37,7 @@ public final class PureMath {
         4.008217827329362e-06,
         -2.0109921818362437e-07
     };
-    private static final double[] ALL_OF_LOG = {
+    private static final double[] LOG_TERMS = {
         0.6666666666666735,
         0.3999999999940942,
         0.2857142874366239,
@@ -46,10 +47,10 @@ public final class PureMath {
         0.14798198605116586
     };
     /** Every second coefficient, beginning with the first. */
-    private static final double[] ODD = {ALL_OF_LOG[0], ALL_OF_LOG[2], ALL_OF_LOG[4], ALL_OF_LOG[6]
+    private static final double[] ODD_LOG_TERMS = {LOG_TERMS[0], LOG_TERMS[2], LOG_TERMS[4], LOG_TERMS[6]
     };
 
-    private static final double[] EVEN_OF_LOG = {ALL_OF_LOG[1], ALL_OF_LOG[3], ALL_OF_LOG[5]};
+    private static final double[] EVEN_LOG_TERMS = {LOG_TERMS[1], LOG_TERMS[3], LOG_TERMS[5]};
 
     private PureMath() {}
 
@@ -61,12 +62,12 @@ public final class PureMath {
         if (x < SMALLEST_EXPONENT) {
             return 0;
         }
-        int size = high(x) & 0x7fffffff;
-        if (size < 0x3e300000) {
+        int absHigh = high(x) & 0x7fffffff;
+        if (absHigh < 0x3e300000) {
             return 1 + x;
         }
         // x is k ln 2 + r, with r small
-        int k = halvings(x, size);
+        int k = nearestExponent(x, absHigh);
         double rest = x - k * LN2_HIGH;
         double low = k * LN2_LOW;
         double r = k == 0 ? x : rest - low;
@@ -81,26 +82,23 @@ public final class PureMath {
     /**
      * The exponent of the power of 2 that is nearest to e to the power of x.
      *
-     * @param size the upper word of x without its sign
+     * @param absHigh the upper word of x without its sign
      */
-    private static int halvings(double x, int size) {
-        if (size <= 0x3fd62e42) {
+    private static int nearestExponent(double x, int absHigh) {
+        if (absHigh <= 0x3fd62e42) {
             return 0;
         }
-        if (size < 0x3ff0a2b2) {
+        if (absHigh < 0x3ff0a2b2) {
             return x > 0 ? 1 : -1;
         }
         return (int) (PER_LN2 * x + (x > 0 ? 0.5 : -0.5));
     }
 
     static double even(double t) {
-        return polynomial(t, EVEN);
+        return polynomial(t, EXP_COEFFICIENTS);
     }
 
-    /**
-     * The value of the polynomial with these coefficients: the sum of the numbers times 1, x, x²,
-     * and so on.
-     */
+    /** The value of the polynomial with these coefficients: the sum of the numbers times 1, x, x², and so on. */
     static double polynomial(double x, double[] numbers) {
         double sum = numbers[numbers.length - 1];
         for (int i = numbers.length - 2; i >= 0; i--) {
@@ -114,30 +112,27 @@ public final class PureMath {
         if (Double.isNaN(x) || x > LARGEST_EXPONENT) {
             return x + Double.POSITIVE_INFINITY;
         }
-        int size = high(x) & 0x7fffffff;
-        if (x < 0 && size >= 0x4043687a) {
+        int absHigh = high(x) & 0x7fffffff;
+        if (x < 0 && absHigh >= 0x4043687a) {
             return -1;
         }
-        if (size < 0x3c900000) {
+        if (absHigh < 0x3c900000) {
             return x;
         }
-        int k = halvings(x, size);
+        int k = nearestExponent(x, absHigh);
         double rest = x - k * LN2_HIGH;
         double low = k * LN2_LOW;
         double r = k == 0 ? x : rest - low;
-        double lost = k == 0 ? 0 : rest - r - low;
+        double error = k == 0 ? 0 : rest - r - low;
         double half = 0.5 * r;
         double square = r * half;
-        double r1 = polynomial(square, NEAR_ONE);
+        double r1 = polynomial(square, EXPM1_COEFFICIENTS);
         double t = 3 - r1 * half;
         double e = square * ((r1 - t) / (6 - r * t));
-        return k == 0 ? r - (r * e - square) : expm1(k, r, r * (e - lost) - lost - square);
+        return k == 0 ? r - (r * e - square) : expm1(k, r, r * (e - error) - error - square);
     }
 
-    /**
-     * As {@link #expm1(double)}, from its parts: 2 to the power of k, times e to the power of r,
-     * where e is the error of r.
-     */
+    /** As {@link #expm1(double)}, from its parts: 2 to the power of k, times e to the power of r, where e is the error of r. */
     private static double expm1(int k, double r, double e) {
         if (k == -1) {
             return 0.5 * (r - e) - 0.5;
@@ -184,7 +179,7 @@ public final class PureMath {
         double s = f / (2 + f);
         double z = s * s;
         double w = z * z;
-        double r = z * polynomial(w, ODD) + w * polynomial(w, EVEN_OF_LOG);
+        double r = z * polynomial(w, ODD_LOG_TERMS) + w * polynomial(w, EVEN_LOG_TERMS);
         if (((fraction - 0x6147a) | (0x6b851 - fraction)) > 0) {
             double half = 0.5 * f * f;
             return k == 0
@@ -199,9 +194,9 @@ public final class PureMath {
         if (x <= -1 || Double.isNaN(x) || x == Double.POSITIVE_INFINITY) {
             return x == -1 ? Double.NEGATIVE_INFINITY : x < -1 ? Double.NaN : x;
         }
-        int size = high(x) & 0x7fffffff;
-        if (size < 0x3e200000) {
-            return size < 0x3c900000 ? x : x - x * x * 0.5;
+        int absHigh = high(x) & 0x7fffffff;
+        if (absHigh < 0x3e200000) {
+            return absHigh < 0x3c900000 ? x : x - x * x * 0.5;
         }
         if (high(x) < 0x3fda827a && (high(x) > 0 || high(x) <= 0xbfd2bec3)) {
             return log1p(0, x, 0, false);
@@ -209,30 +204,30 @@ public final class PureMath {
         boolean large = high(x) >= 0x43400000;
         double u = large ? x : 1 + x;
         int k = (high(u) >> 20) - 1023;
-        double lost = large ? 0 : (k > 0 ? 1 - (u - x) : x - (u - 1)) / u;
+        double error = large ? 0 : (k > 0 ? 1 - (u - x) : x - (u - 1)) / u;
         int fraction = high(u) & 0xfffff;
         boolean lower = fraction < 0x6a09e;
         double f = withHigh(u, fraction | (lower ? 0x3ff00000 : 0x3fe00000)) - 1;
         boolean near = (lower ? fraction : (0x100000 - fraction) >> 2) == 0;
-        return log1p(lower ? k : k + 1, f, lost, near);
+        return log1p(lower ? k : k + 1, f, error, near);
     }
 
     /** As {@link #log1p(double)}, from its parts: 1 + x is 2 to the power of k, times 1 + f. */
-    private static double log1p(int k, double f, double lost, boolean near) {
+    private static double log1p(int k, double f, double error, boolean near) {
         double half = 0.5 * f * f;
         if (near) {
             if (f == 0) {
-                return k == 0 ? 0 : k * LN2_HIGH + (lost + k * LN2_LOW);
+                return k == 0 ? 0 : k * LN2_HIGH + (error + k * LN2_LOW);
             }
             double r = half * (1 - 0.6666666666666666 * f);
-            return k == 0 ? f - r : k * LN2_HIGH - (r - (k * LN2_LOW + lost) - f);
+            return k == 0 ? f - r : k * LN2_HIGH - (r - (k * LN2_LOW + error) - f);
         }
         double s = f / (2 + f);
         double z = s * s;
-        double r = z * polynomial(z, ALL_OF_LOG);
+        double r = z * polynomial(z, LOG_TERMS);
         return k == 0
                 ? f - (half - s * (half + r))
-                : k * LN2_HIGH - (half - (s * (half + r) + (k * LN2_LOW + lost)) - f);
+                : k * LN2_HIGH - (half - (s * (half + r) + (k * LN2_LOW + error)) - f);
     }
 
     /** 2 to the power of k, times y, if the result is not a subnormal number. */

@@ -42,10 +42,10 @@ public final class RandomStream {
     private RandomStream(@Nullable RandomStream parent, String ownName, long key) {
         this.parent = parent;
         this.ownName = ownName;
-        begin(key);
+        seedState(key);
     }
 
-    private void begin(long newKey) {
+    private void seedState(long newKey) {
         key = newKey;
         long state = key;
         s0 = splitMix(state += GOLDEN_GAMMA);
@@ -97,17 +97,14 @@ public final class RandomStream {
         return splitMix(key ^ splitMix(Fnv.hash(childName)));
     }
 
-    /**
-     * Replaces the state of this root and of all streams below it by the initial state for another
-     * seed.
-     */
+    /** Replaces the state of this root and of all streams below it by the initial state for another seed. */
     public void turn(long seed) {
-        renew(splitMix(seed));
+        reseedTree(splitMix(seed));
     }
 
-    private void renew(long newKey) {
-        begin(newKey);
-        children.forEach((childName, child) -> child.renew(keyOf(childName)));
+    private void reseedTree(long newKey) {
+        seedState(newKey);
+        children.forEach((childName, child) -> child.reseedTree(keyOf(childName)));
     }
 
     /**
@@ -137,10 +134,7 @@ public final class RandomStream {
         return List.copyOf(order);
     }
 
-    /**
-     * Mixes in the name and the number of draws of this stream and of all streams below it, in the
-     * order of names.
-     */
+    /** Mixes in the name and the number of draws of this stream and of all streams below it, in the order of names. */
     public void digestInto(Digest digest) {
         digest.mix(name());
         digest.mix(draws);
@@ -149,10 +143,7 @@ public final class RandomStream {
         }
     }
 
-    /**
-     * Adds the name and the number of draws of this stream and of all streams below it, except
-     * unused ones.
-     */
+    /** Adds the name and the number of draws of this stream and of all streams below it, except unused ones. */
     public void drawsInto(SortedMap<String, Long> drawn) {
         if (draws > 0) {
             drawn.put(name(), draws);

@@ -5,29 +5,30 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The label of a message that copies entries of a log, or is a heartbeat without any. */
+/** Words the diagram label of a message that copies log entries. A message without entries is labelled as a heartbeat. */
 public final class ReplicationLabel {
     private ReplicationLabel() {}
 
     /**
-     * Says the last two entries that tell something: a diagram needs the last, and to know that there are more. If none
-     * tells anything, as at the beginning of a term, the place in the log is what matters.
+     * Writes the message's type and its last two entries that have a label, so that a diagram can
+     * show the last and hint at more. If no entry has one, as at the start of a term, it writes the
+     * previous position in the log.
      */
     public static <E> void say(
             Description to,
             String type,
             Version previous,
             List<E> entries,
-            Function<E, @Nullable Described> telling) {
+            Function<E, @Nullable Described> labelOf) {
         if (entries.isEmpty()) {
             to.word("heartbeat");
             return;
         }
         List<Described> last = new ArrayList<>(2);
         for (int i = entries.size() - 1; i >= 0 && last.size() < 2; i--) {
-            Described told = telling.apply(entries.get(i));
-            if (told != null) {
-                last.add(0, told);
+            Described label = labelOf.apply(entries.get(i));
+            if (label != null) {
+                last.add(0, label);
             }
         }
         if (last.isEmpty()) {

@@ -57,8 +57,8 @@ public final class Shards {
     }
 
     /** A copy of these shards with routers: nodes that keep no objects and know the shard of each. */
-    public Shards behind(List<NodeId> front) {
-        return new Shards(all, front, prefixed);
+    public Shards behind(List<NodeId> newRouters) {
+        return new Shards(all, newRouters, prefixed);
     }
 
     /**
@@ -69,9 +69,7 @@ public final class Shards {
         return new Shards(all, routers, true);
     }
 
-    /**
-     * Nodes in no shard, which forward the requests of clients; empty if clients know the shards.
-     */
+    /** Nodes in no shard, which forward the requests of clients; empty if clients know the shards. */
     public List<NodeId> routers() {
         return routers;
     }
@@ -103,12 +101,12 @@ public final class Shards {
     }
 
     private Shard onRing(String key) {
-        HashRing known = ring;
-        if (known == null) {
-            known = new HashRing(all.stream().map(Shard::name).toList());
-            ring = known;
+        HashRing builtRing = ring;
+        if (builtRing == null) {
+            builtRing = new HashRing(all.stream().map(Shard::name).toList());
+            ring = builtRing;
         }
-        return named(known.ownerOf(key));
+        return named(builtRing.ownerOf(key));
     }
 
     /** The shard of a node. A router is a shard by itself, without objects. */

@@ -1,6 +1,9 @@
 package dev.anachron.base;
 
-/** The spelling of pages and pictures. It differs from {@link Described#text} only in naming clients instead of their connections. */
+/**
+ * Gives the text of an object for pages and pictures. It equals {@link Described#text}, except that
+ * it names a client {@code c} in place of its connection {@code c~2}.
+ */
 public final class ShownText {
     private ShownText() {}
 

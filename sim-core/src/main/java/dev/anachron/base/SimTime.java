@@ -82,10 +82,7 @@ public final class SimTime {
         return sign + millis / 1000 + "." + padded(millis % 1000, 3) + " s";
     }
 
-    /**
-     * An instant in a sentence that also names another one, with enough decimals to distinguish
-     * them.
-     */
+    /** An instant in a sentence that also names another one, with enough decimals to distinguish them. */
     public static String moment(long atNanos, long otherNanos) {
         if (atNanos == otherNanos || !moment(atNanos).equals(moment(otherNanos))) {
             return moment(atNanos);
@@ -105,10 +102,7 @@ public final class SimTime {
         return length(nanos, nanos);
     }
 
-    /**
-     * A length of time in a sentence that contrasts it with another one, with enough decimals to
-     * distinguish them.
-     */
+    /** A length of time in a sentence that contrasts it with another one, with enough decimals to distinguish them. */
     public static String length(long nanos, long otherNanos) {
         if (nanos == NEVER) {
             return "for ever";
@@ -118,17 +112,17 @@ public final class SimTime {
         if (size > 0 && size < MICRO) {
             return "less than 0.001 ms";
         }
-        int more = 0;
+        int extraDecimals = 0;
         while (size != other
-                && more < DECIMALS_AT_MOST
-                && withDecimals(size, more).equals(withDecimals(other, more))) {
-            more++;
+                && extraDecimals < DECIMALS_AT_MOST
+                && withDecimals(size, extraDecimals).equals(withDecimals(other, extraDecimals))) {
+            extraDecimals++;
         }
-        return withDecimals(size, more);
+        return withDecimals(size, extraDecimals);
     }
 
     /** The length with this many decimals more than usual. */
-    private static String withDecimals(long nanos, int more) {
+    private static String withDecimals(long nanos, int extraDecimals) {
         boolean seconds = nanos >= SECOND - MILLI / 2;
         int usual;
         if (seconds) {
@@ -137,7 +131,7 @@ public final class SimTime {
             usual = nanos < MILLI / 10 ? 3 : nanos < MILLI ? 2 : nanos < 10 * MILLI ? 1 : 0;
         }
         double number = nanos / (double) (seconds ? SECOND : MILLI);
-        return Digits.plain(number, Math.min(DECIMALS_AT_MOST, usual + more))
+        return Digits.plain(number, Math.min(DECIMALS_AT_MOST, usual + extraDecimals))
                 + (seconds ? " s" : " ms");
     }
 

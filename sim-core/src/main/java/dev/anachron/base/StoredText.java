@@ -1,8 +1,9 @@
 package dev.anachron.base;
 
 /**
- * The spelling of stored files and hashes, which no release may change. It differs from {@link Described#text} only in siblings:
- * {@code 2 + 1}, which people would read as a sum.
+ * Gives the text of an object for stored files and hashes, which no release may change. It equals
+ * {@link Described#text}, except that siblings (concurrent values) are written {@code 2 + 1}, not
+ * {@code 2 | 1}.
  */
 public final class StoredText {
     private StoredText() {}

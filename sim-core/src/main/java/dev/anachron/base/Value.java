@@ -379,15 +379,15 @@ public sealed interface Value extends Described {
                 return other.items.isEmpty() ? this : with(other.items.getFirst());
             }
             List<Value> both = new ArrayList<>(Math.max(items.size(), other.items.size()) + 1);
-            int own = 0;
+            int inThis = 0;
             int inOther = 0;
-            while (own < items.size() && inOther < other.items.size()) {
-                int order = compare(items.get(own), other.items.get(inOther));
-                both.add(order <= 0 ? items.get(own) : other.items.get(inOther));
-                own += order <= 0 ? 1 : 0;
+            while (inThis < items.size() && inOther < other.items.size()) {
+                int order = compare(items.get(inThis), other.items.get(inOther));
+                both.add(order <= 0 ? items.get(inThis) : other.items.get(inOther));
+                inThis += order <= 0 ? 1 : 0;
                 inOther += order >= 0 ? 1 : 0;
             }
-            both.addAll(items.subList(own, items.size()));
+            both.addAll(items.subList(inThis, items.size()));
             both.addAll(other.items.subList(inOther, other.items.size()));
             return both.size() == items.size()
                     ? this

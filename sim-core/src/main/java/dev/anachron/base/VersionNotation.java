@@ -24,7 +24,7 @@ public record VersionNotation(long unitNanos) {
         return (isTime() ? "timestamp " : "version ") + text(version, other);
     }
 
-    /** Why a replica ignored a version of an object. */
+    /** The clause that says why a replica ignored the version {@code lost} of an object. */
     public String kept(String key, Version kept, Version lost) {
         if (!isTime()) {
             return "it kept version " + kept + " of " + key + ", which won over " + lost;

@@ -12,7 +12,7 @@ import java.util.TreeMap;
  * calls it a vector clock, or the context when clients receive and return it.
  *
  * @param known the greatest known number by epoch
- * @param gaps the smaller numbers that are not known, in the order of epoch and number; only dots leave any
+ * @param gaps the smaller numbers that are not known, in the order of epoch and number; they arise if a write is added without its predecessors
  */
 public record VersionVector(SortedMap<Long, Long> known, List<Gap> gaps) implements Described {
     /** The vector without any version. */
@@ -82,13 +82,13 @@ public record VersionVector(SortedMap<Long, Long> known, List<Gap> gaps) impleme
         if (other.isNone()) {
             return this;
         }
-        SortedMap<Long, Long> more = new TreeMap<>(known);
-        other.known.forEach((epoch, number) -> more.merge(epoch, number, Math::max));
+        SortedMap<Long, Long> merged = new TreeMap<>(known);
+        other.known.forEach((epoch, number) -> merged.merge(epoch, number, Math::max));
         List<Gap> common = new ArrayList<>();
         if (!gaps.isEmpty() || !other.gaps.isEmpty()) {
-            more.forEach((epoch, greatest) -> addCommonGaps(other, epoch, greatest, common));
+            merged.forEach((epoch, greatest) -> addCommonGaps(other, epoch, greatest, common));
         }
-        return new VersionVector(more, common);
+        return new VersionVector(merged, common);
     }
 
     private void addCommonGaps(VersionVector other, long epoch, long greatest, List<Gap> common) {

@@ -2,16 +2,17 @@ package dev.anachron.base;
 
 import java.util.List;
 
-/** Counts the words of a description without spelling them. A nested object or a list is one word. */
+/** Counts the words of a description without building its text, so that {@link BriefText} knows what to shorten. A nested object or a list is one word. */
 final class WordCount implements Description {
-    private final boolean deep;
+    private final boolean searchesNested;
     private int words;
     private boolean hasLongPart;
 
-    private WordCount(boolean deep) {
-        this.deep = deep;
+    private WordCount(boolean searchesNested) {
+        this.searchesNested = searchesNested;
     }
 
+    /** The number of words of the description itself, without those inside nested objects. */
     static int own(Described described) {
         WordCount count = new WordCount(false);
         described.describe(count);
@@ -36,7 +37,7 @@ final class WordCount implements Description {
     }
 
     private Description nested(Described part) {
-        if (deep && !hasLongPart && words <= BriefText.WORDS_AT_MOST) {
+        if (searchesNested && !hasLongPart && words <= BriefText.WORDS_AT_MOST) {
             search(part);
         }
         return countWord();
@@ -114,7 +115,7 @@ final class WordCount implements Description {
 
     @Override
     public Description values(List<Value> items) {
-        if (deep && items.size() <= BriefText.WORDS_AT_MOST) {
+        if (searchesNested && items.size() <= BriefText.WORDS_AT_MOST) {
             return Description.super.values(items);
         }
         words += items.size();
@@ -129,7 +130,7 @@ final class WordCount implements Description {
     @Override
     public Description list(List<? extends Described> items) {
         hasLongPart |= items.size() > BriefText.ITEMS_AT_MOST;
-        for (int i = 0; deep && !hasLongPart && i < items.size(); i++) {
+        for (int i = 0; searchesNested && !hasLongPart && i < items.size(); i++) {
             search(items.get(i));
         }
         return countWord();

@@ -4,7 +4,11 @@ import dev.anachron.base.CommandWords.Addition;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Writes a description as one line of text, for transcripts and messages. */
+/**
+ * Writes a description as one line of text, in one of four forms: plain for transcripts, shown for
+ * pages (clients in place of their connections), prose for sentences (rounded times), and stored
+ * for files, which never changes.
+ */
 final class Wording implements Description {
     private static final String ADD = "add";
     private static final String UP_TO_ENTRY = ", up to entry";
@@ -13,13 +17,13 @@ final class Wording implements Description {
 
     private final Form form;
 
-    /** Null keeps the words of the description. */
+    /** How to reword an addition such as {@code add likes=1}; null to leave it as it is. */
     private final @Nullable Addition addition;
 
     /** Where the line ended after the latest word {@link #ADD}. */
     private int afterAdd = -1;
 
-    private boolean reworded;
+    private boolean differsFromText;
 
     /** Whether this wording shortens long lists and descriptions, for {@link BriefText}. */
     private boolean brief;
@@ -42,12 +46,12 @@ final class Wording implements Description {
         return wording.line.toString();
     }
 
-    /** The object's own text, unless it has an addition or names a connection. */
+    /** The form for pages: the object's own text, but with additions reworded and connections named by their client. */
     static String of(Described described, @Nullable Addition addition) {
         return new Wording(Form.SHOWN, addition).textOf(described);
     }
 
-    /** The object's own text, unless it has siblings. */
+    /** The form for files: the object's own text, but with siblings as {@link StoredText} writes them. */
     static String stored(Described described) {
         return new Wording(Form.STORED, null).textOf(described);
     }
@@ -74,10 +78,10 @@ final class Wording implements Description {
             Wording inner = new Wording(stored ? Form.STORED : Form.SHOWN, addition);
             inner.brief = brief;
             int words = brief ? WordCount.own(other) : 0;
-            inner.reworded = words > BriefText.WORDS_AT_MOST;
-            other.describe(inner.reworded ? new Abridgement(inner, words) : inner);
-            if (inner.reworded || (stored && other instanceof Value.Siblings)) {
-                reworded = true;
+            inner.differsFromText = words > BriefText.WORDS_AT_MOST;
+            other.describe(inner.differsFromText ? new Abridgement(inner, words) : inner);
+            if (inner.differsFromText || (stored && other instanceof Value.Siblings)) {
+                differsFromText = true;
                 return inner.line.toString();
             }
         }
@@ -92,7 +96,7 @@ final class Wording implements Description {
     }
 
     /** Plainer words for a sentence. The original words stay in the trace, because they are part of its hash. */
-    private static String translated(String words) {
+    private static String plainer(String words) {
         return switch (words) {
             case "its own state, unchecked" -> "its own state, without confirming its leadership";
             case "what it had applied, up to" -> "its applied state" + UP_TO_ENTRY;
@@ -100,13 +104,13 @@ final class Wording implements Description {
         };
     }
 
-    private StringBuilder next() {
+    private StringBuilder startWord() {
         return line.isEmpty() ? line : line.append(' ');
     }
 
     @Override
     public Description word(String word) {
-        next().append(form == Form.PROSE ? translated(word) : word);
+        startWord().append(form == Form.PROSE ? plainer(word) : word);
         if (addition != null && word.equals(ADD)) {
             afterAdd = line.length();
         }
@@ -115,31 +119,31 @@ final class Wording implements Description {
 
     @Override
     public Description value(long number) {
-        next().append(number);
+        startWord().append(number);
         return this;
     }
 
     @Override
     public Description value(String text) {
-        next().append(text);
+        startWord().append(text);
         return this;
     }
 
     @Override
     public Description put(String name, long number) {
-        next().append(name).append('=').append(number);
+        startWord().append(name).append('=').append(number);
         return this;
     }
 
     @Override
     public Description put(String name, String text) {
-        next().append(name).append('=').append(text);
+        startWord().append(name).append('=').append(text);
         return this;
     }
 
     @Override
     public Description put(String name, Version version) {
-        version.appendTo(next().append(name).append('='));
+        version.appendTo(startWord().append(name).append('='));
         return this;
     }
 
@@ -150,7 +154,7 @@ final class Wording implements Description {
                 && line.toString().endsWith(UP_TO_ENTRY)) {
             line.setLength(line.length() - UP_TO_ENTRY.length());
         } else {
-            version.appendTo(next());
+            version.appendTo(startWord());
         }
         return this;
     }
@@ -158,7 +162,7 @@ final class Wording implements Description {
     @Override
     public Description value(NodeId party) {
         boolean renamed = isRenamed(party);
-        reworded |= renamed;
+        differsFromText |= renamed;
         return value((renamed ? party.owner() : party).name());
     }
 
@@ -180,7 +184,7 @@ final class Wording implements Description {
 
     @Override
     public Description serial(long number) {
-        next().append('#').append(number);
+        startWord().append('#').append(number);
         return this;
     }
 
@@ -192,7 +196,7 @@ final class Wording implements Description {
         line.setLength(afterAdd - ADD.length());
         line.append(addition.of(key, number));
         afterAdd = -1;
-        reworded = true;
+        differsFromText = true;
         return this;
     }
 
@@ -205,7 +209,7 @@ final class Wording implements Description {
 
     @Override
     public Description assign(String key, long number, long other) {
-        next().append(key).append("=[").append(number).append(' ').append(other).append(']');
+        startWord().append(key).append("=[").append(number).append(' ').append(other).append(']');
         return this;
     }
 
@@ -232,7 +236,7 @@ final class Wording implements Description {
         if (other instanceof Value.Int item) {
             return value(item.number()); // a set has thousands, which need no text of their own
         }
-        next().append(textOf(other));
+        startWord().append(textOf(other));
         return this;
     }
 
@@ -249,7 +253,7 @@ final class Wording implements Description {
             line.append(", ")
                     .append(BriefText.omission(items.subList(BriefText.FIRST_ITEMS, last)));
             line.append(", ").append(textOf(items.get(last)));
-            reworded = true;
+            differsFromText = true;
         }
         if (!items.isEmpty()) {
             line.append(']');

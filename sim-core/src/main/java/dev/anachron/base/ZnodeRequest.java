@@ -13,18 +13,18 @@ public record ZnodeRequest(Verb verb, String key, String session, boolean watch)
     /** The requests, in ZooKeeper's words. */
     public enum Verb {
         OPEN("open session"),
-        /** The client's nodes go with it. */
+        /** Ends the session, and deletes its nodes. */
         END("end session"),
         /** A node that lives as long as the session. */
         CREATE("create"),
-        /** Such a node, to whose name the service adds the next number. */
+        /** As {@link #CREATE}, but the service appends the next number to the name. */
         CREATE_NUMBERED("create numbered"),
         DELETE("delete"),
         /** Whether there is such a node. */
         EXISTS("exists"),
         /** The names of the nodes below this one. */
         CHILDREN("children of"),
-        /** What a node holds that stays: the value of an object, which any client can write. */
+        /** Reads a persistent node: the value of an object, which any client can write. */
         GET("get");
 
         private final String words;

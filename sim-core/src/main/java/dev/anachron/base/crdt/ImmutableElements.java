@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The elements of an {@link Rga}, in blocks that a changed copy shares up to its first change. Clients append, so the thousands of
- * states of a run differ only near their ends, and a block is spelled and hashed once.
+ * states of a run differ only near their ends, and a block's text and hash are computed only once.
  */
 final class ImmutableElements extends AbstractList<Element> implements RandomAccess {
     private static final int BLOCK = 64;
@@ -21,16 +21,16 @@ final class ImmutableElements extends AbstractList<Element> implements RandomAcc
     private final List<Block> blocks;
 
     /** Fewer than a block, so that equal sequences have equal blocks. */
-    private final List<Element> rest;
+    private final List<Element> tail;
 
     private @Nullable Value value;
 
     /** @param letters null unless all its items are texts */
     private record Block(List<Element> elements, @Nullable String letters, long fingerprint) {}
 
-    private ImmutableElements(List<Block> blocks, List<Element> rest) {
+    private ImmutableElements(List<Block> blocks, List<Element> tail) {
         this.blocks = blocks;
-        this.rest = rest;
+        this.tail = tail;
     }
 
     static ImmutableElements of(List<Element> elements) {
@@ -40,15 +40,15 @@ final class ImmutableElements extends AbstractList<Element> implements RandomAcc
     /** A copy with other elements from this place on. */
     ImmutableElements replacing(int from, List<Element> end) {
         List<Block> full = new ArrayList<>(blocks.subList(0, from / BLOCK));
-        List<Element> left = new ArrayList<>(subList(full.size() * BLOCK, from));
-        left.addAll(end);
+        List<Element> remaining = new ArrayList<>(subList(full.size() * BLOCK, from));
+        remaining.addAll(end);
         int at = 0;
-        for (; at + BLOCK <= left.size(); at += BLOCK) {
-            List<Element> own = List.copyOf(left.subList(at, at + BLOCK));
-            long fingerprint = Fingerprint.of(to -> own.forEach(element -> element.describe(to)));
-            full.add(new Block(own, letters(own), fingerprint));
+        for (; at + BLOCK <= remaining.size(); at += BLOCK) {
+            List<Element> mine = List.copyOf(remaining.subList(at, at + BLOCK));
+            long fingerprint = Fingerprint.of(to -> mine.forEach(element -> element.describe(to)));
+            full.add(new Block(mine, letters(mine), fingerprint));
         }
-        return new ImmutableElements(full, List.copyOf(left.subList(at, left.size())));
+        return new ImmutableElements(full, List.copyOf(remaining.subList(at, remaining.size())));
     }
 
     private static @Nullable String letters(List<Element> elements) {
@@ -89,13 +89,13 @@ final class ImmutableElements extends AbstractList<Element> implements RandomAcc
             }
             text.append(block.letters);
         }
-        String end = letters(rest);
+        String end = letters(tail);
         return end == null ? null : text.append(end).toString();
     }
 
     void mixInto(Fingerprint to) {
         blocks.forEach(block -> to.mix(block.fingerprint));
-        rest.forEach(element -> element.describe(to));
+        tail.forEach(element -> element.describe(to));
     }
 
     /** The number of equal elements with which both begin. */
@@ -108,9 +108,9 @@ final class ImmutableElements extends AbstractList<Element> implements RandomAcc
         }
         int same = block * BLOCK;
         for (int most = Math.min(size(), other.size()); same < most; same++) {
-            Element own = get(same);
+            Element mine = get(same);
             Element counterpart = other.get(same);
-            if (own != counterpart && !own.equals(counterpart)) {
+            if (mine != counterpart && !mine.equals(counterpart)) {
                 break;
             }
         }
@@ -124,7 +124,7 @@ final class ImmutableElements extends AbstractList<Element> implements RandomAcc
                 action.accept(block.elements.get(i));
             }
         }
-        rest.forEach(action);
+        tail.forEach(action);
     }
 
     @Override
@@ -132,12 +132,12 @@ final class ImmutableElements extends AbstractList<Element> implements RandomAcc
         int block = index / BLOCK;
         return block < blocks.size()
                 ? blocks.get(block).elements.get(index % BLOCK)
-                : rest.get(index - blocks.size() * BLOCK);
+                : tail.get(index - blocks.size() * BLOCK);
     }
 
     @Override
     public int size() {
-        return blocks.size() * BLOCK + rest.size();
+        return blocks.size() * BLOCK + tail.size();
     }
 
     @Override

@@ -37,7 +37,7 @@ public record OrSet(SortedMap<Version, Value> added, VersionVector seen, Value.I
     }
 
     public OrSet with(Value item, Version tag) {
-        return changed(PersistentMap.of(added).with(tag, item), seen.with(tag));
+        return withTags(PersistentMap.of(added).with(tag, item), seen.with(tag));
     }
 
     /** The tags of an item, which a removal must name. */
@@ -56,7 +56,7 @@ public record OrSet(SortedMap<Version, Value> added, VersionVector seen, Value.I
         for (Version tag : tags) {
             fewer = fewer.without(tag);
         }
-        return changed(fewer, seen);
+        return withTags(fewer, seen);
     }
 
     /**
@@ -70,24 +70,24 @@ public record OrSet(SortedMap<Version, Value> added, VersionVector seen, Value.I
                 both = both.with(addition.getKey(), addition.getValue());
             }
         }
-        for (Map.Entry<Version, Value> own : Maps.changes(other.added, added)) {
-            if (other.seen.covers(own.getKey()) && !other.added.containsKey(own.getKey())) {
-                both = both.without(own.getKey());
+        for (Map.Entry<Version, Value> ownEntry : Maps.changes(other.added, added)) {
+            if (other.seen.covers(ownEntry.getKey()) && !other.added.containsKey(ownEntry.getKey())) {
+                both = both.without(ownEntry.getKey());
             }
         }
-        return changed(both, seen.merge(other.seen));
+        return withTags(both, seen.merge(other.seen));
     }
 
-    private OrSet changed(SortedMap<Version, Value> now, VersionVector seenNow) {
-        Value.Items left = items;
-        List<Value> gone = itemsOnlyIn(added, now);
+    private OrSet withTags(SortedMap<Version, Value> newTags, VersionVector newSeen) {
+        Value.Items remaining = items;
+        List<Value> gone = itemsOnlyIn(added, newTags);
         if (!gone.isEmpty()) {
             Set<Value> lost = new LinkedHashSet<>(gone);
-            now.values().forEach(lost::remove); // an item may have several tags
-            left = new Value.Items(
+            newTags.values().forEach(lost::remove); // an item may have several tags
+            remaining = new Value.Items(
                     items.items().stream().filter(item -> !lost.contains(item)).toList());
         }
-        return new OrSet(now, seenNow, left.union(Value.Items.of(itemsOnlyIn(now, added))));
+        return new OrSet(newTags, newSeen, remaining.union(Value.Items.of(itemsOnlyIn(newTags, added))));
     }
 
     private static List<Value> itemsOnlyIn(

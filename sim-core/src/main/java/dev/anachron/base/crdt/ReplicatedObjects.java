@@ -20,9 +20,10 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All objects of one replica. The type of an object follows from its commands: additions belong to
- * counters, insertions to sets, writes to keys of the map, and appended items to sequences. A deletion
- * belongs to any type, and removes what its replica has seen.
+ * All CRDTs of one replica, as an immutable value. It turns commands into updates, applies updates,
+ * and merges with another replica. The type of an object follows from its commands: additions
+ * belong to counters, insertions to sets, writes to keys of the map, and appended items to
+ * sequences. A deletion belongs to any type, and removes what its replica has seen.
  */
 public record ReplicatedObjects(
         SortedMap<String, PnCounter> counters,
@@ -50,7 +51,8 @@ public record ReplicatedObjects(
             return registers.get(key);
         }
         Value value = object.value();
-        // The map notes each deletion, after which an empty object is no object.
+        // Each deletion is also noted among the registers. A deleted object that is empty reads as
+        // nil.
         return Value.isEmpty(value) && registers.entries().containsKey(key) ? Value.NIL : value;
     }
 
@@ -85,7 +87,7 @@ public record ReplicatedObjects(
         };
     }
 
-    /** Null for a type that only grows. */
+    /** The update that deletes an object; null for a type that only grows. */
     private @Nullable Update deletion(String key, Types types, Version id) {
         PnCounter counter = counters.get(key);
         OrSet set = sets.get(key);

@@ -100,20 +100,20 @@ public record Rga(List<Element> elements) implements Crdt<Rga> {
     /** Merges two sequences by inserting the other one's elements in the order of their ids. */
     @Override
     public Rga merge(Rga other) {
-        int same = blocks().inCommon(other.blocks());
+        int commonPrefix = blocks().inCommon(other.blocks());
         List<Element> incoming =
-                new ArrayList<>(other.elements.subList(same, other.elements.size()));
+                new ArrayList<>(other.elements.subList(commonPrefix, other.elements.size()));
         if (incoming.isEmpty()) {
             return this;
         }
         incoming.sort(Comparator.comparing(Element::id));
-        int from = firstNamed(incoming, same);
+        int from = firstNamed(incoming, commonPrefix);
         // The other's blocks, so that replicas come to share them.
         return new Rga(other.blocks()
                 .replacing(from, RgaMerge.of(elements.subList(from, elements.size()), incoming)));
     }
 
-    /** The place of the first element before this place that others follow. Nothing before it changes by their insertion. */
+    /** The lowest index below {@code before} that the incoming elements name as a predecessor. Their insertion changes nothing in front of it. */
     private int firstNamed(List<Element> others, int before) {
         Set<Version> named = new LinkedHashSet<>();
         others.forEach(element -> named.add(element.after));

@@ -10,37 +10,37 @@ import java.util.Map;
 
 /** Inserts many elements into an {@link Rga}. It links the elements, so that no insertion searches or moves the others. */
 final class RgaMerge {
-    /** As a place, this is before the first element and after the last one. */
+    /** In place of an index into {@link #all}: before the first element, after the last one, or not present. */
     private static final int OUTSIDE = -1;
 
     private final List<Element> all;
 
-    /** By place in {@link #all} plus one, the place of the next element of the sequence. */
+    /** The links: {@code next[0]} is the index of the first element, and {@code next[i + 1]} that of the element after {@code all.get(i)}. */
     private final int[] next;
 
-    /** The places of the ids that the new elements have or name. */
+    /** The index in {@link #all} of each id that an incoming element has, or names as its predecessor. */
     private final Map<Version, Integer> places = new LinkedHashMap<>();
 
-    private RgaMerge(List<Element> own, List<Element> others) {
-        all = new ArrayList<>(own);
-        next = new int[own.size() + others.size() + 1];
-        for (Element other : others) {
+    private RgaMerge(List<Element> existing, List<Element> incoming) {
+        all = new ArrayList<>(existing);
+        next = new int[existing.size() + incoming.size() + 1];
+        for (Element other : incoming) {
             places.put(other.id(), OUTSIDE);
             places.put(other.after(), OUTSIDE);
         }
-        next[own.size()] = OUTSIDE;
-        for (int at = own.size() - 1; at >= 0; at--) {
+        next[existing.size()] = OUTSIDE;
+        for (int at = existing.size() - 1; at >= 0; at--) {
             next[at] = at;
-            if (places.containsKey(own.get(at).id())) {
-                places.put(own.get(at).id(), at);
+            if (places.containsKey(existing.get(at).id())) {
+                places.put(existing.get(at).id(), at);
             }
         }
     }
 
-    /** A sequence with other elements, which are in the order of their ids and may be in it already. */
-    static List<Element> of(List<Element> own, List<Element> others) {
-        RgaMerge merge = new RgaMerge(own, others);
-        others.forEach(merge::take);
+    /** The existing sequence with the incoming elements, which must be sorted by id and may be in it already. */
+    static List<Element> of(List<Element> existing, List<Element> incoming) {
+        RgaMerge merge = new RgaMerge(existing, incoming);
+        incoming.forEach(merge::mergeIn);
         List<Element> both = new ArrayList<>(merge.all.size());
         for (int at = merge.next[0]; at != OUTSIDE; at = merge.next[at + 1]) {
             both.add(merge.all.get(at));
@@ -48,7 +48,7 @@ final class RgaMerge {
         return both;
     }
 
-    private void take(Element element) {
+    private void mergeIn(Element element) {
         int known = places.getOrDefault(element.id(), OUTSIDE);
         if (known == OUTSIDE) {
             insert(element);
