@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * several checkers need are a {@link Question}, which is answered only once.
  *
  * <p>A cluster can have several shards. Each has its own log, order of writes and epochs. So
- * versions, positions and epochs may only be compared within one part.
+ * versions, positions and epochs may only be compared within one part: the dossier of one shard.
  *
  * <p>Each checker has its own loop, since one pass for all would turn them into state machines,
  * which are harder to read. A sweep keeps fewer events and skips implied promises, since it can
@@ -38,7 +38,7 @@ public final class Dossier {
 
     private static final Retained<Map<NodeId, List<Operation>>> BY_CLIENT =
             run -> run.history().byClient();
-    private static final Retained<Map<String, ObjectKind>> KINDS = Dossier::kinds;
+    private static final Retained<Map<String, ObjectKind>> KINDS = Dossier::findKinds;
     private static final Retained<Long> END = Dossier::lastNanos;
 
     private final Shard shard;
@@ -130,7 +130,7 @@ public final class Dossier {
         return kind(object.operations().getFirst());
     }
 
-    private Map<String, ObjectKind> kinds() {
+    private Map<String, ObjectKind> findKinds() {
         Map<String, ObjectKind> kinds = new LinkedHashMap<>();
         for (History object : byObject()) {
             kinds.put(
@@ -167,7 +167,7 @@ public final class Dossier {
         return trace.aftermath().load();
     }
 
-    /** Whether the trials of a probe go on after this history, so that its numbers are not those of the run. */
+    /** Whether this history has only the first trials of a probe (a workload that repeats one test), so that its numbers do not cover the run. */
     public boolean isExcerpt() {
         return trace.visibility().endNanos() > Math.max(0, trace.aftermath().endNanos());
     }
@@ -179,7 +179,7 @@ public final class Dossier {
                 && !isWarmUp(request);
     }
 
-    /** Whether a request only waited for the first leader. A script's step never does, since it may be the only one. */
+    /** Whether a request was slow only because it waited for the first leader. A script's step never counts as such, since it may be the only request. */
     public boolean isWarmUp(Operation request) {
         return load().warmUp().isEarly(request.command(), request.invokedNanos())
                 && request.returnedNanos() - ClientDeadline.nanos(request, load())
@@ -223,18 +223,15 @@ public final class Dossier {
         return known;
     }
 
-    /**
-     * One part for each shard, in the scenario's order; this dossier alone if the cluster has no
-     * shards.
-     */
+    /** One part for each shard, in the scenario's order; this dossier alone if the cluster has no shards. */
     public List<Dossier> parts() {
         if (parts == null) {
-            parts = trace.shards().divided() ? divided() : List.of(this);
+            parts = trace.shards().divided() ? splitByShard() : List.of(this);
         }
         return parts;
     }
 
-    private List<Dossier> divided() {
+    private List<Dossier> splitByShard() {
         Map<String, List<Operation>> operations = new LinkedHashMap<>();
         trace.shards().all().forEach(shard -> operations.put(shard.name(), new ArrayList<>()));
         for (Operation operation : history.operations()) {

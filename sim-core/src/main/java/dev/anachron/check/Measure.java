@@ -37,12 +37,12 @@ public interface Measure {
         return false;
     }
 
-    /** The failures that could flatter the number. Failed writes flatter even staleness, since reads then miss nothing. */
+    /** Picks the failures that could make the number look too good. Failed writes do so even for staleness, since reads then miss nothing. */
     default FailureCount concerning(FailureCount reads, FailureCount writes) {
         return reads.orWorse(writes);
     }
 
-    /** Whether failed operations make the number worse, so that they cannot flatter it. */
+    /** Whether failed operations make the number worse, so that it needs no warning about them. */
     default boolean countsFailures() {
         return false;
     }
@@ -52,12 +52,12 @@ public interface Measure {
         return false;
     }
 
-    /** The number with its marks. */
+    /** The number with its caveats: whether it is only a lower bound, and how many operations failed. */
     default Measurement measurement(Dossier run) {
         return marking(measure(run), run);
     }
 
-    /** Adds the marks to a number that is already known. */
+    /** As {@link #measurement}, for a number that is already known. */
     default Measurement marking(double number, Dossier run) {
 
         return new Measurement(

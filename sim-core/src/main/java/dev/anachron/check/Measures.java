@@ -108,11 +108,11 @@ public final class Measures {
                     StableLatency.ALL.stream())
             .toList();
 
-    /** A reader needs these to judge availability and outages. */
+    /** The measures that are shown beside availability, since a reader needs them to judge it. */
     public static final List<Measure> BESIDE_AVAILABILITY =
             List.of(new OkFraction(false), new LongestWait(), new Deadline());
 
-    private static final Map<String, ClientMeasure> OF_CLIENTS = Stream.concat(
+    private static final Map<String, ClientMeasure> CLIENT_MEASURES = Stream.concat(
                     ALL.stream(), OperationLatency.EVERY.stream())
             .filter(ClientMeasure.class::isInstance)
             .collect(Collectors.toMap(
@@ -154,11 +154,11 @@ public final class Measures {
 
     /** A further percentile, or a measure for some clients. */
     private static Stream<Measure> ofClients(String name) {
-        ClientMeasure whole = OF_CLIENTS.get(SelectedMeasure.wholeOf(name));
+        ClientMeasure forAllClients = CLIENT_MEASURES.get(SelectedMeasure.wholeOf(name));
         String clients = SelectedMeasure.clientsOf(name);
-        return whole == null
+        return forAllClients == null
                 ? Stream.empty()
-                : Stream.of(clients.isEmpty() ? whole : new SelectedMeasure(whole, clients));
+                : Stream.of(clients.isEmpty() ? forAllClients : new SelectedMeasure(forAllClients, clients));
     }
 
     private Measures() {}

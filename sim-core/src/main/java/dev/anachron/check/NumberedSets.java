@@ -10,8 +10,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sets that a search meets, as numbers. Equal sets have one number. Each item takes one bit, so
- * a change neither copies nor hashes the items.
+ * Gives each set of items a number, so that the search for an order of operations can use ints as
+ * states. Equal sets have one number. A set is stored as one bit per item, so a change neither
+ * copies nor hashes the items.
  */
 public final class NumberedSets {
     public static final int EMPTY = 0;
@@ -19,7 +20,7 @@ public final class NumberedSets {
     /** The number of a value that is no set. */
     public static final int NO_SET = -1;
 
-    private final Map<Value, Integer> items = new LinkedHashMap<>();
+    private final Map<Value, Integer> bitByItem = new LinkedHashMap<>();
     private final Map<Members, Integer> numbers = new LinkedHashMap<>();
     private final List<Members> sets = new ArrayList<>();
     private long bytes;
@@ -106,7 +107,7 @@ public final class NumberedSets {
     }
 
     private int bit(Value item) {
-        return items.computeIfAbsent(item, _ -> items.size());
+        return bitByItem.computeIfAbsent(item, _ -> bitByItem.size());
     }
 
     private int number(Members members) {

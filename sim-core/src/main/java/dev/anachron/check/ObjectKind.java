@@ -8,9 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The data type of an object, as the changes that may have taken effect show it. */
+/**
+ * The data type of an object, such as a counter or a set, inferred from the commands that may have
+ * changed it. Checkers ask it how to read the object's values.
+ */
 public sealed interface ObjectKind {
-    /** How clients also replaced an object that has parts. */
+    /** Whether clients also deleted or overwrote, as a whole, an object that is built from additions or items. */
     enum Resets {
         NONE,
         DELETIONS,
@@ -82,7 +85,7 @@ public sealed interface ObjectKind {
     /** The kind of an object that gets these commands, whatever becomes of them. */
     static ObjectKind ofCommands(Stream<Command> commands) {
         Resets resets = Resets.NONE;
-        boolean falls = false;
+        boolean shrinks = false;
         boolean deleted = false;
         List<Command> parts = new ArrayList<>();
         for (Command change : commands.toList()) {
@@ -93,15 +96,15 @@ public sealed interface ObjectKind {
                 deleted = true;
             } else if (!change.readsOnly()) {
                 parts.add(change);
-                falls |= change instanceof Command.Remove || Operations.delta(change) < 0;
+                shrinks |= change instanceof Command.Remove || Operations.delta(change) < 0;
             }
         }
         ObjectKind kind = new Register();
         for (Command part : parts) {
-            ObjectKind own = ofPart(part, resets, !falls && resets == Resets.NONE, deleted);
-            if (kind instanceof Register || own instanceof Other) {
-                kind = own;
-            } else if (kind.accumulates() && kind.getClass() != own.getClass()) {
+            ObjectKind partKind = ofPart(part, resets, !shrinks && resets == Resets.NONE, deleted);
+            if (kind instanceof Register || partKind instanceof Other) {
+                kind = partKind;
+            } else if (kind.accumulates() && kind.getClass() != partKind.getClass()) {
                 kind = new Mixed();
             }
         }

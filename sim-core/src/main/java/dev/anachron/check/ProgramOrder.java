@@ -29,18 +29,13 @@ public final class ProgramOrder {
     private static final int[] NONE = {};
 
     private final List<Operation> operations;
-    /**
-     * By operation, the part of the instant in which it was called; empty if no instant is divided.
-     */
+    /** By operation, the part of the instant in which it was called; empty if no instant is divided. */
     private int[] calledIn = NONE;
-    /**
-     * By operation, one more than the part of the instant in which it was answered; 0 for the last
-     * part.
-     */
+    /** By operation, one more than the part of the instant in which it was answered; 0 for the last part. */
     private int[] answeredIn = NONE;
 
     private final long beginNanos;
-    private int parts = 1;
+    private int partsPerInstant = 1;
 
     private ProgramOrder(List<Operation> operations) {
         this.operations = operations;
@@ -61,46 +56,43 @@ public final class ProgramOrder {
     /** The moment at which an operation was called. */
     public long called(int place) {
         long nanos = operations.get(place).invokedNanos();
-        return parts == 1 ? nanos : (nanos - beginNanos) * parts + calledIn[place];
+        return partsPerInstant == 1 ? nanos : (nanos - beginNanos) * partsPerInstant + calledIn[place];
     }
 
-    /**
-     * The moment at which an operation was answered or given up; {@link SimTime#NEVER} if neither
-     * happened.
-     */
+    /** The moment at which an operation was answered or given up; {@link SimTime#NEVER} if neither happened. */
     public long answered(int place) {
         long nanos = operations.get(place).returnedNanos();
-        if (parts == 1 || nanos == SimTime.NEVER) {
+        if (partsPerInstant == 1 || nanos == SimTime.NEVER) {
             return nanos;
         }
-        int part = (answeredIn[place] == 0 ? parts : answeredIn[place]) - 1;
-        return (nanos - beginNanos) * parts + part;
+        int part = (answeredIn[place] == 0 ? partsPerInstant : answeredIn[place]) - 1;
+        return (nanos - beginNanos) * partsPerInstant + part;
     }
 
     /** An operation with its moments in place of its times. */
     public Operation moved(int place) {
         Operation operation = operations.get(place);
-        return parts == 1 ? operation : operation.at(called(place), answered(place));
+        return partsPerInstant == 1 ? operation : operation.at(called(place), answered(place));
     }
 
     /** The operations with their moments in place of their times. */
     public static List<Operation> moved(List<Operation> operations) {
         ProgramOrder order = of(operations);
-        return order.parts == 1
+        return order.partsPerInstant == 1
                 ? operations
                 : IntStream.range(0, operations.size()).mapToObj(order::moved).toList();
     }
 
     private void divideInstants() {
-        Map<NodeId, Last> lasts = new LinkedHashMap<>();
+        Map<NodeId, Last> lastByClient = new LinkedHashMap<>();
         for (int i = 0; i < operations.size(); i++) {
             Operation operation = operations.get(i);
-            Last last = lasts.get(operation.client());
+            Last last = lastByClient.get(operation.client());
             if (last == null) {
                 last = new Last();
-                lasts.put(operation.client(), last);
+                lastByClient.put(operation.client(), last);
             } else if (last.answeredNanos == operation.invokedNanos()) {
-                meet(last.place, i);
+                orderWithinInstant(last.place, i);
             }
             if (operation.outcome() != Outcome.INFO) {
                 last.place = i;
@@ -114,8 +106,9 @@ public final class ProgramOrder {
         private long answeredNanos = SimTime.NEVER;
     }
 
-    private void meet(int before, int next) {
-        if (parts == 1) {
+    /** Puts the answer to one operation into an earlier part of the instant than the client's next call. */
+    private void orderWithinInstant(int before, int next) {
+        if (partsPerInstant == 1) {
             calledIn = new int[operations.size()];
             answeredIn = new int[operations.size()];
         }
@@ -123,6 +116,6 @@ public final class ProgramOrder {
         int part = last.invokedNanos() == last.returnedNanos() ? calledIn[before] + 1 : 1;
         answeredIn[before] = part + 1;
         calledIn[next] = part + 1;
-        parts = Math.max(parts, part + 3);
+        partsPerInstant = Math.max(partsPerInstant, part + 3);
     }
 }

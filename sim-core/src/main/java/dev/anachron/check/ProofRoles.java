@@ -24,9 +24,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The one place that gives roles to the operations of a proof, such as "the stale read" and "the write that it missed". A
- * search for an order knows only that the operations have none. Checkers and measures call this class, so it must not
- * know their catalogues.
+ * Turns the evidence of a verdict into a {@link Violation}, which gives each operation a role, such
+ * as "the stale read" and "the write that it missed". A checker often knows only that some
+ * operations contradict each other. Checkers and measures call this class, so it must not use their
+ * catalogues.
  */
 public final class ProofRoles {
     private ProofRoles() {}
@@ -100,7 +101,8 @@ public final class ProofRoles {
         }
         Operation last = proof.getLast();
         if (last.ok() && last.isRead() && last.servedBy() == null && Wakings.possible(run)) {
-            // Every copy is old for a moment, so the one that stayed old longest says most.
+            // A client's cached copy is always stale for a moment, so show the one that was stale
+            // longest.
             return new Conflict(
                     Conflict.Kind.OLD_COPY,
                     List.of(Staleness.of(run).stream()
@@ -151,7 +153,7 @@ public final class ProofRoles {
                                 && read.version().precedes(other.version()));
     }
 
-    /** A read that missed nothing is right if its client's next change is in the proof, too: the store put that change in the wrong place. */
+    /** Whether, in a store without a leader, the read missed nothing and its client's next change is in the proof. That change is then to blame. */
     private static boolean isRightWithoutLeader(
             Operation read, List<Operation> proof, Dossier part) {
         return WriteOrder.of(part).leaderless()

@@ -25,11 +25,11 @@ public record SerialOrder(boolean realTime, List<Operation> operations) {
     private static final String SEQUENTIAL = "sequential";
 
     /** An order for the stronger of the two models that held; empty if neither did, or the history is not small. */
-    public static Optional<SerialOrder> of(History history, Predicate<String> held) {
-        boolean realTime = held.test(LINEARIZABLE);
+    public static Optional<SerialOrder> of(History history, Predicate<String> modelHolds) {
+        boolean realTime = modelHolds.test(LINEARIZABLE);
         if (!isSmall(history)
                 || history.operations().stream().anyMatch(Operations::takesAnyItem)
-                || !(realTime || held.test(SEQUENTIAL))) {
+                || !(realTime || modelHolds.test(SEQUENTIAL))) {
             return Optional.empty();
         }
         return new SerialOrderSearch(history.operations(), realTime)

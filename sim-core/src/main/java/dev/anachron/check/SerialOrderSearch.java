@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Tries the orders of a few operations, as Wing and Gong (1993) do, and remembers the states that led nowhere. */
+/** Searches for the {@link SerialOrder} of a small history. It backtracks as Wing and Gong (1993) do, and remembers the states that led nowhere. */
 final class SerialOrderSearch {
     private static final int STATES_AT_MOST = 200_000;
 
@@ -21,7 +21,7 @@ final class SerialOrderSearch {
     private final Dossier run;
     private final boolean realTime;
     private final List<Operation> order = new ArrayList<>();
-    private final Set<State> tried = new LinkedHashSet<>();
+    private final Set<State> triedStates = new LinkedHashSet<>();
 
     /** @param done a bit for each operation that is in the order */
     private record State(long done, Map<String, Value> copy) {}
@@ -41,22 +41,22 @@ final class SerialOrderSearch {
     }
 
     private boolean extend(State state) {
-        List<Integer> open = IntStream.range(0, operations.size())
+        List<Integer> unplaced = IntStream.range(0, operations.size())
                 .filter(i -> (state.done & 1L << i) == 0)
                 .boxed()
                 .toList();
-        List<Operation> needed =
-                open.stream().map(operations::get).filter(Operation::ok).toList();
-        if (needed.isEmpty()) {
+        List<Operation> mustPlace =
+                unplaced.stream().map(operations::get).filter(Operation::ok).toList();
+        if (mustPlace.isEmpty()) {
             return true;
-        } else if (tried.size() >= STATES_AT_MOST || !tried.add(state)) {
+        } else if (triedStates.size() >= STATES_AT_MOST || !triedStates.add(state)) {
             return false;
         }
-        for (int i : open) {
+        for (int i : unplaced) {
             Operation next = operations.get(i);
             Value after = step(run, state.copy, next);
             if (after == null
-                    || needed.stream()
+                    || mustPlace.stream()
                             .anyMatch(other ->
                                     !other.equals(next) && mustPrecede(other, next, realTime))) {
                 continue;
@@ -84,7 +84,7 @@ final class SerialOrderSearch {
                 operation.ok() ? operation.value() : null);
     }
 
-    /** The changes that give initial values come first, in their own order. */
+    /** Whether the first operation must come before the second. Changes that set initial values come before all others. */
     static boolean mustPrecede(Operation first, Operation second, boolean realTime) {
         boolean secondIsInitial = second.process() == Operation.BEFORE_ALL;
         return first.process() == Operation.BEFORE_ALL

@@ -47,7 +47,7 @@ public sealed interface Violation {
      * An answer that a single copy could not have given.
      *
      * @param missed the change that it lacks; null if that is not known
-     * @param sinceNanos when that was acknowledged or committed
+     * @param sinceNanos when the missed change was acknowledged or committed
      * @param before an earlier read that it contradicts; null for none
      * @param older whether it has an older version than that read
      * @param item the item of a long answer that matters
@@ -185,7 +185,7 @@ public sealed interface Violation {
     /** A single step broke a rule. */
     record BrokenStep(StepRule rule, BrokenRule step) implements Violation {}
 
-    /** A client got no answer on time from a shard to these requests, or one slow answer. */
+    /** A shard gave a client no timely answer to this kind of request during this time, or one slow answer. */
     record Outage(
             NodeId client,
             Interval time,

@@ -23,21 +23,21 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the change that an answer should have shown. */
+/** Finds the change that a wrong answer should have shown, and any earlier read that it contradicts. Stories and pictures start from the result. */
 public final class WrongAnswers {
     private final Operation answer;
     private final List<Operation> blamed;
     private final Dossier part;
     private final WriteOrder order;
 
-    /** The moment to which the measured staleness of the answer reaches back. A story must not claim more. */
-    private final long sinceNanos;
+    /** Since when the answer was stale, as measured. A story must not name a change from before that. */
+    private final long staleSinceNanos;
 
     /** The committed changes that the answer lacks. */
-    private final List<Commit> lacking;
+    private final List<Commit> lackedCommits;
 
     /** The lacking changes that a story may name. */
-    private final List<Commit> missed;
+    private final List<Commit> nameable;
 
     /** The blamed operations on the answer's object that had ended before it began. */
     private final List<Operation> earlier;
@@ -47,15 +47,15 @@ public final class WrongAnswers {
         this.blamed = blamed;
         this.part = part;
         this.order = WriteOrder.of(part);
-        this.sinceNanos = Staleness.of(part).stream()
+        this.staleSinceNanos = Staleness.of(part).stream()
                 .filter(staleness -> staleness.read().id() == answer.id() && staleness.stale())
                 .mapToLong(staleness -> answer.invokedNanos() - staleness.staleNanos())
                 .min()
                 .orElse(SimTime.NEVER);
-        this.lacking = answer.isRead() ? CommitTimes.of(part).missed(answer) : List.of();
+        this.lackedCommits = answer.isRead() ? CommitTimes.of(part).missed(answer) : List.of();
         // A sum does not tell which addition it lacks, unless it lacks all or has an older version.
-        this.missed = lacking.stream()
-                .filter(commit -> commit.atNanos() >= sinceNanos)
+        this.nameable = lackedCommits.stream()
+                .filter(commit -> commit.atNanos() >= staleSinceNanos)
                 .filter(commit -> !(commit.command() instanceof Command.Add)
                         || answer.version().compareTo(commit.entry()) < 0)
                 .toList();
@@ -92,10 +92,10 @@ public final class WrongAnswers {
             if (older
                     || sumFellSince(before)
                     || dropped != null
-                    || (missed.isEmpty() && observed.isEmpty())) {
+                    || (nameable.isEmpty() && observed.isEmpty())) {
                 return new WrongAnswer(
                         answer,
-                        shownBy(before, dropped),
+                        changeShownBy(before, dropped),
                         before.returnedNanos(),
                         before,
                         older,
@@ -104,14 +104,14 @@ public final class WrongAnswers {
             }
         }
         return named.or(() -> firstAcknowledged(observed))
-                .map(write -> missing(write, before))
+                .map(write -> lackingWrite(write, before))
                 .orElseGet(this::withoutAcknowledgedChange);
     }
 
-    /** The earlier one of the first missed commit that was acknowledged, and of the write that the history shows to be missed. */
+    /** The first acknowledged write that the answer misses, whether the nodes' commits or the history alone show that. */
     private Optional<Operation> firstAcknowledged(Optional<Operation> observed) {
-        Optional<Operation> committed = missed.stream()
-                .flatMap(commit -> writer(commit.entry(), commit.command()).stream())
+        Optional<Operation> committed = nameable.stream()
+                .flatMap(commit -> acknowledgedChange(commit.entry(), commit.command()).stream())
                 .filter(write -> write.precedes(answer))
                 .findFirst();
         return Stream.concat(committed.stream(), observed.stream())
@@ -119,7 +119,7 @@ public final class WrongAnswers {
     }
 
     /** The answer lacks an acknowledged write. An earlier read is named only if the same client had seen something newer. */
-    private WrongAnswer missing(Operation write, @Nullable Operation before) {
+    private WrongAnswer lackingWrite(Operation write, @Nullable Operation before) {
         boolean wentBack = before != null && isOlderThanRead(before) && before.sameClient(answer);
         return new WrongAnswer(
                 answer,
@@ -132,7 +132,7 @@ public final class WrongAnswers {
     }
 
     private WrongAnswer withoutAcknowledgedChange() {
-        if (missed.isEmpty()) {
+        if (nameable.isEmpty()) {
             Value item = blamed.stream()
                     .map(operation -> Operations.setItem(operation.command()))
                     .filter(Objects::nonNull)
@@ -140,7 +140,7 @@ public final class WrongAnswers {
                     .orElse(null);
             return WrongAnswer.alone(answer, null, 0, item, blamed);
         }
-        Commit commit = missed.getFirst();
+        Commit commit = nameable.getFirst();
         Change change = new Change(commit.entry(), commit.command(), null);
         return WrongAnswer.alone(
                 answer, change, commit.atNanos(), Operations.setItem(commit.command()), blamed);
@@ -158,14 +158,14 @@ public final class WrongAnswers {
     private boolean sumFellSince(Operation before) {
         return (Operations.sum(answer) < Operations.sum(before)
                         || answer.value().equals(Value.NIL))
-                && lacking.stream().anyMatch(commit -> commit.command() instanceof Command.Add);
+                && lackedCommits.stream().anyMatch(commit -> commit.command() instanceof Command.Add);
     }
 
     private boolean isLackedChange(Operation operation) {
         return !operation.isRead()
                 && !operation.version().equals(Version.NONE)
                 && lacks(operation)
-                && (!answer.isRead() || operation.returnedNanos() >= sinceNanos);
+                && (!answer.isRead() || operation.returnedNanos() >= staleSinceNanos);
     }
 
     /** Whether the answer does not show a change that had been acknowledged: by its items, or else by the order of versions. */
@@ -190,7 +190,7 @@ public final class WrongAnswers {
                         .anyMatch(operation -> operation.version().equals(answer.version())
                                 && operation.precedes(change));
         return overwrote
-                || missed.stream().anyMatch(commit -> commit.entry().equals(change.version()))
+                || nameable.stream().anyMatch(commit -> commit.entry().equals(change.version()))
                 || Losses.writes(part).contains(change)
                 || order.precedes(
                         answer.isRead() ? order.seen(answer) : answer.version(), change.version());
@@ -213,7 +213,7 @@ public final class WrongAnswers {
     }
 
     /** The change that put an item into what an earlier read returned, or else the one that made its version. */
-    private @Nullable Change shownBy(Operation read, @Nullable Value item) {
+    private @Nullable Change changeShownBy(Operation read, @Nullable Value item) {
         Optional<Operation> inserted = part.history().operations().stream()
                 .filter(operation -> operation.ok()
                         && item != null
@@ -222,7 +222,7 @@ public final class WrongAnswers {
                 .findFirst();
         WriteOrder.Write write = order.find(read.version());
         Command command = write == null ? null : write.command();
-        return inserted.or(() -> writer(read.version(), command).filter(this::isOnSameObject))
+        return inserted.or(() -> acknowledgedChange(read.version(), command).filter(this::isOnSameObject))
                 .map(Change::of)
                 .orElse(
                         read.version().equals(Version.NONE)
@@ -231,7 +231,7 @@ public final class WrongAnswers {
     }
 
     /** The acknowledged change with this version and, if one is given, this command. */
-    private Optional<Operation> writer(Version version, @Nullable Command command) {
+    private Optional<Operation> acknowledgedChange(Version version, @Nullable Command command) {
         return part.history().operations().stream()
                 .filter(operation -> operation.ok()
                         && !operation.isRead()

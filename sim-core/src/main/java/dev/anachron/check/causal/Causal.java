@@ -27,25 +27,25 @@ public final class Causal extends OrderChecker {
     }
 
     @Override
-    public Verdict settled(Dependencies on, Verdict first) {
-        return AmbiguousReads.choose(on, first, this::decide, true);
+    public Verdict settled(Dependencies dependencies, Verdict first) {
+        return AmbiguousReads.choose(dependencies, first, this::decide, true);
     }
 
     @Override
-    public Verdict decide(Dependencies on) {
-        Order order = Order.causal(on).withSums();
+    public Verdict decide(Dependencies dependencies) {
+        Order order = Order.causal(dependencies).withSums();
         int[] sorted = order.sorted();
         if (sorted == null) {
             return Witness.circular(order);
         }
         Clocks clocks = Clocks.of(order, sorted);
         Views views = new Views(order, sorted, clocks);
-        Verdict missing = views.missing(client -> Order.causal(on).withSums());
-        return missing != null ? missing : kept(on, clocks);
+        Verdict missing = views.missing(client -> Order.causal(dependencies).withSums());
+        return missing != null ? missing : validVerdict(dependencies, clocks);
     }
 
-    private static Verdict kept(Dependencies on, Clocks clocks) {
+    private static Verdict validVerdict(Dependencies dependencies, Clocks clocks) {
         return Reads.allFit(
-                on, reads -> Testable.byPast(on, reads, clocks), "were causally consistent.");
+                dependencies, reads -> Testable.byPast(dependencies, reads, clocks), "were causally consistent.");
     }
 }

@@ -39,39 +39,39 @@ public final class CausalConvergence extends OrderChecker {
     }
 
     @Override
-    public Verdict settled(Dependencies on, Verdict first) {
-        return AmbiguousReads.choose(on, first, this::decide, true);
+    public Verdict settled(Dependencies dependencies, Verdict first) {
+        return AmbiguousReads.choose(dependencies, first, this::decide, true);
     }
 
     @Override
-    public Verdict decide(Dependencies on) {
-        Order order = Order.causal(on).withSums();
+    public Verdict decide(Dependencies dependencies) {
+        Order order = Order.causal(dependencies).withSums();
         int[] sorted = order.sorted();
         if (sorted == null) {
             return Witness.circular(order);
         }
         Clocks clocks = Clocks.of(order, sorted);
-        int[] reads = Reads.binding(on);
+        int[] reads = Reads.binding(dependencies);
         new Saturation(order, reads, false).once(clocks);
-        ReadsOfGrowingObjects.amongKnown(order, ReadsOfGrowingObjects.reads(on), clocks);
+        ReadsOfGrowingObjects.amongKnown(order, ReadsOfGrowingObjects.reads(dependencies), clocks);
         if (order.sorted() == null) {
             return Witness.circular(order);
         }
-        Verdict demanded = on.knowledge().shown() ? demanded(on) : null;
-        if (demanded != null) {
-            return demanded;
+        Verdict sessionBreach = dependencies.knowledge().shown() ? sessionBreach(dependencies) : null;
+        if (sessionBreach != null) {
+            return sessionBreach;
         }
         return Reads.allFit(
-                on, all -> Testable.byPast(on, all, clocks), "each fit one order of all changes.");
+                dependencies, all -> Testable.byPast(dependencies, all, clocks), "each fit one order of all changes.");
     }
 
     /**
      * Demands monotonic writes and writes follow reads. Without them, a list could show an element
      * in front of another one that its session had appended before.
      */
-    private static @Nullable Verdict demanded(Dependencies on) {
+    private static @Nullable Verdict sessionBreach(Dependencies dependencies) {
         for (OrderChecker weaker : List.of(new MonotonicWrites(), new WritesFollowReads())) {
-            Verdict verdict = weaker.decide(on);
+            Verdict verdict = weaker.decide(dependencies);
             if (verdict.status() == Status.INVALID) {
                 return LevelMap.includesBroken(weaker.name(), verdict);
             }

@@ -5,9 +5,9 @@ import dev.anachron.check.Verdict.Evidence;
 
 import java.util.List;
 
-/** What nodes with logical clocks did, each event with its time, whether or not a promise was broken. */
+/** Lists the first events of nodes with logical clocks, each with its logical time, as steps of a story. */
 public final class ClockSteps {
-    /** The events that a reader still follows. */
+    /** More events would be too many to follow. */
     private static final int EVENTS_AT_MOST = 12;
 
     private ClockSteps() {}

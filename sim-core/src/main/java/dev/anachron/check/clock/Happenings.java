@@ -34,9 +34,9 @@ final class Happenings {
     /** By node, send events whose message has not left yet. */
     private final SortedMap<NodeId, Deque<Happening>> sending = new TreeMap<>();
 
-    private final Map<Long, Happening> underWay = new LinkedHashMap<>();
+    private final Map<Long, Happening> sendByMessage = new LinkedHashMap<>();
     /** By node, the send event of the message that it is handling. */
-    private final SortedMap<NodeId, Happening> atHand = new TreeMap<>();
+    private final SortedMap<NodeId, Happening> handling = new TreeMap<>();
 
     private Happenings() {}
 
@@ -73,7 +73,7 @@ final class Happenings {
         if (!before.isEmpty()) {
             causes.add(before.getLast());
         }
-        Happening sending = atHand.get(node);
+        Happening sending = handling.get(node);
         if (event.kind() == Event.Kind.RECEIVES && sending != null) {
             causes.add(sending);
         }
@@ -92,15 +92,15 @@ final class Happenings {
     private void sent(Sent sent) {
         Deque<Happening> waiting = sending.get(sent.from());
         if (waiting != null && !waiting.isEmpty()) {
-            underWay.put(sent.id(), waiting.remove());
+            sendByMessage.put(sent.id(), waiting.remove());
         }
     }
 
     private void delivered(Delivered delivered) {
-        atHand.remove(delivered.to());
-        Happening sending = underWay.get(delivered.id());
+        handling.remove(delivered.to());
+        Happening sending = sendByMessage.get(delivered.id());
         if (sending != null) {
-            atHand.put(delivered.to(), sending);
+            handling.put(delivered.to(), sending);
         }
     }
 }

@@ -34,7 +34,7 @@ public final class StrongClockCondition extends TraceChecker {
             for (List<Happening> others : happenings.byNode().values()) {
                 Happening other = firstNotBefore(happening, others);
                 if (other != null && other.time().isBefore(happening.time())) {
-                    return onlyLess(other, happening);
+                    return lessButConcurrent(other, happening);
                 }
                 concurrent += other != null && !happening.time().isBefore(other.time()) ? 1 : 0;
             }
@@ -47,17 +47,14 @@ public final class StrongClockCondition extends TraceChecker {
                                 + " events, each has a greater time than those that happened before it, and than no other.");
     }
 
-    /**
-     * The first event of another node whose time is not less. The times of the later ones are not
-     * less, either.
-     */
+    /** The first of another node's events that did not happen before this one; null if there is none. Its later events need no check. */
     private static @Nullable Happening firstNotBefore(Happening happening, List<Happening> others) {
         int before = happening.past().getOrDefault(others.getFirst().node(), 0);
-        boolean own = others.getFirst().node().equals(happening.node());
-        return own || before == others.size() ? null : others.get(before);
+        boolean sameNode = others.getFirst().node().equals(happening.node());
+        return sameNode || before == others.size() ? null : others.get(before);
     }
 
-    private static Verdict onlyLess(Happening less, Happening greater) {
+    private static Verdict lessButConcurrent(Happening less, Happening greater) {
         return Verdict.invalid(
                 less.text() + ", did not happen before " + greater.text()
                         + ", nor did that happen before it: neither could know of the other. Its time is less all"

@@ -35,30 +35,30 @@ public final class Convergence extends AbstractChecker {
 
     @Override
     public Verdict check(Dossier run) {
-        long calm = run.history().circumstances().lastFaultNanos();
-        int judged = 0;
+        long lastFaultNanos = run.history().circumstances().lastFaultNanos();
+        int judgedObjects = 0;
         Verdict unknown = null;
         for (History ofObject : run.byObject()) {
             List<Operation> operations = ofObject.operations();
             if (operations.getFirst().command().locks()) {
                 continue;
             }
-            List<Operation> last = lastReads(operations, calm);
+            List<Operation> last = lastReads(operations, lastFaultNanos);
             boolean changed = operations.stream()
                     .anyMatch(operation ->
                             !operation.isRead() && operation.outcome() != Outcome.FAIL);
-            judged += last.size() > 1 && changed ? 1 : 0;
-            Operation other = disagrees(last);
-            if (other != null && operations.stream().anyMatch(Convergence::maybeLater)) {
+            judgedObjects += last.size() > 1 && changed ? 1 : 0;
+            Operation other = firstDiffering(last);
+            if (other != null && operations.stream().anyMatch(Convergence::isUncertainChange)) {
                 unknown = new Verdict(
                         Verdict.Status.UNKNOWN,
-                        "Undecided: " + differ(last.getFirst(), other)
+                        "Undecided: " + bothText(last.getFirst(), other)
                                 + ", but a change of unknown outcome may have come in between.",
                         List.of(evidence(last.getFirst()), evidence(other)),
                         true);
             } else if (other != null) {
                 return Verdict.invalid(
-                                differ(last.getFirst(), other)
+                                bothText(last.getFirst(), other)
                                         + ", though nothing had changed for a while.",
                                 List.of(evidence(last.getFirst()), evidence(other)))
                         .with(new Violation.Divergence(last.getFirst(), other));
@@ -67,23 +67,23 @@ public final class Convergence extends AbstractChecker {
         if (unknown != null) {
             return unknown;
         }
-        return judged == 0
+        return judgedObjects == 0
                 ? Verdict.untested("Nothing to judge: no two clients or replicas were asked for an"
                         + " object that had been changed, after a quiet time.")
-                : Verdict.valid("In the end all agreed (" + Counts.of(judged, "object") + ").");
+                : Verdict.valid("In the end all agreed (" + Counts.of(judgedObjects, "object") + ").");
     }
 
-    private static List<Operation> lastReads(List<Operation> operations, long calm) {
-        long end = calm;
+    private static List<Operation> lastReads(List<Operation> operations, long lastFaultNanos) {
+        long settledNanos = lastFaultNanos;
         for (Operation operation : operations) {
             if (!operation.isRead() && operation.outcome() != Outcome.FAIL) {
-                end = Math.max(end, operation.returnedNanos());
+                settledNanos = Math.max(settledNanos, operation.returnedNanos());
             }
         }
         Map<Reader, Operation> last = new LinkedHashMap<>();
         for (Operation operation : operations) {
-            boolean late = end < SimTime.NEVER - QUIET_NANOS
-                    && (end == Long.MIN_VALUE || operation.invokedNanos() >= end + QUIET_NANOS);
+            boolean late = settledNanos < SimTime.NEVER - QUIET_NANOS
+                    && (settledNanos == Long.MIN_VALUE || operation.invokedNanos() >= settledNanos + QUIET_NANOS);
             if (operation.ok() && operation.isRead() && late) {
                 last.put(
                         new Reader(
@@ -95,26 +95,26 @@ public final class Convergence extends AbstractChecker {
         return List.copyOf(last.values());
     }
 
-    private static @Nullable Operation disagrees(List<Operation> reads) {
+    private static @Nullable Operation firstDiffering(List<Operation> reads) {
         return reads.stream()
                 .filter(read -> !read.value().equals(reads.getFirst().value()))
                 .findFirst()
                 .orElse(null);
     }
 
-    private static boolean maybeLater(Operation operation) {
+    private static boolean isUncertainChange(Operation operation) {
         return !operation.isRead() && operation.outcome() == Outcome.INFO;
     }
 
-    private static String differ(Operation left, Operation right) {
-        return left.text() + from(left) + " and " + right.text() + from(right);
+    private static String bothText(Operation left, Operation right) {
+        return left.text() + replicaText(left) + " and " + right.text() + replicaText(right);
     }
 
-    private static String from(Operation read) {
+    private static String replicaText(Operation read) {
         return read.servedBy() == null ? "" : " (from " + read.servedBy() + ")";
     }
 
     private static Evidence evidence(Operation read) {
-        return new Evidence(read.id(), read.invokedNanos(), read.text() + from(read));
+        return new Evidence(read.id(), read.invokedNanos(), read.text() + replicaText(read));
     }
 }

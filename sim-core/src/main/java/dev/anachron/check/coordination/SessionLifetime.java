@@ -47,7 +47,7 @@ public final class SessionLifetime extends TraceChecker {
     /** What each server has heard, and since when it leads. */
     private static final class Hearing {
         private final SortedMap<NodeId, Long> leadsSince = new TreeMap<>();
-        /** By server, and by client or session. */
+        /** When a server last heard of a client or session. The key is both names, with a space between. */
         private final SortedMap<String, Long> heard = new TreeMap<>();
 
         void take(TraceEvent event) {
@@ -77,7 +77,7 @@ public final class SessionLifetime extends TraceChecker {
             heard.put(delivered.to() + " " + who, delivered.atNanos());
         }
 
-        /** A late sign of an earlier session says nothing of this one. */
+        /** Since when the leader has led without hearing of this session. A message of the client's earlier session does not count. */
         long since(NodeId leader, String session) {
             long client = heard.getOrDefault(leader + " " + Znodes.client(session), 0L);
             long named = heard.getOrDefault(leader + " " + session, 0L);

@@ -131,23 +131,23 @@ public final class SingleSystemImage extends TraceChecker {
 
     private static @Nullable Verdict judge(
             Fact.Informed informed, Noted noted, @Nullable Noted before, Replay replay) {
-        String who = noted.node() + " saw the state of entry " + informed.at().position() + " at "
+        String sighting = noted.node() + " saw the state of entry " + informed.at().position() + " at "
                 + SimTime.moment(noted.atNanos());
         if (before != null
                 && before.fact() instanceof Fact.Informed earlier
                 && earlier.at().position() > informed.at().position()) {
             return Verdict.invalid(
-                    who + ", although it had seen that of entry " + earlier.at().position() + " at "
+                    sighting + ", although it had seen that of entry " + earlier.at().position() + " at "
                             + SimTime.moment(before.atNanos()) + ".",
                     List.of(Evidence.of(before), Evidence.of(noted)));
         }
-        Value right = replay.answer(informed);
+        Value expected = replay.answer(informed);
         Value seen = Objects.requireNonNull(informed.seen());
-        return right.equals(seen)
+        return expected.equals(seen)
                 ? null
                 : Verdict.invalid(
-                        who + " as " + Value.brief(seen) + ", but by the log it was "
-                                + Value.brief(right) + ".",
+                        sighting + " as " + Value.brief(seen) + ", but by the log it was "
+                                + Value.brief(expected) + ".",
                         List.of(Evidence.of(noted)));
     }
 }

@@ -51,7 +51,7 @@ public final class UniqueIds extends AbstractChecker {
                 : Verdict.validFor(given.size(), "id", "was given once.");
     }
 
-    /** A history from a file may not name the nodes. */
+    /** Names the two nodes that gave the id, or the two clients if the history names no nodes. */
     private static String sources(Operation first, Operation second) {
         return first.servedBy() == null || second.servedBy() == null
                 ? "to " + first.client().owner() + " and to " + second.client().owner()

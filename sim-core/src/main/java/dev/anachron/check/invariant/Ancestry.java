@@ -63,20 +63,20 @@ final class Ancestry {
     }
 
     /** Whether a version includes another one, or something that overwrote it. */
-    boolean keeps(Version now, Version version) {
-        if (!computed.containsKey(now)) {
-            return now.equals(version) || versions.precedes(version, now);
+    boolean keeps(Version current, Version version) {
+        if (!computed.containsKey(current)) {
+            return current.equals(version) || versions.precedes(version, current);
         }
         Computed sought = computed.get(version);
         // Sources are made before their results, so the search need not go further back.
         boolean includes = sought != null
                 && reaches(
-                        now,
+                        current,
                         made -> made.place() > sought.place() ? made.sources() : List.of(),
                         version::equals);
         return includes
                 || reaches(
-                        now,
+                        current,
                         Computed::shortcuts,
                         candidate -> !computed.containsKey(candidate) && keeps(candidate, version));
     }

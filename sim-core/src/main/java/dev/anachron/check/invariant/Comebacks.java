@@ -35,7 +35,7 @@ final class Comebacks {
         long atNanos = -1;
 
         boolean noted = true;
-        boolean over;
+        boolean complete;
 
         ReportedState(ProcessChanged restarted) {
             List<Fact.Stored> found = restarted.found();
@@ -43,7 +43,7 @@ final class Comebacks {
                 facts.addAll(found);
                 atNanos = restarted.atNanos();
                 noted = false;
-                over = true;
+                complete = true;
             }
         }
     }
@@ -60,11 +60,11 @@ final class Comebacks {
             if (changed.change() == Change.RESTARTED) {
                 all.add(new ReportedState(changed));
             } else if (changed.change() == Change.CRASHED && !all.isEmpty()) {
-                all.getLast().over = true;
+                all.getLast().complete = true;
             }
         } else if (event instanceof Noted noted && byNode.containsKey(noted.node())) {
             List<ReportedState> all = byNode.get(noted.node());
-            if (!all.isEmpty() && !all.getLast().over) {
+            if (!all.isEmpty() && !all.getLast().complete) {
                 take(noted, all.getLast());
             }
         }
@@ -76,7 +76,7 @@ final class Comebacks {
             state.atNanos = noted.atNanos();
         }
         if (noted.atNanos() > state.atNanos || noted.cause() != TraceEvent.NO_INPUT) {
-            state.over = true;
+            state.complete = true;
         } else if (noted.fact() instanceof Fact.Stored stored) {
             state.facts.add(stored);
         }

@@ -57,7 +57,7 @@ public final class Durability extends TraceChecker {
             Operation first = byFacts.getFirst();
             return invalid(
                             Losses.writes(part),
-                            acknowledged(first) + ProvenLosses.remains(part).without(first),
+                            acknowledgedText(first) + ProvenLosses.remains(part).without(first),
                             byFacts.stream()
                                     .limit(EXAMPLES)
                                     .map(fact -> evidence(fact, part))
@@ -67,20 +67,20 @@ public final class Durability extends TraceChecker {
             return lostByReads(byReads.lost().getFirst(), part)
                     .with(Losses.first(Losses.forGood(part)));
         }
-        Optional<Missing> doubt = byReads.doubtful();
-        int kept = ProvenLosses.hasFacts(part) ? BindingWrites.of(part).size() : 0;
-        if (kept > 0) {
+        Optional<Missing> doubtful = byReads.doubtful();
+        int keptCount = ProvenLosses.hasFacts(part) ? BindingWrites.of(part).size() : 0;
+        if (keptCount > 0) {
             return Verdict.validFor(
-                    kept,
+                    keptCount,
                     "acknowledged write",
                     "was kept."
-                            + doubt.or(() -> notSpread(part))
+                            + doubtful.or(() -> keptButUnread(part))
                                     .map(missing ->
-                                            " " + lacking(missing) + ". " + whyKept(missing, part))
+                                            " " + lackText(missing) + ". " + whyKept(missing, part))
                                     .orElse(""));
-        } else if (doubt.isPresent()) {
+        } else if (doubtful.isPresent()) {
             return Verdict.unknown(
-                    lacking(doubt.get())
+                    lackText(doubtful.get())
                             + ". Another copy may have it: read at every node, a second after the last fault.");
         } else if (!ProvenLosses.hasWrites(part)) {
             return Verdict.untested("Nothing to judge: no write was acknowledged.");
@@ -91,14 +91,14 @@ public final class Durability extends TraceChecker {
                         "Nothing to judge: no node noted that it applied an entry, and the reads do not show what survived.");
     }
 
-    /** Accounts for an item that is kept, although the counts miss it. */
-    private static Optional<Missing> notSpread(Dossier part) {
+    /** An item or addition that the last reads lack although some replica keeps it. */
+    private static Optional<Missing> keptButUnread(Dossier part) {
         return Stream.concat(Losses.ofItems(part), Losses.ofAdditions(part))
                 .findFirst()
                 .map(loss -> new Missing(loss.write(), Objects.requireNonNull(loss.read())));
     }
 
-    /** Without a leader, a removal or deletion spares the versions that it has not seen, and these may stay for good. */
+    /** Explains why a write that a read lacks is not lost. Without a leader, a removal spares the versions that it has not seen. */
     private static String whyKept(Missing missing, Dossier part) {
         Command command = missing.write().command();
         boolean removes = command instanceof Command.Remove;
@@ -112,7 +112,7 @@ public final class Durability extends TraceChecker {
         return "By the facts of the nodes, that read was only stale.";
     }
 
-    /** A final read is the end by definition, so nothing spreads after it. */
+    /** Whether the write had not reached all replicas when the read began. A final read has no such excuse. */
     private static boolean wasStillSpreading(Missing missing, Dossier part) {
         Operation read = missing.read();
         return !part.history().isFinal(read)
@@ -126,20 +126,20 @@ public final class Durability extends TraceChecker {
                         .anyMatch(operation -> operation.id() == first.write().id());
         return invalid(
                 Losses.writes(part),
-                lacking(first) + ", and no later read shows it."
+                lackText(first) + ", and no later read shows it."
                         + (noted
                                 ? " If it survives, as the nodes report, then only on a copy that no client is served from."
                                 : ""),
                 List.of(evidence(first.write(), part), Evidence.of(first.read())));
     }
 
-    private static String acknowledged(Operation write) {
+    private static String acknowledgedText(Operation write) {
         return write.text() + " was acknowledged at " + SimTime.moment(write.returnedNanos());
     }
 
-    private static String lacking(Missing missing) {
+    private static String lackText(Missing missing) {
         Operation read = missing.read();
-        return acknowledged(missing.write()) + ", but " + read.text()
+        return acknowledgedText(missing.write()) + ", but " + read.text()
                 + (read.servedBy() == null ? "" : " from " + read.servedBy()) + " at "
                 + SimTime.moment(read.invokedNanos()) + " lacks it"
                 + (missing.write().command() instanceof Command.Add ? " or another addition" : "");

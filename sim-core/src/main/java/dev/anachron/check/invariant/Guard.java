@@ -21,10 +21,7 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Checks all safety properties of a replicated log at once, event by event, during a run
- * or after it.
- */
+/** Checks all safety properties of a replicated log at once, event by event, during a run or after it. */
 public final class Guard {
     /** The properties that are checked together; all others are checked alone. */
     static final List<Invariant> INVARIANTS = List.of(
@@ -46,7 +43,7 @@ public final class Guard {
     /** A property that was broken, with the verdict. */
     public record Breach(String promise, Verdict verdict) {}
 
-    /** By kind of fact, the properties that watch it. This follows from the properties, so it is no part of the state that a search compares. */
+    /** By kind of fact, the properties that watch it. Transient fields are ignored when an exhaustive search compares two states. */
     private final transient ByFact<Property[]> watching = new ByFact<>();
 
     private final transient Function<Fact, Property[]> findWatchers = this::watchers;
@@ -109,7 +106,7 @@ public final class Guard {
         BrokenRule contradiction = contradictions.of(verdict.evidence().stream()
                 .flatMap(piece -> piece.parties().stream())
                 .toList());
-        // A gap is both at once, so its verdict stays.
+        // A gap in a log both contradicts the facts and breaks the property, so its verdict stays.
         boolean isSameFact = contradiction != null
                 && verdict.evidence().stream()
                         .map(Evidence::noted)

@@ -37,8 +37,8 @@ public final class Integrity extends Invariant {
     }
 
     private static @Nullable Verdict see(
-            Noted noted, Fact.Chosen chosen, SortedMap<Long, Noted> own) {
-        Noted first = own.putIfAbsent(chosen.proposal().position(), noted);
+            Noted noted, Fact.Chosen chosen, SortedMap<Long, Noted> byInstance) {
+        Noted first = byInstance.putIfAbsent(chosen.proposal().position(), noted);
         if (first == null
                 || !(first.fact() instanceof Fact.Chosen before)
                 || before.value().equals(chosen.value())) {

@@ -17,8 +17,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The versions of one object that must remain, and the copies that {@linkplain Ancestry#keeps keep} them. A search for
- * lost versions looks only at those that the changes since the last search may concern.
+ * Finds the acknowledged versions of one object that are lost, because no replica's copy
+ * {@linkplain Ancestry#keeps keeps} them. A search for lost versions looks only at those that the
+ * changes since the last search may concern.
  *
  * <p>Reference counts show which versions the copies include. Any other version remains only while an included one
  * overwrites it. Such versions are sorted by age, so that only the newest need another look.

@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** What the faults that never ended did after the last change of a fault. No protocol can decide across a cut link. */
+/** Tells {@link Termination} whether faults that lasted to the end of the run excuse a missing decision. No protocol can decide across a cut link. */
 final class LastingFaults {
     private static final Set<FaultType> HOLDING_BACK =
             EnumSet.of(FaultType.HOLD, FaultType.JAM, FaultType.DELAY);
@@ -32,9 +32,9 @@ final class LastingFaults {
     private final Set<NodeId> disturbed = new TreeSet<>();
 
     /** The links on which nothing arrived any more, each with the first message that a fault dropped. */
-    private final Map<List<NodeId>, Long> cut = new LinkedHashMap<>();
+    private final Map<List<NodeId>, Long> cutLinks = new LinkedHashMap<>();
 
-    LastingFaults(Dossier part, long calmNanos) {
+    LastingFaults(Dossier part, long lastFaultNanos) {
         Trace trace = part.trace();
         nodes = part.shard().nodes();
         boolean drops = false;
@@ -54,31 +54,31 @@ final class LastingFaults {
         }
         partitioned = partition;
         if (drops) {
-            findCuts(trace, calmNanos);
+            findCuts(trace, lastFaultNanos);
         }
     }
 
-    private void findCuts(Trace trace, long calmNanos) {
+    private void findCuts(Trace trace, long lastFaultNanos) {
         Set<List<NodeId>> working = new LinkedHashSet<>();
         for (TraceEvent event : trace.events()) {
             if (event instanceof Dropped lost
-                    && lost.atNanos() >= calmNanos
+                    && lost.atNanos() >= lastFaultNanos
                     && lost.disturbance().effect() == Disturbance.Effect.LOST
                     && lost.disturbance().fault() != TraceEvent.NO_FAULT) {
                 List<NodeId> link = List.of(lost.from(), lost.to());
-                cut.putIfAbsent(link, lost.id());
+                cutLinks.putIfAbsent(link, lost.id());
                 if (nodes.containsAll(link)) {
                     disturbed.addAll(link);
                 }
             } else if (event instanceof Delivered arrived) {
                 // An earlier message may have been under way when the fault struck.
                 List<NodeId> link = List.of(arrived.from(), arrived.to());
-                if (arrived.id() > cut.getOrDefault(link, Long.MAX_VALUE)) {
+                if (arrived.id() > cutLinks.getOrDefault(link, Long.MAX_VALUE)) {
                     working.add(link);
                 }
             }
         }
-        cut.keySet().removeAll(working);
+        cutLinks.keySet().removeAll(working);
     }
 
     /** Whether the lasting faults may have kept a decision from this node. */
@@ -86,12 +86,12 @@ final class LastingFaults {
         return disturbed.contains(node) || paused.stream().anyMatch(nodes::contains);
     }
 
-    /** Whether the lasting faults stopped or separated any of the nodes and this client. Others must relay a request that one node never gets. */
+    /** Whether the lasting faults paused this client or a node, or cut a link between nodes. A client's link counts only in a partition. */
     boolean mayBlock(NodeId client) {
         Predicate<NodeId> needed =
                 party -> nodes.contains(party) || party.owner().equals(client.owner());
         return paused.stream().anyMatch(needed)
-                || cut.keySet().stream()
+                || cutLinks.keySet().stream()
                         .anyMatch(link ->
                                 link.stream().allMatch(partitioned ? needed : nodes::contains));
     }

@@ -29,17 +29,17 @@ public final class LeaderAppendOnly extends Invariant {
         if (role == null || !role.leads()) {
             return null;
         }
-        String deed = null;
+        String offence = null;
         if (noted.fact() instanceof Fact.Truncate truncate) {
-            deed = "removed its entries from " + truncate.fromIndex() + " on";
+            offence = "removed its entries from " + truncate.fromIndex() + " on";
         } else if (noted.fact() instanceof Fact.Append append
                 && append.entry().position() != replica.lastIndex() + 1) {
-            deed = "put " + append.entry() + " into its log, which ended at " + replica.lastIndex();
+            offence = "put " + append.entry() + " into its log, which ended at " + replica.lastIndex();
         }
-        return deed == null
+        return offence == null
                 ? null
                 : broken(
-                        noted.node() + ", " + role.role() + " of " + Roles.reign(role) + ", " + deed
+                        noted.node() + ", " + role.role() + " of " + Roles.reign(role) + ", " + offence
                                 + " at " + SimTime.moment(noted.atNanos()) + ".",
                         Evidence.of(noted));
     }

@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** One node's copy of a replicated log: its entries, and the state that they produced. */
+/**
+ * Rebuilds one node's log and state from its facts and crashes, so that {@link LogRemains} can ask
+ * whether the node still has a change at the end of the run.
+ */
 final class LogCopy {
     /** The entries that produced a state, the latest first. Snapshots share their common part. */
     record Executed(Fact.Apply apply, @Nullable Executed before) {}
@@ -23,10 +26,10 @@ final class LogCopy {
     private final Map<Version, Executed> snapshots;
 
     /** The snapshots that this node took or received. */
-    private final Map<Version, Executed> own = new LinkedHashMap<>();
+    private final Map<Version, Executed> ownSnapshots = new LinkedHashMap<>();
 
-    /** Gets no snapshots, since the entries that one includes still show which changes the node has. */
-    private final LogState noted = new LogState(true);
+    /** The node's log. It is not told of snapshots, since the entries that they replace still show which changes the node has. */
+    private final LogState logState = new LogState(true);
 
     private @Nullable Executed state;
     /** While a node without a log is down, the state that its disk may still hold. */
@@ -34,20 +37,20 @@ final class LogCopy {
     /** The last entry that the node executed, or that its snapshot includes. */
     private Version applied = Version.NONE;
     /** The end of the last snapshot that the node installed, if the changes in it are known. */
-    private long restored;
+    private long installedUpTo;
 
-    private boolean spoke;
+    private boolean notedEntry;
     private boolean up = true;
     /**
      * Whether the node has recorded any fact since its last start. If not, another crash leaves the disk
      * as it was.
      */
-    private boolean recovered;
+    private boolean notedSinceStart;
 
     /** The entries that produced the node's final state, for the search for single changes. */
     private record Found(Set<Described> contents, ByPosition<Version> at) {}
 
-    private @Nullable Found found;
+    private @Nullable Found executedIndex;
 
     LogCopy(NodeId node, Map<Version, Executed> snapshots) {
         this.node = node;
@@ -57,33 +60,33 @@ final class LogCopy {
     void take(Change change) {
         if (change == Change.CRASHED) {
             up = false;
-            noted.loseMemory(recovered);
-            savedState = recovered ? state : savedState;
+            logState.loseMemory(notedSinceStart);
+            savedState = notedSinceStart ? state : savedState;
             state = null;
             applied = Version.NONE;
-            restored = 0;
-            recovered = false;
+            installedUpTo = 0;
+            notedSinceStart = false;
         } else if (change == Change.RESTARTED) {
             up = true;
         }
     }
 
     void take(Fact fact) {
-        recovered = true;
-        spoke |= fact instanceof Fact.Append || fact instanceof Fact.Apply;
+        notedSinceStart = true;
+        notedEntry |= fact instanceof Fact.Append || fact instanceof Fact.Apply;
         if (fact instanceof Fact.Snapshot snapshot) {
             take(snapshot);
             return;
         }
-        noted.take(fact);
+        logState.take(fact);
         if (fact instanceof Fact.Apply apply) {
             applied = apply.entry();
             if (apply.effective() && apply.command() != null && !apply.command().readsOnly()) {
                 state = new Executed(apply, state);
             }
         } else if (fact instanceof Fact.Recover recover) {
-            noted.disk().removeFrom(1); // its entries are in the log again
-            if (noted.log().isEmpty()) {
+            logState.disk().removeFrom(1); // its entries are in the log again
+            if (logState.log().isEmpty()) {
                 recoverState(recover.lastIndex());
             }
         }
@@ -100,26 +103,26 @@ final class LogCopy {
     private void take(Fact.Snapshot snapshot) {
         Version last = snapshot.last();
         if (!snapshot.installed()) {
-            snapshots.put(last, upTo(last));
-            own.put(last, upTo(last));
+            snapshots.put(last, stateUpTo(last));
+            ownSnapshots.put(last, stateUpTo(last));
             return;
         }
-        boolean fromDisk = applied.equals(Version.NONE) && own.containsKey(last);
+        boolean fromDisk = applied.equals(Version.NONE) && ownSnapshots.containsKey(last);
         if (fromDisk || snapshots.containsKey(last)) {
-            state = (fromDisk ? own : snapshots).get(last);
-            own.put(last, state);
-            restored = last.position();
-            Fact.Append entry = noted.log().get(last.position());
+            state = (fromDisk ? ownSnapshots : snapshots).get(last);
+            ownSnapshots.put(last, state);
+            installedUpTo = last.position();
+            Fact.Append entry = logState.log().get(last.position());
             if (entry == null || !entry.entry().equals(last)) {
-                noted.log().removeUpTo(last.position()); // another branch
+                logState.log().removeUpTo(last.position()); // another branch
             }
         } else {
-            state = upTo(last); // it went back to an earlier state of its own
+            state = stateUpTo(last); // it went back to an earlier state of its own
         }
         applied = last;
     }
 
-    private @Nullable Executed upTo(Version last) {
+    private @Nullable Executed stateUpTo(Version last) {
         Executed earlier = state;
         while (earlier != null && earlier.apply().entry().position() > last.position()) {
             earlier = earlier.before();
@@ -128,7 +131,7 @@ final class LogCopy {
     }
 
     private ByPosition<Fact.Append> log() {
-        return up ? noted.log() : noted.disk();
+        return up ? logState.log() : logState.disk();
     }
 
     /** The epoch of the node's last entry, or the one that it leads. */
@@ -144,12 +147,12 @@ final class LogCopy {
 
     /** Whether the node recorded no entry. */
     boolean isSilent() {
-        return !spoke;
+        return !notedEntry;
     }
 
     /** The epoch that the node leads; 0 if it does not lead. */
     long leads() {
-        return noted.leads() ? noted.term() : 0;
+        return logState.leads() ? logState.term() : 0;
     }
 
     /** Whether the node's log has the change, or its state if the log no longer has this entry. */
@@ -164,22 +167,22 @@ final class LogCopy {
     }
 
     /**
-     * Whether the node will replace the entry by the leader's entry at this position. If both have the
-     * same number, it will not notice the difference. A snapshot does not show the number of an
-     * entry that changed nothing, such as a no-op, but this is not the number of a change.
+     * Whether the node will replace the entry by the leader's entry at this position. It will not
+     * if both have the same version. If a version is unknown, the leader wins if it has a later
+     * epoch and a shorter log, or a snapshot that covers the position.
      */
     boolean givesUp(Fact.Append change, LogCopy leading) {
         long position = change.entry().position();
-        Version mine = at(position);
-        Version other = leading.at(position);
-        return (mine != null && other != null)
-                ? !mine.equals(other)
-                : (leading.length() < position || (mine != null && leading.restored >= position))
+        Version ownEntry = entryAt(position);
+        Version other = leading.entryAt(position);
+        return (ownEntry != null && other != null)
+                ? !ownEntry.equals(other)
+                : (leading.length() < position || (ownEntry != null && leading.installedUpTo >= position))
                         && leading.epoch() > change.entry().epoch();
     }
 
     /** The entry that the node has at a position, in its log or else in its state. */
-    private @Nullable Version at(long position) {
+    private @Nullable Version entryAt(long position) {
         Fact.Append entry = log().get(position);
         return entry != null ? entry.entry() : executed().at().get(position);
     }
@@ -189,10 +192,7 @@ final class LogCopy {
         return entry == null ? null : entry.content();
     }
 
-    /**
-     * The ballot in which the node accepted this content for the entry's position; -1 if it has another
-     * content there.
-     */
+    /** The ballot in which the node accepted this content for the entry's position; -1 if it has another content there. */
     long accepted(Fact.Append change) {
         Fact.Append entry = log().get(change.entry().position());
         return entry == null ? -1 : entry.entry().epoch();
@@ -203,16 +203,16 @@ final class LogCopy {
     }
 
     private Found executed() {
-        if (found == null) {
-            found = new Found(new LinkedHashSet<>(), new ByPosition<>());
+        if (executedIndex == null) {
+            executedIndex = new Found(new LinkedHashSet<>(), new ByPosition<>());
             for (Executed executed = state; executed != null; executed = executed.before()) {
-                found.contents().add(executed.apply().content());
-                found.at()
+                executedIndex.contents().add(executed.apply().content());
+                executedIndex.at()
                         .putIfAbsent(
                                 executed.apply().entry().position(),
                                 executed.apply().entry());
             }
         }
-        return found;
+        return executedIndex;
     }
 }

@@ -76,11 +76,11 @@ public final class LogMatching extends Invariant {
                         "one of term " + first.termBefore());
     }
 
-    private static Verdict differs(Noted noted, Seen first, String here, String there) {
+    private static Verdict differs(Noted noted, Seen first, String inThisLog, String inFirstLog) {
         return broken(
                 "In the log of " + noted.node() + " (at " + SimTime.moment(noted.atNanos()) + ") "
-                        + here + ", in that of " + first.noted().node() + " (at "
-                        + SimTime.moment(first.noted().atNanos()) + ") " + there + ".",
+                        + inThisLog + ", in that of " + first.noted().node() + " (at "
+                        + SimTime.moment(first.noted().atNanos()) + ") " + inFirstLog + ".",
                 Evidence.of(first.noted()),
                 Evidence.of(noted));
     }

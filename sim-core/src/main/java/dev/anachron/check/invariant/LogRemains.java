@@ -24,13 +24,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The remains of a replicated log at the end of a run, on nodes that are up and on the disks of
- * nodes that are down.
+ * Tells {@link Durability} whether an acknowledged write survives in a replicated log at the end of
+ * a run. It rebuilds each node's copy, also from the disks of nodes that are down. A write survives
+ * if some copy has it and will not give it up for the leading copy, which has the latest epoch.
  */
 final class LogRemains implements Remains {
     private final SortedMap<NodeId, LogCopy> copies = new TreeMap<>();
     /** The copy that was needed last, since a node usually notes several facts in a row. */
-    private @Nullable LogCopy latest;
+    private @Nullable LogCopy lastUsedCopy;
 
     private final Map<Version, Executed> snapshots = new LinkedHashMap<>();
     /**
@@ -39,12 +40,12 @@ final class LogRemains implements Remains {
      */
     private final ByVersion<List<Noted>> executed = new ByVersion<>();
     /** Whether decisions are final: no entry is replaced by one of a later epoch. */
-    private boolean decides;
+    private boolean decisionsAreFinal;
 
     private final OmittedFacts omitted = new OmittedFacts();
 
-    private boolean applies;
-    private boolean compacts;
+    private boolean anyApplied;
+    private boolean anySnapshot;
 
     private final @Nullable LogCopy leading;
 
@@ -58,7 +59,7 @@ final class LogRemains implements Remains {
         this.trace = trace;
         trace.events().insights().forEach(this::see);
         trace.aftermath().onDisks().forEach(this::see);
-        // A paused client has an empty copy, which cannot stand in for those of traitors.
+        // Drop the copies of Byzantine nodes, but only if an honest node has noted entries.
         if (copies.values().stream()
                 .anyMatch(copy ->
                         !copy.isSilent() && !trace.aftermath().liars().contains(copy.node))) {
@@ -74,38 +75,38 @@ final class LogRemains implements Remains {
     private void see(Insight event) {
         if (event instanceof Noted noted) {
             if (!(noted.fact() instanceof Fact.Served)) {
-                LogCopy copy = copy(noted.node());
+                LogCopy copy = copyOf(noted.node());
                 omitted.before(noted).forEach(copy::take);
                 copy.take(noted.fact());
             }
             if (noted.fact() instanceof Fact.Apply apply) {
                 remember(noted, apply.entry(), executed);
             }
-            applies |= noted.fact() instanceof Fact.Apply;
-            compacts |= noted.fact() instanceof Fact.Snapshot snapshot
+            anyApplied |= noted.fact() instanceof Fact.Apply;
+            anySnapshot |= noted.fact() instanceof Fact.Snapshot snapshot
                     && snapshot.last().position() > 0;
-            decides |= noted.fact() instanceof Fact.Chosen;
+            decisionsAreFinal |= noted.fact() instanceof Fact.Chosen;
         } else if (event instanceof ProcessChanged changed) {
-            copy(changed.node()).take(changed.change());
+            copyOf(changed.node()).take(changed.change());
         }
     }
 
-    private LogCopy copy(NodeId node) {
-        if (latest == null || !latest.node.equals(node)) {
-            latest = copies.computeIfAbsent(node, _ -> new LogCopy(node, snapshots));
+    private LogCopy copyOf(NodeId node) {
+        if (lastUsedCopy == null || !lastUsedCopy.node.equals(node)) {
+            lastUsedCopy = copies.computeIfAbsent(node, _ -> new LogCopy(node, snapshots));
         }
-        return latest;
+        return lastUsedCopy;
     }
 
     @Override
     public boolean isUnknown() {
         // Only what was applied tells what a snapshot holds.
-        return (compacts && !applies) || copies.values().stream().allMatch(LogCopy::isSilent);
+        return (anySnapshot && !anyApplied) || copies.values().stream().allMatch(LogCopy::isSilent);
     }
 
     @Override
     public String without(Operation lost) {
-        Fact.Append change = change(lost);
+        Fact.Append change = entryOf(lost);
         List<NodeId> keepers = copies.values().stream()
                 .filter(copy -> change != null && copy.has(change))
                 .map(copy -> copy.node)
@@ -120,11 +121,11 @@ final class LogRemains implements Remains {
 
     @Override
     public boolean has(Operation write) {
-        Fact.Append change = change(write);
+        Fact.Append change = entryOf(write);
         if (change == null || leading == null) {
             return false;
         }
-        return decides
+        return decisionsAreFinal
                 ? copies.values().stream().anyMatch(copy -> copy.hasExecuted(change))
                         || (copies.values().stream().noneMatch(copy -> copy.hasAnother(change))
                                 && isUnderWay(change))
@@ -173,10 +174,10 @@ final class LogRemains implements Remains {
     }
 
     /** The entry that a write became; null if no node recorded it. */
-    private Fact.@Nullable Append change(Operation write) {
-        Described content = latest(executed.get(write.version()), write);
+    private Fact.@Nullable Append entryOf(Operation write) {
+        Described content = latestContent(executed.get(write.version()), write);
         if (content == null) {
-            content = latest(appended().get(write.version()), write); // not executed yet
+            content = latestContent(appended().get(write.version()), write); // not executed yet
         }
         return content == null ? null : new Fact.Append(write.version(), content);
     }
@@ -185,7 +186,7 @@ final class LogRemains implements Remains {
      * The content that was recorded last before the client got its answer. After a power cut, the
      * number of an entry may be used again.
      */
-    private static @Nullable Described latest(@Nullable List<Noted> all, Operation write) {
+    private static @Nullable Described latestContent(@Nullable List<Noted> all, Operation write) {
         Described content = null;
         for (Noted noted : all == null ? List.<Noted>of() : all) {
             boolean another = noted.fact() instanceof Fact.Apply apply
@@ -220,14 +221,14 @@ final class LogRemains implements Remains {
         return false;
     }
 
-    private static void remember(Noted noted, Version entry, ByVersion<List<Noted>> in) {
-        List<Noted> known = in.get(entry);
+    private static void remember(Noted noted, Version entry, ByVersion<List<Noted>> byEntry) {
+        List<Noted> known = byEntry.get(entry);
         if (known == null) {
-            in.put(entry, List.of(noted));
+            byEntry.put(entry, List.of(noted));
         } else if (!hasContent(known, content(noted.fact()))) {
             List<Noted> more = new ArrayList<>(known);
             more.add(noted);
-            in.put(entry, more);
+            byEntry.put(entry, more);
         }
     }
 }

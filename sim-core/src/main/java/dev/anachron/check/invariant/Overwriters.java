@@ -7,7 +7,11 @@ import java.util.Comparator;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 
-/** Versions of one object that overwrite all older ones. Mostly the newest of them answers for all. */
+/**
+ * Holds the existing versions of one object that overwrite all older ones, and tells {@link
+ * KeptVersions} whether any of them overwrites a given version. A version is ranked if it has a
+ * place in the store's order of writes; of those, only the newest needs a look.
+ */
 final class Overwriters {
     private final DistinctVersions versions;
     private final NavigableSet<Version> ranked;

@@ -79,8 +79,8 @@ public final class ProvenLosses {
         if (!hasFacts(part)) {
             return List.of();
         }
-        Remains left = part.answer(REMAINS);
-        return BindingWrites.of(part).stream().filter(write -> !left.has(write)).toList();
+        Remains remains = part.answer(REMAINS);
+        return BindingWrites.of(part).stream().filter(write -> !remains.has(write)).toList();
     }
 
     private static Remains findRemains(Dossier part) {

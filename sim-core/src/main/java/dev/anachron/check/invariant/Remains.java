@@ -2,10 +2,7 @@ package dev.anachron.check.invariant;
 
 import dev.anachron.history.Operation;
 
-/**
- * The remains of a store's data at the end of a run, on nodes that are up and on the disks of nodes
- * that are down.
- */
+/** Tells {@link Durability} which changes survive at the end of a run, on nodes that are up and on the disks of nodes that are down. */
 interface Remains {
     /** Whether an acknowledged change, or something that overwrote it, is there and will remain. */
     boolean has(Operation write);

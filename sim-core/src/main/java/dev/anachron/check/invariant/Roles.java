@@ -24,7 +24,7 @@ public final class Roles {
         return role.era() + " " + role.epoch();
     }
 
-    /** What this run's protocol calls a reign: {@code term}, {@code epoch}, {@code ballot}. */
+    /** This run's word for an epoch: {@code term}, {@code epoch} or {@code ballot}. */
     public static String era(Trace trace) {
         return trace.of(Noted.class)
                 .filter(noted -> noted.fact() instanceof Fact.Role)

@@ -46,7 +46,7 @@ public final class StateMachineSafety extends Invariant {
     }
 
     private static @Nullable Verdict see(
-            Noted noted, Version last, LogState replica, ByPosition<Noted> all) {
+            Noted noted, Version last, LogState replica, ByPosition<Noted> firstByIndex) {
         if (last.position() < replica.applied().position()) {
             return broken(
                     noted.node() + ", which had applied index "
@@ -55,7 +55,7 @@ public final class StateMachineSafety extends Invariant {
                             + SimTime.moment(noted.atNanos()) + ".",
                     Evidence.of(noted));
         }
-        Noted first = all.get(last.position());
+        Noted first = firstByIndex.get(last.position());
         if (first == null || ((Fact.Apply) first.fact()).entry().equals(last)) {
             return null;
         }
@@ -70,7 +70,7 @@ public final class StateMachineSafety extends Invariant {
     }
 
     private static @Nullable Verdict see(
-            Noted noted, Fact.Apply apply, LogState replica, ByPosition<Noted> all) {
+            Noted noted, Fact.Apply apply, LogState replica, ByPosition<Noted> firstByIndex) {
         long index = apply.entry().position();
         long previous = index - noted.omitted() - 1;
         if (previous != replica.applied().position() && previous != replica.lastInState()) {
@@ -80,7 +80,7 @@ public final class StateMachineSafety extends Invariant {
                             + replica.lastInState() + ".",
                     Evidence.of(noted));
         }
-        Noted first = all.putIfAbsent(index, noted);
+        Noted first = firstByIndex.putIfAbsent(index, noted);
         if (first == null || same((Fact.Apply) first.fact(), apply)) {
             return null;
         }

@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The remains of a database's transactions. A transaction is there if each of its writes took effect, and the items that
- * it appended are still in their lists.
+ * Tells {@link Durability} whether a transaction survives in a database's final state. It does if
+ * each of its writes took effect, and the items that it appended are still in their lists.
  */
 final class TransactionRemains implements Remains {
     private final FinalState state;

@@ -36,7 +36,7 @@ final class UndoneRemovals {
             return removals;
         }
         Map<Command, Integer> insertions = new LinkedHashMap<>();
-        Map<Command, Integer> arrivals = new LinkedHashMap<>();
+        Map<Command, Integer> deliveries = new LinkedHashMap<>();
         Map<Held, Long> shownNanos = new LinkedHashMap<>();
         for (Operation operation : set.operations()) {
             List<Value> shown =
@@ -53,14 +53,14 @@ final class UndoneRemovals {
             if (event.message() instanceof Request request
                     && insertions.containsKey(request.command())
                     && request.client().equals(event.from())) {
-                arrivals.merge(request.command(), 1, Integer::sum);
+                deliveries.merge(request.command(), 1, Integer::sum);
             }
         });
         return removals.stream()
                 .filter(removal -> {
                     Command insert = new Command.Insert(removal.command().key(), item(removal));
                     return insertions.getOrDefault(insert, 0) == 1
-                            && arrivals.getOrDefault(insert, 0) <= 1
+                            && deliveries.getOrDefault(insert, 0) <= 1
                             && shownNanos.getOrDefault(
                                             new Held(removal.servedBy(), item(removal)),
                                             SimTime.NEVER)

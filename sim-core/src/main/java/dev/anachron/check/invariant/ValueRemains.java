@@ -22,8 +22,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The remains of a store by its final values, where versions alone do not show what is there: a merge of CRDTs can drop a
- * change although the replica has a later version, and a copy in a cache expires.
+ * Tells {@link Durability} whether a change survives, by comparing it with the store's final
+ * values. Versions alone do not always show that: a merge of CRDTs can drop a change although the
+ * replica has a later version, and a cached copy expires.
  */
 final class ValueRemains implements Remains {
     private final FinalState state;
@@ -41,7 +42,7 @@ final class ValueRemains implements Remains {
         this.part = part;
         this.byVersions = byVersions;
         for (History ofObject : part.byObject()) {
-            compare(ofObject);
+            markLosses(ofObject);
         }
     }
 
@@ -73,8 +74,8 @@ final class ValueRemains implements Remains {
         return false;
     }
 
-    /** After a write or deletion of an object with parts, its value does not tell which of them are lost. */
-    private void compare(History ofObject) {
+    /** Marks the lost changes of one object. It skips a counter or collection that was overwritten or deleted, whose value proves nothing. */
+    private void markLosses(History ofObject) {
         List<Operation> changes =
                 ofObject.operations().stream().filter(Operation::mayChange).toList();
         ObjectKind kind = part.kind(ofObject);
@@ -83,20 +84,20 @@ final class ValueRemains implements Remains {
         }
         List<Value> values = state.values(changes.getFirst().command().key());
         switch (kind) {
-            case ObjectKind.Counter _ -> counter(changes, values);
+            case ObjectKind.Counter _ -> markLostAdditions(changes, values);
             case ObjectKind.ItemSet _ -> {
-                set(changes, values);
+                markLostInsertions(changes, values);
                 UndoneRemovals.of(ofObject, values, part.trace())
                         .forEach(removal -> lost.set(removal.id()));
             }
-            case ObjectKind.ItemList _, ObjectKind.Text _ -> sequence(changes, values);
-            case ObjectKind.Register _ -> register(changes, values);
+            case ObjectKind.ItemList _, ObjectKind.Text _ -> markLostAppends(changes, values);
+            case ObjectKind.Register _ -> markLostWrites(changes, values);
             case ObjectKind.Queue _, ObjectKind.Mixed _, ObjectKind.Other _ -> {}
         }
     }
 
     /** A write is lost if only values remain whose writes had ended before it began. */
-    private void register(List<Operation> changes, List<Value> values) {
+    private void markLostWrites(List<Operation> changes, List<Value> values) {
         List<Operation> remaining = changes.stream()
                 .filter(change -> values.contains(Effect.of(change)))
                 .toList();
@@ -114,7 +115,7 @@ final class ValueRemains implements Remains {
     }
 
     /** An item is lost if it is missing, and all requests to remove it had ended before its insertion began. */
-    private void set(List<Operation> changes, List<Value> values) {
+    private void markLostInsertions(List<Operation> changes, List<Value> values) {
         Map<Value, Operation> lastRemovals = new LinkedHashMap<>();
         for (Operation change : changes) {
             if (change.command() instanceof Command.Remove remove) {
@@ -135,7 +136,7 @@ final class ValueRemains implements Remains {
         }
     }
 
-    private void sequence(List<Operation> changes, List<Value> values) {
+    private void markLostAppends(List<Operation> changes, List<Value> values) {
         for (Operation change : changes) {
             Value item = ((Command.Append) change.command()).item();
             lost.set(
@@ -145,23 +146,23 @@ final class ValueRemains implements Remains {
     }
 
     /** A sum does not name its parts, so the fewest additions count as lost that explain the difference. */
-    private void counter(List<Operation> changes, List<Value> values) {
+    private void markLostAdditions(List<Operation> changes, List<Value> values) {
         if (values.stream().allMatch(Value.NIL::equals)) {
             changes.forEach(change -> lost.set(change.id()));
             return;
         }
         for (int sign : new int[] {1, -1}) {
-            long least = 0;
+            long leastSum = 0;
             List<Operation> candidates = new ArrayList<>();
             for (Operation change : changes) {
                 long amount = sign * Operations.delta(change);
                 if (change.ok() && hasVersion(change)) {
-                    least += amount;
+                    leastSum += amount;
                     if (amount > 0) {
                         candidates.add(change);
                     }
                 } else {
-                    least += Math.min(0, amount);
+                    leastSum += Math.min(0, amount);
                 }
             }
             long sum = values.stream()
@@ -169,27 +170,27 @@ final class ValueRemains implements Remains {
                             value -> value instanceof Value.Int known ? sign * known.number() : 0)
                     .max()
                     .orElse(0);
-            if (sum < least && !candidates.isEmpty() && !mayCountTwice(changes, -sign)) {
-                explain(least - sum, candidates);
+            if (sum < leastSum && !candidates.isEmpty() && !mayCountTwice(changes, -sign)) {
+                markLostWorth(leastSum - sum, candidates);
             }
         }
     }
 
-    private void explain(long difference, List<Operation> candidates) {
+    private void markLostWorth(long difference, List<Operation> candidates) {
         candidates.sort(Comparator.comparingLong(
                         (Operation operation) -> -Math.abs(Operations.delta(operation)))
                 .thenComparingLong(this::nanosUntilCrash));
-        long left = difference;
+        long unexplained = difference;
         Operation smallestKept = null;
         for (Operation candidate : candidates) {
-            if (Math.abs(Operations.delta(candidate)) <= left) {
+            if (Math.abs(Operations.delta(candidate)) <= unexplained) {
                 lost.set(candidate.id());
-                left -= Math.abs(Operations.delta(candidate));
+                unexplained -= Math.abs(Operations.delta(candidate));
             } else {
                 smallestKept = candidate;
             }
         }
-        if (left > 0 && smallestKept != null) {
+        if (unexplained > 0 && smallestKept != null) {
             lost.set(smallestKept.id());
         }
     }

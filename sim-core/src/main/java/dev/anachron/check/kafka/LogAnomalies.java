@@ -69,11 +69,11 @@ final class LogAnomalies {
     }
 
     Verdict verdict() {
-        return offsets()
-                .or(this::unsent)
+        return offsetConflict()
+                .or(this::unsentMessage)
                 .or(this::orderOfSends)
                 .or(this::orderOfPolls)
-                .or(this::lost)
+                .or(this::lostMessage)
                 .orElseGet(() -> polled.isEmpty()
                         ? Verdict.untested("No poll returned a message.")
                         : Verdict.validFor(
@@ -82,7 +82,7 @@ final class LogAnomalies {
                                 "has one offset, and no poll skipped one or went back."));
     }
 
-    private Optional<Verdict> offsets() {
+    private Optional<Verdict> offsetConflict() {
         Map<Message, Known> places = new LinkedHashMap<>();
         for (Known known : Stream.concat(sent.stream(), polled.stream()).toList()) {
             Known holder = log(known.entry.key()).putIfAbsent(known.entry.offset(), known);
@@ -108,7 +108,7 @@ final class LogAnomalies {
         return Optional.empty();
     }
 
-    private Optional<Verdict> unsent() {
+    private Optional<Verdict> unsentMessage() {
         for (Known known : polled) {
             List<Operation> attempts = sendsOf(known);
             if (attempts.isEmpty()) {
@@ -176,19 +176,19 @@ final class LogAnomalies {
     }
 
     /** A message is lost if the final polls lack it at every node. A node that did not answer may have what was polled before. */
-    private Optional<Verdict> lost() {
+    private Optional<Verdict> lostMessage() {
         boolean allAnswered = history.operations().stream()
                 .noneMatch(operation -> history.isFinal(operation) && !operation.ok());
         Set<Entry> kept = new LinkedHashSet<>();
         polled.stream()
                 .filter(known -> history.isFinal(known.by) || !allAnswered)
                 .forEach(known -> kept.add(known.entry));
-        Map<String, Operation> ends = new TreeMap<>();
+        Map<String, Operation> emptyFinalPolls = new TreeMap<>();
         polls.stream()
                 .filter(poll -> history.isFinal(poll) && Value.isEmpty(poll.value()))
-                .forEach(poll -> ends.put(poll.command().key(), poll));
+                .forEach(poll -> emptyFinalPolls.put(poll.command().key(), poll));
         for (Known known : Stream.concat(sent.stream(), polled.stream()).toList()) {
-            Operation end = ends.get(known.entry.key());
+            Operation end = emptyFinalPolls.get(known.entry.key());
             if (end != null && known.by.precedes(end) && !kept.contains(known.entry)) {
                 return anomaly(
                         "Lost write: " + known.text() + " was "

@@ -22,8 +22,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Judges one run with several checkers, and adds the conclusions of the {@link Lattice}. Sequential
- * consistency comes last: its search can be long, and is not needed if another verdict decides.
+ * Judges one run with several checkers, and saves work with the {@link Lattice}: a model holds if a
+ * stronger one does, and is broken if a weaker one is. Sequential consistency comes last, since its
+ * search can be long and is often not needed.
  */
 public final class CheckerRunner {
 
@@ -31,19 +32,19 @@ public final class CheckerRunner {
      * The models that only the answer to a read can break. The others also restrict the order of
      * changes, which need not show in any answer.
      */
-    private static final List<String> OF_READS =
+    private static final List<String> READ_ONLY_MODELS =
             List.of("causal", "pram", "monotonic-reads", "read-your-writes");
 
     /** The checkers that run first: they take little time, and their violation decides the models that take long. */
-    private static final List<String> FIRST =
+    private static final List<String> RUN_FIRST =
             List.of(LINEARIZABLE, "read-your-writes", "monotonic-reads");
 
-    private static final long LONG = 5_000_000;
+    private static final long LONG_RUN_COST = 5_000_000;
 
-    /** Overlapping operations need a search, which is not worth it for the reason of a known verdict. */
-    private static final long LONG_IF_OPEN = LONG / 10;
+    /** A lower limit if a client's operations overlap: they need a search, which is not worth it just to explain a known verdict. */
+    private static final long LONG_COST_IF_OPEN = LONG_RUN_COST / 10;
 
-    private static final Dossier.Question<Long> CLIENTS = run -> run.history().operations().stream()
+    private static final Dossier.Question<Long> CLIENT_COUNT = run -> run.history().operations().stream()
             .map(Operation::client)
             .distinct()
             .count();
@@ -52,7 +53,7 @@ public final class CheckerRunner {
     private final Collection<String> asked;
     private final boolean withReasons;
 
-    /** The models of orders take a time of clients times operations. */
+    /** Whether the searches for an order would take long. Their cost is clients times operations. */
     private final boolean isLong;
 
     private final Map<String, Verdict> verdicts = new LinkedHashMap<>();
@@ -66,7 +67,7 @@ public final class CheckerRunner {
         this.run = run;
         this.asked = asked;
         this.withReasons = withReasons;
-        this.isLong = run.answer(CLIENTS) * run.history().operations().size() > LONG;
+        this.isLong = run.answer(CLIENT_COUNT) * run.history().operations().size() > LONG_RUN_COST;
     }
 
     /** The verdicts of the checkers, in the same order. All of them are asked for. */
@@ -99,7 +100,7 @@ public final class CheckerRunner {
             String reason = implied.get(name);
             verdicts.put(name, reason == null ? search(checker) : confirm(checker, reason));
             if (reason == null && Lattice.has(name) && holds(name, verdicts)) {
-                imply(following(name, run), name);
+                imply(impliedBy(name, run), name);
             } else if (name.equals(LINEARIZABLE)
                     && verdicts.containsKey(SEQUENTIAL)
                     && Sessions.readKnownObject(run.history())
@@ -137,37 +138,37 @@ public final class CheckerRunner {
         return "It follows from " + stronger + ", which holds.";
     }
 
-    /** Leaves the verdict to {@link #closed} if a weaker model is broken, and a proof of its own would take long. */
+    /** Runs a checker. If a weaker model is broken and a proof would take long, it returns unknown, which {@link #closed} replaces. */
     private Verdict search(Checker checker) {
         if (!(checker instanceof OrderChecker order)) {
             return checker.judge(run);
         }
         boolean brief = isLong && !asked.contains(order.name());
-        if ((brief || order instanceof Sequential || hasManyChains(order, LONG))
+        if ((brief || order instanceof Sequential || hasManyChains(order, LONG_RUN_COST))
                 && Lattice.MAP.followsFromWeaker(verdicts, order.name())) {
             return Verdict.unknown("");
         }
         return (brief ? order.brief() : order).judge(run);
     }
 
-    /** Each connection of an open client takes an entry in every clock, as does each change of unknown outcome. */
+    /** Whether the checker's vector clocks would be too large. They have an entry for each connection and each change of unknown outcome. */
     private boolean hasManyChains(OrderChecker order, long limit) {
-        Dependencies on = Dependencies.of(run);
+        Dependencies dependencies = Dependencies.of(run);
         return order.needsClocks()
-                && on.clientOrder().anyOpen()
-                && (long) on.size() * on.chains().length > limit;
+                && dependencies.clientOrder().anyOpen()
+                && (long) dependencies.size() * dependencies.chains().length > limit;
     }
 
-    /** A model that is known to hold counts as tested only if the history has an occasion to break this very model. */
+    /** The verdict on a model that is known to hold. It counts as tested only if the history had a chance to break this very model. */
     private Verdict confirm(Checker checker, String reason) {
         String name = checker.name();
         boolean tooLong = checker instanceof OrderChecker order
-                && (isLong || hasManyChains(order, LONG_IF_OPEN));
+                && (isLong || hasManyChains(order, LONG_COST_IF_OPEN));
         boolean needsReason = withReasons || asked.contains(name);
         if (!tooLong && (needsReason || !Occasions.areCertain(name, run))) {
-            Verdict own = ownVerdict(checker);
-            if (own.status() != Status.UNKNOWN || !Occasions.areKnown(name)) {
-                return own;
+            Verdict verdict = ownVerdict(checker);
+            if (verdict.status() != Status.UNKNOWN || !Occasions.areKnown(name)) {
+                return verdict;
             }
         }
         return Occasions.exist(name, run) ? Verdict.valid(reason) : Verdict.untested(reason);
@@ -178,8 +179,8 @@ public final class CheckerRunner {
         if (checker instanceof OrderChecker order && holds(LINEARIZABLE, verdicts)) {
             return order instanceof Sequential ? Sequential.ofLinearizable(run) : order.atOnce(run);
         } else if (checker instanceof OrderChecker order && inStoreOrder) {
-            Verdict own = order.atOnce(run);
-            return own.status() == Status.VALID ? own : Verdict.unknown("");
+            Verdict verdict = order.atOnce(run);
+            return verdict.status() == Status.VALID ? verdict : Verdict.unknown("");
         }
         return search(checker);
     }
@@ -192,7 +193,7 @@ public final class CheckerRunner {
      * The models that need no check if this one holds. An order that explains the answers need not be
      * the store's, by which the session guarantees are judged.
      */
-    private static List<String> following(String name, Dossier run) {
+    private static List<String> impliedBy(String name, Dossier run) {
         return Lattice.implied(name).stream()
                 .filter(weaker -> name.equals(LINEARIZABLE)
                         || !Lattice.SESSION_GUARANTEES.contains(weaker)
@@ -201,8 +202,8 @@ public final class CheckerRunner {
     }
 
     private static int rank(String name) {
-        if (FIRST.contains(name)) {
-            return FIRST.indexOf(name) - FIRST.size() - 1;
+        if (RUN_FIRST.contains(name)) {
+            return RUN_FIRST.indexOf(name) - RUN_FIRST.size() - 1;
         }
         return name.equals(SEQUENTIAL) ? Lattice.LEVELS.size() : Lattice.place(name);
     }
@@ -215,33 +216,31 @@ public final class CheckerRunner {
     public static Map<String, Verdict> closed(Map<String, Verdict> verdicts) {
         Map<String, Verdict> closed = new LinkedHashMap<>(verdicts);
         if (holds(LINEARIZABLE, verdicts)) {
-            keep(closed, LINEARIZABLE);
-            return tested(closed);
+            markWeakerValid(closed, LINEARIZABLE);
+            return inheritTested(closed);
         }
         for (Level level : Lattice.LEVELS) {
             if (closed.containsKey(level.name())) {
-                violate(closed, level.name());
+                inheritBreach(closed, level.name());
             }
         }
         for (Level level : Lattice.LEVELS) {
             if (holds(level.name(), closed)) {
-                keep(closed, level.name());
+                markWeakerValid(closed, level.name());
             }
         }
-        return tested(closed);
+        return inheritTested(closed);
     }
 
-    /**
-     * If a history could have broken a weaker model, it could have broken the stronger ones, too.
-     */
-    private static Map<String, Verdict> tested(Map<String, Verdict> verdicts) {
+    /** If a history could have broken a weaker model, it could have broken the stronger ones, too. */
+    private static Map<String, Verdict> inheritTested(Map<String, Verdict> verdicts) {
         for (Level level : Lattice.LEVELS) {
-            Verdict own = verdicts.get(level.name());
-            if (own != null && own.status() == Status.VALID && !own.tested()) {
+            Verdict verdict = verdicts.get(level.name());
+            if (verdict != null && verdict.status() == Status.VALID && !verdict.tested()) {
                 Lattice.implied(level.name()).stream()
-                        .filter(OF_READS::contains)
+                        .filter(READ_ONLY_MODELS::contains)
                         .filter(weaker -> holds(weaker, verdicts)
-                                && verdicts.getOrDefault(weaker, own).tested())
+                                && verdicts.getOrDefault(weaker, verdict).tested())
                         .findFirst()
                         .ifPresent(weaker -> verdicts.put(
                                 level.name(),
@@ -252,7 +251,7 @@ public final class CheckerRunner {
         return verdicts;
     }
 
-    private static void violate(Map<String, Verdict> verdicts, String name) {
+    private static void inheritBreach(Map<String, Verdict> verdicts, String name) {
         if (LevelMap.hasStatus(verdicts, name, Status.INVALID)) {
             return;
         }
@@ -267,18 +266,18 @@ public final class CheckerRunner {
         }
     }
 
-    private static void keep(Map<String, Verdict> verdicts, String stronger) {
+    private static void markWeakerValid(Map<String, Verdict> verdicts, String stronger) {
         boolean tested = verdicts.getOrDefault(stronger, Verdict.unknown("")).tested();
         String reason = followsFrom(stronger);
         for (String weaker : Lattice.implied(stronger)) {
-            Verdict own = verdicts.get(weaker);
-            if (own != null && own.status() != Status.VALID) {
+            Verdict verdict = verdicts.get(weaker);
+            if (verdict != null && verdict.status() != Status.VALID) {
                 // Reads that differ must not be passed over, even if a late write can explain them.
-                String all = own.status() == Status.UNKNOWN
-                                && !own.evidence().isEmpty()
+                String all = verdict.status() == Status.UNKNOWN
+                                && !verdict.evidence().isEmpty()
                                 && weaker.equals("convergence")
-                        ? reason + " Yet " + own.evidence().get(0).text() + " and "
-                                + own.evidence().get(1).text()
+                        ? reason + " Yet " + verdict.evidence().get(0).text() + " and "
+                                + verdict.evidence().get(1).text()
                                 + "; only a change of unknown outcome can explain that."
                         : reason;
                 verdicts.put(weaker, tested ? Verdict.valid(all) : Verdict.untested(all));

@@ -112,7 +112,7 @@ public final class Lattice {
         return LEVELS.stream()
                 .map(Level::name)
                 .filter(name -> names.stream()
-                        .anyMatch(asked -> asked.equals(name) || decides(name, asked)))
+                        .anyMatch(asked -> asked.equals(name) || canDecide(name, asked)))
                 .toList();
     }
 
@@ -121,7 +121,7 @@ public final class Lattice {
         return PLACES.getOrDefault(name, 0);
     }
 
-    private static boolean decides(String name, String asked) {
+    private static boolean canDecide(String name, String asked) {
         return has(asked)
                 && !asked.equals(LINEARIZABLE)
                 && (implied(name).contains(asked) || implied(asked).contains(name));

@@ -17,11 +17,14 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Models and the implications between them. */
+/**
+ * A set of consistency models with the implications between them. It finds the strongest models
+ * that a run kept and the weakest that it broke, and draws the models as a tree of text.
+ */
 public final class LevelMap {
     private final List<Level> levels;
     /** Models whose verdicts never follow from others. */
-    private final List<String> alone;
+    private final List<String> selfDecided;
 
     private final Map<String, Level> byName = new LinkedHashMap<>();
     private final Map<String, SortedSet<String>> implied = new LinkedHashMap<>();
@@ -37,11 +40,11 @@ public final class LevelMap {
     /**
      * A map in which some models are only decided by their own checkers.
      *
-     * @param alone the names of these models
+     * @param selfDecided the names of these models
      */
-    LevelMap(List<Level> levels, List<String> alone) {
+    LevelMap(List<Level> levels, List<String> selfDecided) {
         this.levels = List.copyOf(levels);
-        this.alone = List.copyOf(alone);
+        this.selfDecided = List.copyOf(selfDecided);
         levels.forEach(level -> byName.put(level.name(), level));
         levels.forEach(level -> implied.put(
                 level.name(), Collections.unmodifiableSortedSet(impliedBy(level.name()))));
@@ -49,17 +52,17 @@ public final class LevelMap {
 
     private SortedSet<String> impliedBy(String name) {
         SortedSet<String> found = new TreeSet<>();
-        Deque<String> open = new ArrayDeque<>(level(name).weaker());
-        while (!open.isEmpty()) {
-            String next = open.remove();
+        Deque<String> pending = new ArrayDeque<>(level(name).weaker());
+        while (!pending.isEmpty()) {
+            String next = pending.remove();
             if (found.add(next)) {
-                open.addAll(level(next).weaker());
+                pending.addAll(level(next).weaker());
             }
         }
         return found;
     }
 
-    /** A map of some of the models, with the implications among them. */
+    /** A map of only the named models, with the implications among them. */
     public LevelMap of(Collection<String> names) {
         List<Level> some = new ArrayList<>();
         for (Level level : levels) {
@@ -125,14 +128,14 @@ public final class LevelMap {
         return lines;
     }
 
-    private void draw(String name, String head, String body, Map<String, String> lines) {
-        lines.put(name, head + name);
+    private void draw(String name, String prefix, String childPrefix, Map<String, String> lines) {
+        lines.put(name, prefix + name);
         List<String> below = level(name).weaker().stream()
                 .filter(weaker -> !lines.containsKey(weaker))
                 .toList();
         for (int i = 0; i < below.size(); i++) {
             boolean last = i == below.size() - 1;
-            draw(below.get(i), body + (last ? "└─ " : "├─ "), body + (last ? "   " : "│  "), lines);
+            draw(below.get(i), childPrefix + (last ? "└─ " : "├─ "), childPrefix + (last ? "   " : "│  "), lines);
         }
     }
 
@@ -154,7 +157,7 @@ public final class LevelMap {
 
     /** Whether a weaker model is violated, too. That says more than this model's own violation. */
     public boolean followsFromWeaker(Map<String, Verdict> verdicts, String name) {
-        return alone.contains(name)
+        return selfDecided.contains(name)
                 ? provedBy(verdicts, name).isPresent()
                 : has(name)
                         && implied(name).stream()
@@ -164,7 +167,7 @@ public final class LevelMap {
     /** A violated model that this one implies and that implies no other violated one. */
     public Optional<String> brokenBelow(Map<String, Verdict> verdicts, String name) {
         Optional<String> proving =
-                alone.contains(name) ? provedBy(verdicts, name) : Optional.empty();
+                selfDecided.contains(name) ? provedBy(verdicts, name) : Optional.empty();
         return proving.isPresent() ? proving : allBrokenBelow(verdicts, name).findFirst();
     }
 

@@ -5,7 +5,10 @@ import dev.anachron.history.Operation;
 
 import org.jspecify.annotations.Nullable;
 
-/** One property of an object that operations observe and change, with the words to describe it. */
+/**
+ * What {@link Unaccounted} follows through a history: the whole value of a register, or whether a
+ * collection has one item. It tells what each operation found and left, and has the words for that.
+ */
 sealed interface Aspect permits WholeValue, ItemWithin {
     /** The value that the operation found; null if its answer does not tell. */
     @Nullable

@@ -35,9 +35,7 @@ record Call(
         return returnedNanos != SimTime.NEVER;
     }
 
-    /**
-     * Whether the call only observes: it does not change the object in any state that fits its result.
-     */
+    /** Whether the call only observes: it does not change the object in any state that fits its result. */
     boolean observes() {
         if (command instanceof Command.CompareAndSet cas) {
             return Value.of(false).equals(result)
@@ -58,10 +56,7 @@ record Call(
         return command.readsOnly() ? result : null;
     }
 
-    /**
-     * This call as seen before its return: it may still have no effect, but if it has one, its
-     * answer is known.
-     */
+    /** This call as seen before its return: it may still have no effect, but if it has one, its answer is known. */
     Call pending() {
         return new Call(operation, command, result, invokedNanos, SimTime.NEVER);
     }
@@ -95,7 +90,7 @@ record Call(
         return new Call(
                 operation.id(),
                 operation.command(),
-                tells(operation) ? operation.value() : null,
+                answerMatters(operation) ? operation.value() : null,
                 operation.invokedNanos(),
                 operation.latestEffectNanos());
     }
@@ -104,7 +99,7 @@ record Call(
      * Whether the answer restricts the order. The answer to a plain write does not, since no other
      * answer is possible.
      */
-    private static boolean tells(Operation operation) {
+    private static boolean answerMatters(Operation operation) {
         return operation.ok() && operation.command().answers();
     }
 
@@ -114,10 +109,10 @@ record Call(
      * Such writes may never have happened.
      */
     static List<Call> binding(List<Call> calls) {
-        Set<Value> returned = plain(calls) ? returned(calls) : null;
+        Set<Value> returned = plain(calls) ? returnedValues(calls) : null;
         List<Call> binding = new ArrayList<>(calls.size());
         for (Call call : calls) {
-            if (call.certain() || !idle(call, returned)) {
+            if (call.certain() || !isIrrelevant(call, returned)) {
                 binding.add(call);
             }
         }
@@ -134,7 +129,7 @@ record Call(
         return true;
     }
 
-    private static Set<Value> returned(List<Call> calls) {
+    private static Set<Value> returnedValues(List<Call> calls) {
         Set<Value> returned = new LinkedHashSet<>();
         for (Call call : calls) {
             if (call.result() != null) {
@@ -144,7 +139,7 @@ record Call(
         return returned;
     }
 
-    private static boolean idle(Call call, @Nullable Set<Value> returned) {
+    private static boolean isIrrelevant(Call call, @Nullable Set<Value> returned) {
         return call.command().readsOnly()
                 || (returned != null
                         && call.command() instanceof Command.Write write

@@ -5,8 +5,9 @@ import dev.anachron.base.SimTime;
 import java.util.Arrays;
 
 /**
- * The clusters of a register, by number: the write of a value and the reads that return it. The
- * fields are arrays, since there may be millions of clusters.
+ * Stores the clusters of one register for {@link ZoneWalk}, and finds a cluster by its value. A
+ * cluster is the write of a value and the reads that return it. The fields are arrays indexed by
+ * the cluster's number, since there may be millions.
  */
 final class Clusters {
     static final int NONE = -1;
@@ -18,19 +19,19 @@ final class Clusters {
     /** Values that differ only in this number of low bits are neighbours in the table. */
     private static final int NEAR_BITS = 4;
 
-    private static final int NEAR = (1 << NEAR_BITS) - 1;
+    private static final int NEAR_MASK = (1 << NEAR_BITS) - 1;
     private static final long MIX = 0x9E3779B97F4A7C15L;
 
     /** The entry of the value's write; {@link #NONE} until it is called. */
     int[] writer = new int[FIRST_SIZE];
-    /** The earliest return of a cluster's operations. Whatever is called later comes after the write. */
+    /** The earliest return of a cluster's operations. Any operation that is called later comes after the write. */
     long[] firstReturn = new long[FIRST_SIZE];
     /**
      * The latest call among its write and the reads that have returned. Whatever returned earlier
      * comes before the write.
      */
     long[] lastCall = new long[FIRST_SIZE];
-    /** The cluster with the next first return. */
+    /** The next cluster in the order of {@link #firstReturn}. */
     int[] next = new int[FIRST_SIZE];
     /** The last cluster in that order that is known to come before this one. */
     int[] passed = new int[FIRST_SIZE];
@@ -41,10 +42,7 @@ final class Clusters {
     int[] passedBy = new int[FIRST_SIZE];
 
     private long[] content = new long[FIRST_SIZE];
-    /**
-     * A hash table from values to the numbers of clusters, plus one; open addressing, at most half
-     * full.
-     */
+    /** A hash table from values to the numbers of clusters, plus one; open addressing, at most half full. */
     private int[] table = new int[2 * FIRST_SIZE];
     /** The size of the used part of the table, minus one. */
     private int mask;
@@ -87,7 +85,7 @@ final class Clusters {
     }
 
     private int find(long value) {
-        int slot = place(value) & mask;
+        int slot = hash(value) & mask;
         while (table[slot] != 0) {
             int cluster = table[slot] - 1;
             if (content[cluster] == value) {
@@ -95,25 +93,25 @@ final class Clusters {
             }
             slot = (slot + 1) & mask;
         }
-        int made = make();
-        content[made] = value;
-        table[slot] = made + 1;
+        int added = addCluster();
+        content[added] = value;
+        table[slot] = added + 1;
         if (2 * size > mask) {
-            spread();
+            growTable();
         }
-        return made;
+        return added;
     }
 
-    private static int place(long value) {
+    private static int hash(long value) {
         long mixed = (value >>> NEAR_BITS) * MIX;
-        return ((int) (mixed >>> 32) & ~NEAR) | ((int) value & NEAR);
+        return ((int) (mixed >>> 32) & ~NEAR_MASK) | ((int) value & NEAR_MASK);
     }
 
-    private void spread() {
+    private void growTable() {
         table = new int[2 * (mask + 1)];
         mask = table.length - 1;
         for (int cluster = 0; cluster < size; cluster++) {
-            int slot = place(content[cluster]) & mask;
+            int slot = hash(content[cluster]) & mask;
             while (table[slot] != 0) {
                 slot = (slot + 1) & mask;
             }
@@ -121,7 +119,7 @@ final class Clusters {
         }
     }
 
-    private int make() {
+    private int addCluster() {
         if (size == writer.length) {
             grow(size + (size >>> 1));
         }

@@ -13,7 +13,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Finds a small set of calls that contradict each other.
+ * Shrinks a history that is not linearizable ("illegal") to a few calls that contradict each other,
+ * as the proof for readers.
  *
  * <p>A call leaves the set by losing its outcome, not by being removed. If a history is illegal
  * although many of its calls may have happened at any time, or never, then the remaining calls
@@ -24,7 +25,7 @@ import java.util.Set;
  */
 final class Contradiction {
     /** Each later search may cost this many times as much as the first one. */
-    private static final long PATIENCE = 4;
+    private static final long BUDGET_FACTOR = 4;
 
     private static final long LEAST_BUDGET = 10_000;
 
@@ -39,13 +40,10 @@ final class Contradiction {
     private final int[] effectOf;
     private final int[] relaxedEffectOf;
     private final long budget;
-    private final boolean plain;
+    private final boolean onlyReadsAndWrites;
     private final boolean pastMayBeForgotten;
-    private long allowance;
-    /**
-     * Whether the contradiction starts at some moment, and holds for every value that the object
-     * may have held then.
-     */
+    private long budgetLeft;
+    /** Whether the contradiction starts at some moment, and holds for every value that the object may have held then. */
     private boolean pastForgotten;
 
     /** By call, whether its outcome is still part of the contradiction. */
@@ -58,11 +56,11 @@ final class Contradiction {
         this.effectOf = calls.stream().mapToInt(effects::effect).toArray();
         this.relaxedEffectOf = relaxed.stream().mapToInt(effects::effect).toArray();
         this.budget = budget;
-        this.plain = Call.plain(calls);
+        this.onlyReadsAndWrites = Call.plain(calls);
         this.pastMayBeForgotten =
                 calls.stream().anyMatch(call -> call.command() instanceof CompareAndSet)
                         && !Call.kind(calls).accumulates();
-        this.allowance = TRIES * budget;
+        this.budgetLeft = TRIES * budget;
         this.kept = new boolean[calls.size()];
         Arrays.fill(kept, true);
     }
@@ -83,7 +81,7 @@ final class Contradiction {
                 .filter(call -> call.invokedNanos() <= endNanos)
                 .map(call -> call.returnedNanos() > endNanos ? call.pending() : call)
                 .toList());
-        long budget = LEAST_BUDGET + PATIENCE * found.explored();
+        long budget = LEAST_BUDGET + BUDGET_FACTOR * found.explored();
         Contradiction contradiction = new Contradiction(encoded.effects(), prefix, budget);
         contradiction.forgetThePast();
         return contradiction.shrink();
@@ -104,58 +102,55 @@ final class Contradiction {
                 .sorted()
                 .distinct()
                 .toArray();
-        int proves = 0;
-        int fails = beginnings.length;
+        int provingIndex = 0;
+        int failingIndex = beginnings.length;
         int back = 1;
-        while (fails - proves > 1) {
-            int middle = pastForgotten ? (proves + fails) >>> 1 : Math.max(1, fails - back);
+        while (failingIndex - provingIndex > 1) {
+            int middle = pastForgotten ? (provingIndex + failingIndex) >>> 1 : Math.max(1, failingIndex - back);
             back *= 2;
             boolean[] before = kept.clone();
             for (int i = 0; i < kept.length; i++) {
                 kept[i] = calls.get(i).invokedNanos() >= beginnings[middle];
             }
             if (illegalWhateverItHeldAtFirst()) {
-                proves = middle;
+                provingIndex = middle;
                 pastForgotten = true;
             } else {
-                fails = middle;
+                failingIndex = middle;
                 kept = before;
             }
         }
     }
 
-    /**
-     * Removes the outcomes of groups of calls, in ever smaller groups and the oldest first, so that
-     * late calls remain.
-     */
+    /** Removes the outcomes of groups of calls, in ever smaller groups and the oldest first, so that late calls remain. */
     private List<Call> shrink() {
-        for (int size = left().size() / 2; size > 1; size /= 2) {
-            forget(size);
+        for (int size = remainingCalls().size() / 2; size > 1; size /= 2) {
+            relaxGroups(size);
         }
-        while (forget(1)) {
+        while (relaxGroups(1)) {
             // a call may be needed only because of one that was removed later
         }
-        return left();
+        return remainingCalls();
     }
 
-    private List<Call> left() {
-        List<Call> left = new ArrayList<>();
+    private List<Call> remainingCalls() {
+        List<Call> remaining = new ArrayList<>();
         for (int i = 0; i < kept.length; i++) {
-            if (proof(i)) {
-                left.add(calls.get(i));
+            if (isInProof(i)) {
+                remaining.add(calls.get(i));
             }
         }
-        return left;
+        return remaining;
     }
 
-    private boolean forget(int size) {
+    private boolean relaxGroups(int size) {
         boolean any = false;
         int from = 0;
         while (from < kept.length) {
             boolean[] before = kept.clone();
             int taken = 0;
             while (from < kept.length && taken < size) {
-                taken += proof(from) ? 1 : 0;
+                taken += isInProof(from) ? 1 : 0;
                 kept[from++] = false;
             }
             if (taken > 0 && stillIllegal()) {
@@ -167,7 +162,7 @@ final class Contradiction {
         return any;
     }
 
-    private boolean proof(int place) {
+    private boolean isInProof(int place) {
         return kept[place] && calls.get(place).informed();
     }
 
@@ -187,15 +182,15 @@ final class Contradiction {
     private boolean illegalWhateverItHeldAtFirst() {
         long beginNanos = Long.MAX_VALUE;
         for (int i = 0; i < kept.length; i++) {
-            if (proof(i)) {
+            if (isInProof(i)) {
                 beginNanos = Math.min(beginNanos, calls.get(i).invokedNanos());
             }
         }
-        return illegal(startsAt(beginNanos), relaxedSince(beginNanos));
+        return illegal(valuesBefore(beginNanos), relaxedSince(beginNanos));
     }
 
     /** All values that the object may have held just before a moment. */
-    private List<Value> startsAt(long atNanos) {
+    private List<Value> valuesBefore(long atNanos) {
         Set<Value> values = new LinkedHashSet<>();
         values.add(Value.NIL);
         for (Call call : calls) {
@@ -216,19 +211,19 @@ final class Contradiction {
      */
     private EncodedCalls relaxedSince(long atNanos) {
         List<Call> candidate = new ArrayList<>(kept.length);
-        int[] does = new int[kept.length];
+        int[] effectNumbers = new int[kept.length];
         for (int i = 0; i < kept.length; i++) {
             if (kept[i]) {
-                does[candidate.size()] = effectOf[i];
+                effectNumbers[candidate.size()] = effectOf[i];
                 candidate.add(calls.get(i));
             } else if (calls.get(i).returnedNanos() >= atNanos && !calls.get(i).observes()) {
-                does[candidate.size()] = relaxedEffectOf[i];
+                effectNumbers[candidate.size()] = relaxedEffectOf[i];
                 candidate.add(relaxed.get(i));
             }
         }
-        return plain
+        return onlyReadsAndWrites
                 ? EncodedCalls.of(effects, Call.binding(candidate))
-                : EncodedCalls.of(effects, candidate, Arrays.copyOf(does, candidate.size()));
+                : EncodedCalls.of(effects, candidate, Arrays.copyOf(effectNumbers, candidate.size()));
     }
 
     /**
@@ -236,11 +231,11 @@ final class Contradiction {
      * set of calls stays larger than necessary.
      */
     private boolean illegal(List<Value> from, EncodedCalls candidate) {
-        if (allowance <= 0) {
+        if (budgetLeft <= 0) {
             return false;
         }
         Found found = JustInTimeSearch.run(candidate, from, Budget.of(budget));
-        allowance -= Math.max(1, found.answer() == Answer.OUT_OF_TIME ? budget : found.explored());
+        budgetLeft -= Math.max(1, found.answer() == Answer.OUT_OF_TIME ? budget : found.explored());
         return found.illegal();
     }
 }

@@ -15,8 +15,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The effects of the calls on one object, as numbers. States and effects are numbered when they
- * first occur, and each step of the model is computed once.
+ * Lets the search apply calls to an object's state with ints only. It numbers each distinct state
+ * and each effect (a command with its answer), and caches the result of each step of the {@link
+ * SingleCopy} model.
  */
 final class Effects {
     /** No state: the object cannot have given this answer. */
@@ -25,42 +26,39 @@ final class Effects {
     private static final int NOT_TRIED = -2;
     private static final int FEW = 8;
     /** The steps of an effect are in an array as long as the states before them are not further apart than this. */
-    private static final int NEAR = 1 << 10;
+    private static final int ARRAY_SPAN = 1 << 10;
 
-    /** Smaller states are limited well enough by the number of configurations. */
+    /** Only states of this size count against the memory budget. The number of configurations limits smaller ones well enough. */
     private static final int LARGE_BYTES = 1 << 10;
 
-    /** Further distant steps are computed again, since they would take more than 100 megabytes. */
-    private static final int REMEMBERED = 4_000_000;
+    /** The cache of distant steps ends here, at about 100 megabytes. Further ones are computed each time. */
+    private static final int DISTANT_AT_MOST = 4_000_000;
 
     /** Comparing items takes less time than copying and hashing them. */
-    private static final int COMPARISONS_EACH = 8;
+    private static final int COMPARES_PER_COPY = 8;
 
     private long bytes;
     private long work;
 
-    /** Replaces the values of the states if the object is a set. */
+    /** Represents the states as bits if the object is a set; otherwise null. */
     private final @Nullable SetStates set;
 
     private final ObjectKind kind;
     private final Observed observed;
     private final boolean growing;
-    private final Map<Value, Integer> numbers = new LinkedHashMap<>();
+    private final Map<Value, Integer> stateNumbers = new LinkedHashMap<>();
     private final List<Value> states = new ArrayList<>();
-    private final Map<Effect, Integer> kinds = new LinkedHashMap<>();
+    private final Map<Effect, Integer> effectNumbers = new LinkedHashMap<>();
     private final List<Effect> effects = new ArrayList<>();
-    /**
-     * By effect, the states after it, by the state before. The first state before that is stored is
-     * in {@code first}.
-     */
+    /** The cache: {@code steps[effect][state - firstState[effect]]} is the state after the effect. */
     private int[][] steps = new int[8][];
 
-    private int[] first = new int[8];
+    private int[] firstState = new int[8];
     /**
      * The states after steps from all other states, plus one, by effect and state before. The search for an order of a
      * queue meets millions of states, and tries each effect in a few of them.
      */
-    private final LongTable distant = new LongTable();
+    private final LongTable distantSteps = new LongTable();
 
     /** The effect of a call; equal ones have one number. */
     private record Effect(Command command, @Nullable Value result, boolean observes) {
@@ -92,10 +90,7 @@ final class Effects {
         this.set = SetStates.of(calls);
     }
 
-    /**
-     * Whether there are only reads and additions of numbers that are not negative, so that the
-     * value never decreases.
-     */
+    /** Whether there are only reads and additions of numbers that are not negative, so that the value never decreases. */
     boolean growing() {
         return growing;
     }
@@ -103,7 +98,7 @@ final class Effects {
     /** The number of a call's effect. */
     int effect(Call call) {
         Effect effect = new Effect(call.command(), call.result(), call.observes());
-        Integer known = kinds.putIfAbsent(effect, effects.size());
+        Integer known = effectNumbers.putIfAbsent(effect, effects.size());
         if (known != null) {
             return known;
         }
@@ -113,7 +108,7 @@ final class Effects {
         }
         if (effects.size() > steps.length) {
             steps = Arrays.copyOf(steps, 2 * steps.length);
-            first = Arrays.copyOf(first, steps.length);
+            firstState = Arrays.copyOf(firstState, steps.length);
         }
         steps[effects.size() - 1] = new int[0];
         return effects.size() - 1;
@@ -143,7 +138,7 @@ final class Effects {
             }
         }
         Value seen = observed.asSeen(value);
-        Integer known = numbers.putIfAbsent(seen, states.size());
+        Integer known = stateNumbers.putIfAbsent(seen, states.size());
         if (known != null) {
             return known;
         }
@@ -184,45 +179,45 @@ final class Effects {
             }
             return set.after(state, command);
         }
-        int at = state - first[effect];
+        int at = state - firstState[effect];
         if (at < 0 || at >= steps[effect].length) {
             if (isDistant(effect, state)) {
                 return distantStep(effect, state);
             }
             grow(effect, state);
-            at = state - first[effect];
+            at = state - firstState[effect];
         }
         int[] known = steps[effect];
         if (known[at] == NOT_TRIED) {
-            known[at] = tried(effect, state);
+            known[at] = computeStep(effect, state);
         }
         return known[at];
     }
 
     @SuppressWarnings("ReferenceEquality") // only saves looking up what is the very same
-    private int tried(int effect, int state) {
+    private int computeStep(int effect, int state) {
         Value before = states.get(state);
         Value after = after(before, effects.get(effect));
         long items = bytes(before) / Integer.BYTES;
-        work += after == null || after == before ? items / COMPARISONS_EACH : items;
+        work += after == null || after == before ? items / COMPARES_PER_COPY : items;
         return after == null ? IMPOSSIBLE : after == before ? state : state(after);
     }
 
     private boolean isDistant(int effect, int state) {
         int known = steps[effect].length;
         return known > 0
-                && (state < first[effect]
-                        ? first[effect] + known - state > NEAR
-                        : state - first[effect] >= NEAR);
+                && (state < firstState[effect]
+                        ? firstState[effect] + known - state > ARRAY_SPAN
+                        : state - firstState[effect] >= ARRAY_SPAN);
     }
 
     private int distantStep(int effect, int state) {
         long step = ((long) effect << 32) | state;
-        int known = distant.get(step);
+        int known = distantSteps.get(step);
         if (known == LongTable.NONE) {
-            known = tried(effect, state) + 1;
-            if (distant.size() < REMEMBERED) {
-                distant.put(step, known);
+            known = computeStep(effect, state) + 1;
+            if (distantSteps.size() < DISTANT_AT_MOST) {
+                distantSteps.put(step, known);
             }
         }
         return known - 1;
@@ -234,15 +229,15 @@ final class Effects {
      */
     private void grow(int effect, int state) {
         int[] known = steps[effect];
-        int from = known.length == 0 ? state : Math.min(first[effect], state);
-        int end = known.length == 0 ? state + 1 : Math.max(first[effect] + known.length, state + 1);
+        int from = known.length == 0 ? state : Math.min(firstState[effect], state);
+        int end = known.length == 0 ? state + 1 : Math.max(firstState[effect] + known.length, state + 1);
         int size = Math.max(end - from, Math.min(2 * known.length, states.size() - from + FEW));
         int[] more = new int[Math.max(2, size)];
         Arrays.fill(more, NOT_TRIED);
         System.arraycopy(
-                known, 0, more, known.length == 0 ? 0 : first[effect] - from, known.length);
+                known, 0, more, known.length == 0 ? 0 : firstState[effect] - from, known.length);
         steps[effect] = more;
-        first[effect] = from;
+        firstState[effect] = from;
     }
 
     private @Nullable Value after(Value before, Effect what) {

@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Operations as numbers: the entries of one object are stored together, in the order of their
- * calls. There may be millions of them.
+ * Packs the reads and writes of a history into one array of longs for {@link ZoneWalk}, since there
+ * may be millions. An entry is one operation. The entries of one object are stored together, in the
+ * order of their calls.
  */
 final class Entries {
     /** The object of an operation that needs no entry. */
@@ -22,11 +23,8 @@ final class Entries {
     /** The content of a register before all writes. */
     static final long NOTHING = Long.MIN_VALUE;
 
-    /**
-     * Up to this number, a content stands for a value that is not a number, or for one of these few
-     * numbers.
-     */
-    private static final long OTHERS = Long.MIN_VALUE + Integer.MAX_VALUE;
+    /** Contents up to this number are codes for values that are not numbers, and for the few numbers that are this low. */
+    private static final long LAST_CODE = Long.MIN_VALUE + Integer.MAX_VALUE;
 
     private static final int WRITES = 1;
     private static final int RETURNS = 2;
@@ -36,16 +34,13 @@ final class Entries {
     /** Flag: a write that failed. */
     private static final int FAILED = 8;
 
-    private static final int FLAGS = 4;
-    /**
-     * Each entry has its call, its return, its content, and its place in the history with the
-     * flags.
-     */
+    private static final int FLAG_BITS = 4;
+    /** The longs of an entry: 0 its call, 1 its return, 2 its content, 3 its index in the history above the flag bits. */
     private static final int WIDTH = 4;
 
     private final ProgramOrder order;
     private final long[] fields;
-    private final Map<Value, Long> others = new LinkedHashMap<>();
+    private final Map<Value, Long> codeByValue = new LinkedHashMap<>();
 
     /**
      * Stores the operations that matter for their objects.
@@ -89,7 +84,7 @@ final class Entries {
         fields[at] = order.called(place);
         fields[at + 1] = order.answered(place);
         fields[at + 2] = foreign ? NOTHING : content(Operations.writtenOrRead(operation));
-        fields[at + 3] = (long) place << FLAGS
+        fields[at + 3] = (long) place << FLAG_BITS
                 | (writes ? WRITES : 0)
                 | (operation.ok() ? RETURNS : 0)
                 | (foreign ? FOREIGN : 0)
@@ -97,12 +92,12 @@ final class Entries {
     }
 
     private long content(Value value) {
-        if (value instanceof Value.Int number && number.number() > OTHERS) {
+        if (value instanceof Value.Int number && number.number() > LAST_CODE) {
             return number.number();
         }
         return Value.isEmpty(value)
                 ? NOTHING
-                : others.computeIfAbsent(value, _ -> NOTHING + 1 + others.size());
+                : codeByValue.computeIfAbsent(value, _ -> NOTHING + 1 + codeByValue.size());
     }
 
     long called(int entry) {
@@ -139,6 +134,6 @@ final class Entries {
 
     /** The operation, with the times of its entry. */
     Operation operation(int entry) {
-        return order.moved((int) (fields[WIDTH * entry + 3] >>> FLAGS));
+        return order.moved((int) (fields[WIDTH * entry + 3] >>> FLAG_BITS));
     }
 }

@@ -22,7 +22,7 @@ final class Frontier {
     private static final int COVERED = -1;
 
     /** The number of words of a mask. */
-    private final int words;
+    private final int maskWords;
     /** The number of words of a configuration. */
     private final int width;
 
@@ -31,10 +31,8 @@ final class Frontier {
     private long[] rows = new long[0];
     private int size;
     private int alive;
-    /**
-     * By state, its latest configuration; and by configuration, the previous one of the same state.
-     */
-    private int[] last = new int[0];
+    /** By state, its latest configuration; and by configuration, the previous one of the same state. */
+    private int[] lastOfState = new int[0];
 
     private int[] previous = new int[0];
     private long comparisons;
@@ -42,12 +40,12 @@ final class Frontier {
     /**
      * An empty set.
      *
-     * @param words the number of words of a mask of all slots
+     * @param maskWords the number of words of a mask of all slots
      * @param counts the layout of the counts of calls of unknown outcome
      */
-    Frontier(int words, PackedCounts counts) {
-        this.words = words;
-        this.width = 1 + 2 * words + counts.words();
+    Frontier(int maskWords, PackedCounts counts) {
+        this.maskWords = maskWords;
+        this.width = 1 + 2 * maskWords + counts.words();
         this.countTops = counts.tops();
     }
 
@@ -79,7 +77,7 @@ final class Frontier {
         for (int i = 0; i < size; i++) {
             int state = (int) rows[i * width];
             if (state != COVERED) {
-                last[state] = NONE;
+                lastOfState[state] = NONE;
             }
         }
         size = 0;
@@ -100,7 +98,7 @@ final class Frontier {
     int add(long[] row) {
         int state = (int) row[0];
         makeRoom(state);
-        for (int i = last[state]; i != NONE; i = previous[i]) {
+        for (int i = lastOfState[state]; i != NONE; i = previous[i]) {
             comparisons++;
             if (covers(rows, i * width, row, 0)) {
                 return NONE;
@@ -108,15 +106,15 @@ final class Frontier {
         }
         removeCoveredBy(row, state);
         System.arraycopy(row, 0, rows, size * width, width);
-        previous[size] = last[state];
-        last[state] = size;
+        previous[size] = lastOfState[state];
+        lastOfState[state] = size;
         alive++;
         return size++;
     }
 
     private void removeCoveredBy(long[] row, int state) {
         int newer = NONE;
-        for (int i = last[state]; i != NONE; i = previous[i]) {
+        for (int i = lastOfState[state]; i != NONE; i = previous[i]) {
             comparisons++;
             if (!covers(row, 0, rows, i * width)) {
                 newer = i;
@@ -125,7 +123,7 @@ final class Frontier {
             rows[i * width] = COVERED;
             alive--;
             if (newer == NONE) {
-                last[state] = previous[i];
+                lastOfState[state] = previous[i];
             } else {
                 previous[newer] = previous[i];
             }
@@ -133,10 +131,10 @@ final class Frontier {
     }
 
     private void makeRoom(int state) {
-        if (state >= last.length) {
-            int from = last.length;
-            last = Arrays.copyOf(last, Math.max(16, 2 * (state + 1)));
-            Arrays.fill(last, from, last.length, NONE);
+        if (state >= lastOfState.length) {
+            int from = lastOfState.length;
+            lastOfState = Arrays.copyOf(lastOfState, Math.max(16, 2 * (state + 1)));
+            Arrays.fill(lastOfState, from, lastOfState.length, NONE);
         }
         if (size == previous.length) {
             int to = Math.max(16, 2 * size);
@@ -146,18 +144,17 @@ final class Frontier {
     }
 
     private boolean covers(long[] covering, int at, long[] other, int otherAt) {
-        for (int word = 1; word <= words; word++) {
-            long free = covering[at + words + word];
-            if ((other[otherAt + words + word] & ~free) != 0
+        for (int word = 1; word <= maskWords; word++) {
+            long free = covering[at + maskWords + word];
+            if ((other[otherAt + maskWords + word] & ~free) != 0
                     || ((covering[at + word] ^ other[otherAt + word]) & ~free) != 0) {
                 return false;
             }
         }
-        for (int i = 1 + 2 * words; i < width; i++) {
-            // With its top bit set no count borrows from the next one: the bit stays where it is no
-            // less.
-            long less = (other[otherAt + i] | countTops) - covering[at + i];
-            if ((less & countTops) != countTops) {
+        for (int i = 1 + 2 * maskWords; i < width; i++) {
+            // Subtracts all counts at once. A count keeps its top bit if the other's is no less.
+            long difference = (other[otherAt + i] | countTops) - covering[at + i];
+            if ((difference & countTops) != countTops) {
                 return false;
             }
         }

@@ -27,7 +27,7 @@ final class GrowingCollection {
     static final int LARGE = 2_000;
 
     private final List<Operation> operations;
-    private final boolean list;
+    private final boolean isList;
     private final List<Operation> reads = new ArrayList<>();
 
     /** By item, the time in which it was first added. */
@@ -46,22 +46,22 @@ final class GrowingCollection {
 
     private List<Value> conflict = List.of();
 
-    private GrowingCollection(List<Operation> operations, boolean list) {
+    private GrowingCollection(List<Operation> operations, boolean isList) {
         this.operations = operations;
-        this.list = list;
+        this.isList = isList;
     }
 
-    /** A long text does not count, since splitting its reads costs more than trying the store's order. */
+    /** Whether this class should be tried before the search. Never for a text: splitting its reads costs more than trying the store's order. */
     static boolean isLarge(List<Operation> operations) {
         return operations.size() >= LARGE
                 && !(ObjectKind.of(operations) instanceof ObjectKind.Text);
     }
 
-    /** The operations on one object; null unless it is a set that only grows, or such a list or text of unique items. */
-    static @Nullable GrowingCollection of(List<Operation> told) {
-        ObjectKind kind = ObjectKind.of(told);
+    /** Judges the operations on one object; null unless it is a set that only grows, or such a list or text of unique items. */
+    static @Nullable GrowingCollection of(List<Operation> recorded) {
+        ObjectKind kind = ObjectKind.of(recorded);
         List<Operation> operations = ProgramOrder.moved(
-                kind instanceof ObjectKind.Text ? Elements.withSplitReads(told, kind) : told);
+                kind instanceof ObjectKind.Text ? Elements.withSplitReads(recorded, kind) : recorded);
         if (kind.accumulates() && (!kind.grows() || !kind.hasItems())) {
             return null;
         }
@@ -73,7 +73,7 @@ final class GrowingCollection {
                                 .anyMatch(operation ->
                                         operation.command() instanceof Command.Append));
         for (Operation operation : operations) {
-            if (operation.outcome() != Outcome.FAIL && !collection.takes(operation)) {
+            if (operation.outcome() != Outcome.FAIL && !collection.tryAdd(operation)) {
                 return null;
             }
         }
@@ -83,7 +83,7 @@ final class GrowingCollection {
         return collection;
     }
 
-    private boolean takes(Operation operation) {
+    private boolean tryAdd(Operation operation) {
         if (operation.command() instanceof Command.Read) {
             if (!operation.ok()) {
                 return true;
@@ -91,10 +91,10 @@ final class GrowingCollection {
             reads.add(operation);
             Value value = operation.value();
             return value.equals(Value.NIL)
-                    || (list ? value instanceof Value.Listing : value instanceof Value.Items);
+                    || (isList ? value instanceof Value.Listing : value instanceof Value.Items);
         }
         Value item = Operations.addedItem(operation.command());
-        if (item == null || (list && additions.containsKey(item))) {
+        if (item == null || (isList && additions.containsKey(item))) {
             return false;
         }
         additions.merge(
@@ -124,15 +124,15 @@ final class GrowingCollection {
     }
 
     private Operation restricted(Operation read) {
-        Value left = Value.NIL;
+        Value restrictedValue = Value.NIL;
         for (Value item : Value.items(read.value())) {
             if (conflict.contains(item)) {
                 String key = read.command().key();
-                left = (list ? new Command.Append(key, item) : new Command.Insert(key, item))
-                        .appliedTo(left);
+                restrictedValue = (isList ? new Command.Append(key, item) : new Command.Insert(key, item))
+                        .appliedTo(restrictedValue);
             }
         }
-        return read.part(read.command(), read.outcome(), left);
+        return read.part(read.command(), read.outcome(), restrictedValue);
     }
 
     private List<Value> firstConflict() {
@@ -140,76 +140,76 @@ final class GrowingCollection {
         List<Value> before = List.of();
         long readNanos = Long.MIN_VALUE;
         for (Operation read : reads) {
-            List<Value> now = Value.items(read.value());
-            List<Value> fresh = list
-                    ? now.subList(before.size(), now.size())
-                    : now.stream().filter(item -> !seen.contains(item)).toList();
-            List<Value> found = fork(before, now, fresh);
-            if (found.isEmpty() && !fresh.isEmpty()) {
-                follow(readNanos, fresh.getFirst());
-                found = add(fresh, seen);
+            List<Value> items = Value.items(read.value());
+            List<Value> newItems = isList
+                    ? items.subList(before.size(), items.size())
+                    : items.stream().filter(item -> !seen.contains(item)).toList();
+            List<Value> found = divergingItems(before, items, newItems);
+            if (found.isEmpty() && !newItems.isEmpty()) {
+                noteCall(readNanos, newItems.getFirst());
+                found = placeItems(newItems, seen);
             }
             if (!found.isEmpty()) {
                 return found;
             }
             if (read.returnedNanos() < latestNanos) {
-                return withLatest(now.getFirst());
+                return conflictWith(items.getFirst());
             }
             readNanos = Math.max(readNanos, read.invokedNanos());
-            before = now;
+            before = items;
         }
         for (Map.Entry<Value, Span> addition : additions.entrySet()) {
             long toNanos = addition.getValue().toNanos();
             if (!seen.contains(addition.getKey()) && toNanos < Math.max(latestNanos, readNanos)) {
-                return withLatest(addition.getKey());
+                return conflictWith(addition.getKey());
             }
         }
         return List.of();
     }
 
     /** Two items that show that a read does not continue a shorter one; empty if it does. */
-    private List<Value> fork(List<Value> before, List<Value> now, List<Value> fresh) {
-        if (list) {
+    private List<Value> divergingItems(List<Value> before, List<Value> items, List<Value> newItems) {
+        if (isList) {
             for (int i = 0; i < before.size(); i++) {
-                if (!before.get(i).equals(now.get(i))) {
-                    return List.of(before.get(i), now.get(i));
+                if (!before.get(i).equals(items.get(i))) {
+                    return List.of(before.get(i), items.get(i));
                 }
             }
-        } else if (before.size() + fresh.size() > now.size()) {
-            Value.Items all = new Value.Items(now);
+        } else if (before.size() + newItems.size() > items.size()) {
+            Value.Items all = new Value.Items(items);
             return List.of(
                     before.stream().filter(item -> !all.has(item)).findFirst().orElseThrow(),
-                    fresh.getFirst());
+                    newItems.getFirst());
         }
         return List.of();
     }
 
     /** Places the items that a read is the first to show: those of a list in their order, those of a set in any. */
-    private List<Value> add(List<Value> fresh, Set<Value> seen) {
+    private List<Value> placeItems(List<Value> newItems, Set<Value> seen) {
         long earlierNanos = latestNanos;
         Value earlierItem = latestItem;
-        for (Value item : fresh) {
+        for (Value item : newItems) {
             Span span = additions.get(item);
             if (span == null || !seen.add(item)) {
                 return List.of(item);
             }
-            if (span.toNanos() < (list ? latestNanos : earlierNanos)) {
-                latestItem = list ? latestItem : earlierItem;
-                return withLatest(item);
+            if (span.toNanos() < (isList ? latestNanos : earlierNanos)) {
+                latestItem = isList ? latestItem : earlierItem;
+                return conflictWith(item);
             }
-            follow(span.fromNanos(), item);
+            noteCall(span.fromNanos(), item);
         }
         return List.of();
     }
 
-    private void follow(long invokedNanos, Value item) {
+    private void noteCall(long invokedNanos, Value item) {
         if (invokedNanos > latestNanos) {
             latestNanos = invokedNanos;
             latestItem = item;
         }
     }
 
-    private List<Value> withLatest(Value item) {
+    private List<Value> conflictWith(Value item) {
         return latestItem == null ? List.of(item) : List.of(latestItem, item);
     }
 }

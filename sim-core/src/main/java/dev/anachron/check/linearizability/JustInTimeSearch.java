@@ -27,14 +27,14 @@ import java.util.List;
  * Intervals are closed: a call at the same instant as another's return is concurrent with it.
  */
 final class JustInTimeSearch {
-    /** Comparisons count, too: this many cost as much of the budget as one configuration. */
-    private static final int COMPARISONS_EACH = 32;
+    /** The budget's unit is one configuration. This many comparisons cost one unit, too. */
+    private static final int COMPARISONS_PER_UNIT = 32;
 
-    /** So do the items of large values: this many for each configuration of at least the default budget. */
-    private static final int ITEMS_EACH = 256;
+    /** This many copied items of large values cost one unit, of at least the default budget. */
+    private static final int ITEMS_PER_UNIT = 256;
 
-    /** And the words of configurations, of which there are many after many different calls of unknown outcome. */
-    private static final int WORDS_EACH = 1024;
+    /** This many words of configurations cost one unit. Rows are wide after many different calls of unknown outcome. */
+    private static final int WORDS_PER_UNIT = 1024;
 
     /** No limit to the number of configurations kept. */
     static final int ALL = Integer.MAX_VALUE;
@@ -48,32 +48,29 @@ final class JustInTimeSearch {
 
     private final OpenCalls open;
     private Frontier current;
-    private Frontier closed;
+    private Frontier afterReturn;
     private final Frontier visited;
     /**
      * The configurations in {@code visited} to extend next, by number. The complement of a number
      * marks one that must not be kept itself.
      */
-    private final WorkDeque next = new WorkDeque();
+    private final WorkDeque toExtend = new WorkDeque();
 
     /**
      * Configurations whose last write was used by no other call. A second write is useless there:
      * it could have come instead of the first.
      */
-    private final BitSet idle = new BitSet();
+    private final BitSet unusedWrite = new BitSet();
 
     private final long[] row;
-    private final long[] made;
+    private final long[] nextRow;
     /** By effect, the last extension in which it was tried. */
-    private final long[] tried;
+    private final long[] triedInExtension;
 
-    /**
-     * Whether the last write of {@code row} was used by no other call, so that a second write is
-     * useless.
-     */
+    /** Whether the last write of {@code row} was used by no other call, so that a second write is useless. */
     private boolean overwritable;
-    /** Whether the step to {@code made} had another use than to leave a value. */
-    private boolean served;
+    /** Whether the step to {@code nextRow} did more than leave a value, for example let a read take effect. */
+    private boolean stepWasUseful;
 
     private boolean outOfMemory;
     /** Whether some configurations were not followed. */
@@ -127,13 +124,13 @@ final class JustInTimeSearch {
         this.timeline = encoded.timeline();
         this.effects = encoded.effects();
         this.effectOf = encoded.effectOf();
-        this.open = new OpenCalls(timeline, effects, kinds(), calls.size());
+        this.open = new OpenCalls(timeline, effects, uncertainEffects(), calls.size());
         this.visited = open.frontier();
         this.current = open.frontier();
-        this.closed = open.frontier();
+        this.afterReturn = open.frontier();
         this.row = new long[visited.width()];
-        this.made = new long[visited.width()];
-        this.tried = new long[effects.count()];
+        this.nextRow = new long[visited.width()];
+        this.triedInExtension = new long[effects.count()];
         for (Value start : starts) {
             row[0] = effects.state(start);
             current.add(row);
@@ -141,7 +138,7 @@ final class JustInTimeSearch {
     }
 
     /** The effects of calls of unknown outcome, each once. */
-    private int[] kinds() {
+    private int[] uncertainEffects() {
         boolean[] known = new boolean[effects.count()];
         int[] kinds = new int[known.length];
         int count = 0;
@@ -160,21 +157,21 @@ final class JustInTimeSearch {
     }
 
     /**
-     * Searches with at most {@code most} configurations from one return to the next. If it finds an
+     * Searches with at most {@code beamWidth} configurations from one return to the next. If it finds an
      * order, this is valid. If it finds none, there is none only if no configuration was left out.
      */
-    static Found following(int most, EncodedCalls encoded, List<Value> starts, Budget budget) {
-        return new JustInTimeSearch(encoded, starts, budget).walk(most);
+    static Found following(int beamWidth, EncodedCalls encoded, List<Value> starts, Budget budget) {
+        return new JustInTimeSearch(encoded, starts, budget).walk(beamWidth);
     }
 
-    private Found walk(int most) {
+    private Found walk(int beamWidth) {
         for (int place = 0; place < timeline.size(); place++) {
             int call = timeline.event(place);
             if (call >= 0) {
                 open.add(call, effectOf[call], calls.get(call).certain());
                 continue;
             }
-            close(~call, most);
+            handleReturn(~call, beamWidth);
             if (outOfTime()) {
                 return new Found(Answer.OUT_OF_TIME, -1, explored);
             }
@@ -195,12 +192,12 @@ final class JustInTimeSearch {
      * configuration is not new.
      */
     private boolean outOfTime() {
-        long comparisons = visited.comparisons() + current.comparisons() + closed.comparisons();
+        long comparisons = visited.comparisons() + current.comparisons() + afterReturn.comparisons();
         return explored > budget.configurations()
-                || comparisons / COMPARISONS_EACH > budget.configurations()
-                || extensions * open.kinds() / COMPARISONS_EACH > budget.configurations()
-                || (explored + comparisons) * row.length / WORDS_EACH > budget.configurations()
-                || effects.work() / ITEMS_EACH
+                || comparisons / COMPARISONS_PER_UNIT > budget.configurations()
+                || extensions * open.kinds() / COMPARISONS_PER_UNIT > budget.configurations()
+                || (explored + comparisons) * row.length / WORDS_PER_UNIT > budget.configurations()
+                || effects.work() / ITEMS_PER_UNIT
                         > Math.max(budget.configurations(), Budget.DEFAULT.configurations());
     }
 
@@ -209,46 +206,43 @@ final class JustInTimeSearch {
      * because some configurations were left out.
      */
     private boolean outOfMemory() {
-        outOfMemory |= visited.bytes() + current.bytes() + closed.bytes() + effects.bytes()
+        outOfMemory |= visited.bytes() + current.bytes() + afterReturn.bytes() + effects.bytes()
                 > budget.bytes();
         return outOfMemory;
     }
 
-    /**
-     * Makes a call return: keeps the configurations in which it has taken effect, and extends the
-     * others until it has.
-     */
-    private void close(int call, int most) {
+    /** Makes a call return: keeps the configurations in which it has taken effect, and extends the others until it has. */
+    private void handleReturn(int call, int beamWidth) {
         int slot = timeline.slotOf(call);
         long ceiling = ceiling(calls.get(call));
         visited.clear();
-        next.clear();
-        idle.clear();
+        toExtend.clear();
+        unusedWrite.clear();
         // Configurations that used fewer calls of unknown outcome come first, because they cover
         // the others.
         for (int i = 0; i < current.size(); i++) {
             if (current.isAlive(i)) {
-                current.get(i, made);
-                open.settle(made);
-                served = true;
+                current.get(i, nextRow);
+                open.settle(nextRow);
+                stepWasUseful = true;
                 visit(true, false);
             }
         }
-        while (closed.alive() < most && !next.isEmpty() && !outOfTime() && !outOfMemory()) {
-            int entry = next.removeFirst();
+        while (afterReturn.alive() < beamWidth && !toExtend.isEmpty() && !outOfTime() && !outOfMemory()) {
+            int entry = toExtend.removeFirst();
             int index = Math.max(entry, ~entry);
             if (visited.isAlive(index)) {
                 visited.get(index, row);
-                overwritable = idle.get(index);
-                goOn(slot, effects.observes(effectOf[call]), entry >= 0, ceiling);
+                overwritable = unusedWrite.get(index);
+                continueRow(slot, effects.observes(effectOf[call]), entry >= 0, ceiling);
             }
         }
-        leftOut |= !next.isEmpty();
+        leftOut |= !toExtend.isEmpty();
         open.remove(call);
-        Frontier used = current;
-        current = closed;
-        closed = used;
-        closed.clear();
+        Frontier spare = current;
+        current = afterReturn;
+        afterReturn = spare;
+        afterReturn.clear();
     }
 
     /**
@@ -257,15 +251,15 @@ final class JustInTimeSearch {
      * others, for the last time. Configurations on the way to this need not be kept, since their
      * steps can still be made later.
      */
-    private void goOn(int slot, boolean onlyLooks, boolean keep, long ceiling) {
+    private void continueRow(int slot, boolean onlyObserves, boolean keep, long ceiling) {
         boolean done = open.done(row, slot);
         boolean free = open.free(row, slot);
         if (done || (free && keep)) {
-            System.arraycopy(row, 0, made, 0, row.length);
-            open.forget(made, slot);
-            closed.add(made);
+            System.arraycopy(row, 0, nextRow, 0, row.length);
+            open.forget(nextRow, slot);
+            afterReturn.add(nextRow);
         }
-        if (!done && !(free && onlyLooks)) {
+        if (!done && !(free && onlyObserves)) {
             extend(keep && !free, ceiling);
         }
     }
@@ -275,11 +269,11 @@ final class JustInTimeSearch {
         for (int i = 0; i < open.changing(); i++) {
             int slot = open.changingSlot(i);
             int effect = open.effectAt(slot);
-            if (!open.done(row, slot) && tried[effect] != extensions) {
-                tried[effect] = extensions;
+            if (!open.done(row, slot) && triedInExtension[effect] != extensions) {
+                triedInExtension[effect] = extensions;
                 if (step(effect)) {
-                    open.take(made, slot);
-                    served = open.settle(made) || !effects.blind(effect);
+                    open.take(nextRow, slot);
+                    stepWasUseful = open.settle(nextRow) || !effects.blind(effect);
                     visit(keep, true);
                 }
             }
@@ -287,19 +281,19 @@ final class JustInTimeSearch {
         for (int kind = 0; kind < open.kinds(); kind++) {
             int effect = open.effectOfKind(kind);
             if (open.left(row, kind)
-                    && tried[effect] != extensions
+                    && triedInExtension[effect] != extensions
                     && step(effect)
-                    && made[0] != row[0]
-                    && within((int) made[0], ceiling)) {
-                open.use(made, kind);
-                served = open.settle(made);
+                    && nextRow[0] != row[0]
+                    && within((int) nextRow[0], ceiling)) {
+                open.use(nextRow, kind);
+                stepWasUseful = open.settle(nextRow);
                 visit(keep, false);
             }
         }
     }
 
     /**
-     * Applies an effect to {@code row} and puts the result into {@code made}. False if the effect
+     * Applies an effect to {@code row} and puts the result into {@code nextRow}. False if the effect
      * is impossible or useless there.
      */
     private boolean step(int effect) {
@@ -310,33 +304,30 @@ final class JustInTimeSearch {
         if (state == Effects.IMPOSSIBLE) {
             return false;
         }
-        System.arraycopy(row, 0, made, 0, row.length);
-        made[0] = state;
+        System.arraycopy(row, 0, nextRow, 0, row.length);
+        nextRow[0] = state;
         if (effects.blind(effect)) {
-            open.freeWrites(made);
+            open.freeWrites(nextRow);
         }
         return true;
     }
 
     private void visit(boolean keep, boolean first) {
-        int index = visited.add(made);
+        int index = visited.add(nextRow);
         if (index < 0) {
             return;
         }
-        idle.set(index, !served);
+        unusedWrite.set(index, !stepWasUseful);
         explored++;
         int entry = keep ? index : ~index;
         if (first) {
-            next.addFirst(entry);
+            toExtend.addFirst(entry);
         } else {
-            next.addLast(entry);
+            toExtend.addLast(entry);
         }
     }
 
-    /**
-     * The greatest value before the call that still allows its answer, if the value never
-     * decreases.
-     */
+    /** The greatest value before the call that still allows its answer, if the value never decreases. */
     private long ceiling(Call call) {
         if (!effects.growing() || !(call.result() instanceof Value.Int result)) {
             return Long.MAX_VALUE;

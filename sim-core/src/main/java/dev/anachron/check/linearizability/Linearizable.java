@@ -83,7 +83,7 @@ public final class Linearizable extends AbstractChecker {
             if (overtaking != null) {
                 return invalid(
                         history,
-                        new Wording(overtaking.sentence(), told(history, overtaking.operations())));
+                        new Wording(overtaking.sentence(), withRealTimes(history, overtaking.operations())));
             }
             GrowingCollection collection =
                     GrowingCollection.isLarge(operations) ? GrowingCollection.of(operations) : null;
@@ -107,9 +107,9 @@ public final class Linearizable extends AbstractChecker {
                         ? invalid(history, operations, encoded, found)
                         : invalid(history, collection, encoded, found);
             }
-            Wording seen = found.legal() ? null : bySuspects(history, operations);
-            if (seen != null) {
-                return invalid(history, seen);
+            Wording bySuspect = found.legal() ? null : bySuspects(history, operations);
+            if (bySuspect != null) {
+                return invalid(history, bySuspect);
             }
             if (!found.legal() && unknown == null) {
                 unknown = undecided(register.key(), found);
@@ -118,7 +118,7 @@ public final class Linearizable extends AbstractChecker {
         if (unknown != null) {
             return unknown;
         }
-        String fits = fits(history, zones.registers().size(), explored);
+        String fits = validReason(history, zones.registers().size(), explored);
         return OtherAnswers.wrongIn(history)
                 ? Verdict.valid(fits)
                 : Verdict.untested(fits + " " + OtherAnswers.NONE);
@@ -191,7 +191,7 @@ public final class Linearizable extends AbstractChecker {
     }
 
     /** The operations with their times in the history. */
-    private static List<Operation> told(History history, List<Operation> operations) {
+    private static List<Operation> withRealTimes(History history, List<Operation> operations) {
         return operations.stream()
                 .map(operation -> history.operation(operation.id()))
                 .toList();
@@ -206,18 +206,18 @@ public final class Linearizable extends AbstractChecker {
     private static Verdict invalid(
             History history, List<Operation> operations, EncodedCalls encoded, Found found) {
         return invalid(
-                history, wording(told(history, operations), encoded, found, history.words()));
+                history, wording(withRealTimes(history, operations), encoded, found, history.words()));
     }
 
     /** The verdict on a breach in a large collection, in the terms of the items that matter. */
     private static Verdict invalid(
             History history, GrowingCollection collection, EncodedCalls encoded, Found found) {
-        List<Operation> told = new ArrayList<>();
+        List<Operation> timed = new ArrayList<>();
         for (Operation restricted : collection.breach()) {
             Operation whole = history.operation(restricted.id());
-            told.add(restricted.at(whole.invokedNanos(), whole.returnedNanos()));
+            timed.add(restricted.at(whole.invokedNanos(), whole.returnedNanos()));
         }
-        Wording wording = wording(told, encoded, found, history.words());
+        Wording wording = wording(timed, encoded, found, history.words());
         List<String> items = collection.conflictingItems().stream()
                 .map(Value::text)
                 .distinct()
@@ -231,14 +231,14 @@ public final class Linearizable extends AbstractChecker {
     }
 
     private static Wording wording(
-            List<Operation> told, EncodedCalls encoded, Found found, OperationWords words) {
+            List<Operation> timed, EncodedCalls encoded, Found found, OperationWords words) {
         Wording simple = Wordings.simple(
-                told.stream()
+                timed.stream()
                         .filter(operation -> operation.id() == found.stuck())
                         .toList(),
-                told,
+                timed,
                 words);
-        return simple != null ? simple : Wordings.of(core(encoded, found, told), told, words);
+        return simple != null ? simple : Wordings.of(minimalProof(encoded, found, timed), timed, words);
     }
 
     private static Verdict invalid(History history, Wording wording) {
@@ -249,10 +249,10 @@ public final class Linearizable extends AbstractChecker {
                         .toList());
     }
 
-    private static List<Operation> core(EncodedCalls encoded, Found found, List<Operation> told) {
+    private static List<Operation> minimalProof(EncodedCalls encoded, Found found, List<Operation> timed) {
         BitSet core = new BitSet();
         Contradiction.within(encoded, found).forEach(call -> core.set(call.operation()));
-        return told.stream().filter(operation -> core.get(operation.id())).toList();
+        return timed.stream().filter(operation -> core.get(operation.id())).toList();
     }
 
     private static Verdict undecided(String key, Found found) {
@@ -261,7 +261,7 @@ public final class Linearizable extends AbstractChecker {
                 + found.explored() + " configurations.");
     }
 
-    private static String fits(History history, int objects, long explored) {
+    private static String validReason(History history, int objects, long explored) {
         return "Every operation fits an order of single steps ("
                 + Counts.of(history.operations().size(), "operation") + " on "
                 + Counts.of(objects, "object")

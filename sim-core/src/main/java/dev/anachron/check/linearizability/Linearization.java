@@ -41,8 +41,8 @@ final class Linearization {
     private final List<Integer> refusals = new ArrayList<>();
 
     private Value state = Value.NIL;
-    private int opened;
-    private int returned;
+    private int openedCount;
+    private int returnedCount;
 
     /** @param calls in the order of their invocations */
     Linearization(ObjectKind kind, List<Call> calls) {
@@ -66,7 +66,7 @@ final class Linearization {
 
     /** Whether the order has every call that has to take effect. */
     boolean isComplete() {
-        return returned == byReturn.size();
+        return returnedCount == byReturn.size();
     }
 
     boolean has(int place) {
@@ -74,7 +74,7 @@ final class Linearization {
     }
 
     boolean isOpen(int place) {
-        return place < opened;
+        return place < openedCount;
     }
 
     /** Whether an object with this value can give the call's answer. */
@@ -133,18 +133,18 @@ final class Linearization {
         }
         state = after;
         taken.set(place);
-        while (!isComplete() && has(byReturn.get(returned))) {
-            returned++;
+        while (!isComplete() && has(byReturn.get(returnedCount))) {
+            returnedCount++;
         }
         return true;
     }
 
     private void openMore() {
-        while (opened < calls.size()
+        while (openedCount < calls.size()
                 && !isComplete()
-                && calls.get(opened).invokedNanos()
-                        <= calls.get(byReturn.get(returned)).returnedNanos()) {
-            int place = opened++;
+                && calls.get(openedCount).invokedNanos()
+                        <= calls.get(byReturn.get(returnedCount)).returnedNanos()) {
+            int place = openedCount++;
             Call call = calls.get(place);
             if (!call.observes()) {
                 changes.computeIfAbsent(
@@ -161,7 +161,7 @@ final class Linearization {
         }
     }
 
-    /** One value for all that a read may show alike. */
+    /** The key under which a read waits: nil stands for all values that a read may confuse with it, such as 0 or an empty set. */
     private static Value asRead(Value value) {
         return Value.isEmpty(value) || value.equals(Value.of(0)) ? Value.NIL : value;
     }

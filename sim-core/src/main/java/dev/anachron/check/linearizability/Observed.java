@@ -10,35 +10,35 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /**
- * The values that were read of a text or a list that clients only write, append to, delete and
- * read. If a state is not the beginning of any answer, no later read can return it, whatever is
- * appended. All such states are treated as one, and the search need not distinguish the orders that
- * lead to them.
+ * Shrinks the search for the order of a text or list that clients only write, append to, delete and
+ * read. If a state is not the beginning of any read's answer, no later read can return it, whatever
+ * is appended. All such states become {@link #UNSEEN}, so the search need not distinguish the
+ * orders that lead to them.
  */
 final class Observed {
     /** Stands for all states that no read can return. No command writes this value. */
     static final Value UNSEEN = new Value.Siblings(List.of(Value.NIL, Value.NIL));
 
-    private final boolean matters;
+    private final boolean applies;
     /** In order, so that a text which begins with a state directly follows it. Replicas that merge give thousands. */
     private final NavigableSet<String> texts = new TreeSet<>();
 
     /** The lists that are not the beginning of another answer. */
     private final List<Value> longest = new ArrayList<>();
 
-    private Observed(boolean matters) {
-        this.matters = matters;
+    private Observed(boolean applies) {
+        this.applies = applies;
     }
 
     static Observed by(ObjectKind kind, List<Call> calls) {
-        Class<?> whole = kind instanceof ObjectKind.Text ? Value.Text.class : Value.Listing.class;
+        Class<?> valueType = kind instanceof ObjectKind.Text ? Value.Text.class : Value.Listing.class;
         Observed observed = new Observed(kind.appends()
                 && calls.stream()
                         .map(Call::command)
                         .noneMatch(command -> command.conditional()
                                 || (command instanceof Command.Write write
-                                        && !whole.isInstance(write.value()))));
-        if (observed.matters) {
+                                        && !valueType.isInstance(write.value()))));
+        if (observed.applies) {
             for (Call call : calls) {
                 if (call.command().readsOnly() && call.result() != null) {
                     observed.see(call.result());
@@ -50,7 +50,7 @@ final class Observed {
 
     /** The state itself, or {@link #UNSEEN}. */
     Value asSeen(Value state) {
-        if (!matters || Value.isEmpty(state)) {
+        if (!applies || Value.isEmpty(state)) {
             return state;
         }
         if (state instanceof Value.Text text) {
@@ -58,7 +58,7 @@ final class Observed {
             return next != null && next.startsWith(text.content()) ? state : UNSEEN;
         }
         for (Value seen : longest) {
-            if (begins(state, seen)) {
+            if (isPrefix(state, seen)) {
                 return state;
             }
         }
@@ -71,17 +71,17 @@ final class Observed {
             return;
         }
         for (Value seen : longest) {
-            if (begins(value, seen)) {
+            if (isPrefix(value, seen)) {
                 return;
             }
         }
-        longest.removeIf(seen -> begins(seen, value));
+        longest.removeIf(seen -> isPrefix(seen, value));
         longest.add(value);
     }
 
-    private static boolean begins(Value first, Value whole) {
+    private static boolean isPrefix(Value first, Value fullValue) {
         return first instanceof Value.Listing list
-                && whole instanceof Value.Listing longer
+                && fullValue instanceof Value.Listing longer
                 && longer.values().size() >= list.values().size()
                 && longer.values().subList(0, list.values().size()).equals(list.values());
     }

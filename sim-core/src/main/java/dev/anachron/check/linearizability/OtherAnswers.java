@@ -31,7 +31,7 @@ final class OtherAnswers {
             "But nothing put it to the test: no other answer that was possible would have been wrong.";
 
     /** The invocation of the first change that may have left a value. */
-    private long giftNanos = SimTime.NEVER;
+    private long firstChangeNanos = SimTime.NEVER;
     /** The return of the first change that certainly left another value than the initial one. */
     private long changedNanos = SimTime.NEVER;
     /** The return of the first read that found a value. */
@@ -39,7 +39,7 @@ final class OtherAnswers {
     /** The return of the first read that found nothing although a change had begun. */
     private long missedNanos = SimTime.NEVER;
     /** The number of changes whose answers depend on other changes. */
-    private int tellingChanges;
+    private int answeringChanges;
 
     private OtherAnswers() {}
 
@@ -49,8 +49,8 @@ final class OtherAnswers {
         for (Operation operation : operations) {
             OtherAnswers object =
                     objects.computeIfAbsent(operation.command().key(), _ -> new OtherAnswers());
-            if (operation.outcome() != Outcome.FAIL && gives(operation)) {
-                object.giftNanos = Math.min(object.giftNanos, operation.invokedNanos());
+            if (operation.outcome() != Outcome.FAIL && leavesValue(operation)) {
+                object.firstChangeNanos = Math.min(object.firstChangeNanos, operation.invokedNanos());
             }
         }
         for (Operation operation : operations) {
@@ -61,15 +61,15 @@ final class OtherAnswers {
                 }
             }
         }
-        return objects.values().stream().anyMatch(object -> object.tellingChanges > 1)
+        return objects.values().stream().anyMatch(object -> object.answeringChanges > 1)
                 || operations.stream().anyMatch(operation -> {
                     OtherAnswers object = objects.get(operation.command().key());
-                    return object != null && object.makeWrong(operation);
+                    return object != null && object.couldBeWrong(operation);
                 });
     }
 
     /** Whether a value exists after this change that need not have existed before. */
-    private static boolean gives(Operation operation) {
+    private static boolean leavesValue(Operation operation) {
         Command command = operation.command();
         boolean nothing = command instanceof Command.Write write && Value.isEmpty(write.value());
         boolean takes = command instanceof Command.Delete
@@ -88,16 +88,16 @@ final class OtherAnswers {
         if (operation.isRead()) {
             if (!Value.isEmpty(operation.value())) {
                 foundNanos = Math.min(foundNanos, ended);
-            } else if (giftNanos <= ended) {
+            } else if (firstChangeNanos <= ended) {
                 missedNanos = Math.min(missedNanos, ended);
             }
-        } else if (!refused(operation) && giftNanos <= ended) {
+        } else if (!refused(operation) && firstChangeNanos <= ended) {
             changedNanos = Math.min(changedNanos, ended);
-            tellingChanges += operation.command().answers() ? 1 : 0;
+            answeringChanges += operation.command().answers() ? 1 : 0;
         }
     }
 
-    private boolean makeWrong(Operation operation) {
+    private boolean couldBeWrong(Operation operation) {
         long began = operation.invokedNanos();
         boolean nothing = operation.isRead() && Value.isEmpty(operation.value());
         return operation.ok()

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 final class Register {
     private final String key;
     private final int number;
-    private int entries;
-    private int writes;
+    private int entryCount;
+    private int writeCount;
     private int end;
     /**
      * Whether there was a command that neither reads nor writes. Later operations do not matter
@@ -26,8 +26,8 @@ final class Register {
     }
 
     void add(Command command) {
-        entries++;
-        writes += command instanceof Command.Write ? 1 : 0;
+        entryCount++;
+        writeCount += command instanceof Command.Write ? 1 : 0;
         foreign = Entries.foreign(command);
     }
 
@@ -45,12 +45,12 @@ final class Register {
 
     /** Places the register's entries, once all were added. */
     void beginAt(int begin) {
-        end = begin + entries;
+        end = begin + entryCount;
     }
 
     /** The first entry of the register. */
     int begin() {
-        return end - entries;
+        return end - entryCount;
     }
 
     /** The end of the register's entries. */
@@ -60,7 +60,7 @@ final class Register {
 
     /** The number of the register's writes. */
     int writes() {
-        return writes;
+        return writeCount;
     }
 
     /** Leaves the register to a search, whatever its zones showed. */
@@ -73,10 +73,7 @@ final class Register {
         clash = found;
     }
 
-    /**
-     * Whether zones cannot decide the register: a value was written twice, or there are other commands
-     * than reads and writes.
-     */
+    /** Whether zones cannot decide the register: a value was written twice, or there are other commands than reads and writes. */
     boolean undecided() {
         return undecided;
     }

@@ -7,9 +7,9 @@ import java.util.Arrays;
  * numbers. A binary heap.
  */
 final class Returns {
-    private long[] at = new long[16];
+    private long[] returnNanos = new long[16];
     /** The number of the operation in the high half, and that of its cluster in the low half. */
-    private long[] what = new long[16];
+    private long[] payloads = new long[16];
 
     private int size;
 
@@ -23,25 +23,25 @@ final class Returns {
 
     /** The next return. */
     long firstNanos() {
-        return at[0];
+        return returnNanos[0];
     }
 
     /** The number of the operation that returns next. */
     int firstOperation() {
-        return (int) (what[0] >>> Integer.SIZE);
+        return (int) (payloads[0] >>> Integer.SIZE);
     }
 
     /** The cluster of the operation that returns next. */
     int firstCluster() {
-        return (int) what[0];
+        return (int) payloads[0];
     }
 
     void add(long returnedNanos, int operation, int cluster) {
-        if (size == at.length) {
-            at = Arrays.copyOf(at, 2 * size);
-            what = Arrays.copyOf(what, 2 * size);
+        if (size == returnNanos.length) {
+            returnNanos = Arrays.copyOf(returnNanos, 2 * size);
+            payloads = Arrays.copyOf(payloads, 2 * size);
         }
-        rise(size++, returnedNanos, (long) operation << Integer.SIZE | cluster);
+        siftUp(size++, returnedNanos, (long) operation << Integer.SIZE | cluster);
     }
 
     /**
@@ -58,22 +58,22 @@ final class Returns {
             gap = child;
             child = 2 * gap + 1;
         }
-        rise(gap, at[size], what[size]);
+        siftUp(gap, returnNanos[size], payloads[size]);
     }
 
     /** Moves an operation up from a place while it is earlier than those above it. */
-    private void rise(int from, long risingAt, long rising) {
+    private void siftUp(int from, long risingNanos, long rising) {
         int place = from;
         while (place > 0) {
             int parent = (place - 1) >>> 1;
-            if (!later(parent, risingAt, rising)) {
+            if (!later(parent, risingNanos, rising)) {
                 break;
             }
             move(parent, place);
             place = parent;
         }
-        at[place] = risingAt;
-        what[place] = rising;
+        returnNanos[place] = risingNanos;
+        payloads[place] = rising;
     }
 
     /**
@@ -81,16 +81,16 @@ final class Returns {
      * branch, which no processor could predict.
      */
     private int earlier(int left, int right) {
-        long order = at[left] == at[right] ? what[left] - what[right] : at[left] - at[right];
+        long order = returnNanos[left] == returnNanos[right] ? payloads[left] - payloads[right] : returnNanos[left] - returnNanos[right];
         return (int) (order >>> (Long.SIZE - 1));
     }
 
-    private boolean later(int place, long thanAt, long than) {
-        return at[place] > thanAt || (at[place] == thanAt && what[place] > than);
+    private boolean later(int place, long otherNanos, long otherPayload) {
+        return returnNanos[place] > otherNanos || (returnNanos[place] == otherNanos && payloads[place] > otherPayload);
     }
 
     private void move(int from, int to) {
-        at[to] = at[from];
-        what[to] = what[from];
+        returnNanos[to] = returnNanos[from];
+        payloads[to] = payloads[from];
     }
 }

@@ -7,12 +7,15 @@ import dev.anachron.check.order.IntList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The states of a set whose items clients only insert, remove and read. Each is one more than its number in {@link NumberedSets}. */
+/**
+ * Represents the states of a set as ints for {@link Effects}, if clients only insert, remove and
+ * read. A state is its number in {@link NumberedSets} plus one.
+ */
 final class SetStates {
     /** The state before the first change. */
     static final int UNWRITTEN = 0;
 
-    private static final int ANY = -2;
+    private static final int ANY_ANSWER = -2;
 
     private final NumberedSets sets = new NumberedSets();
 
@@ -27,7 +30,7 @@ final class SetStates {
     static @Nullable SetStates of(List<Call> calls) {
         long changes = 0;
         long reads = 0;
-        long shown = 0;
+        long itemsRead = 0;
         for (Call call : calls) {
             if (!NumberedSets.takes(call.command())) {
                 return null;
@@ -35,29 +38,29 @@ final class SetStates {
                 changes++;
             } else if (call.result() != null) {
                 reads++;
-                shown += Value.items(call.result()).size();
+                itemsRead += Value.items(call.result()).size();
             }
         }
-        return changes > 0 && reads > 0 && changes * reads <= Long.SIZE * shown
+        return changes > 0 && reads > 0 && changes * reads <= Long.SIZE * itemsRead
                 ? new SetStates()
                 : null;
     }
 
     /** Adds the effect with the next number. */
     void add(Command command, @Nullable Value result) {
-        answers.add(command.readsOnly() && result != null ? sets.of(result) : ANY);
+        answers.add(command.readsOnly() && result != null ? sets.of(result) : ANY_ANSWER);
     }
 
     /** The state after a change, which is quicker to compute than to remember. */
     int after(int state, Command change) {
-        work += sets.words(set(state));
-        return sets.after(set(state), change) + 1;
+        work += sets.words(setNumber(state));
+        return sets.after(setNumber(state), change) + 1;
     }
 
     /** Whether the read with this effect can have got its answer in a state. */
     boolean answers(int state, int effect) {
         int answer = answers.get(effect);
-        return answer == ANY || answer == set(state);
+        return answer == ANY_ANSWER || answer == setNumber(state);
     }
 
     /** The number of words that changes have copied. */
@@ -69,7 +72,7 @@ final class SetStates {
         return sets.bytes();
     }
 
-    private static int set(int state) {
+    private static int setNumber(int state) {
         return state == UNWRITTEN ? NumberedSets.EMPTY : state - 1;
     }
 }

@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds simple contradictions in counters that only grow: answers that do not fit the additions
- * before them.
+ * Finds an answer of a growing counter that does not fit the additions before it, and explains it
+ * in a sentence. For example, a read returns 3 after another one has returned 4.
  */
 final class Sums {
     private final List<Operation> all;
@@ -36,7 +36,7 @@ final class Sums {
         }
         Sums sums = new Sums(all, words);
         for (int i = core.size() - 1; i >= 0; i--) {
-            Wording wording = answers(core.get(i)) ? sums.of(core.get(i)) : null;
+            Wording wording = hasAnswer(core.get(i)) ? sums.of(core.get(i)) : null;
             if (wording != null) {
                 return wording;
             }
@@ -45,16 +45,16 @@ final class Sums {
     }
 
     /** An answer above all that can have been added; null if it is not. */
-    static @Nullable Wording tooMuch(Operation seer, List<Operation> all, OperationWords words) {
+    static @Nullable Wording tooMuch(Operation suspect, List<Operation> all, OperationWords words) {
         Sums sums = new Sums(all, words);
         long most = sums.all.stream()
-                .filter(other -> !seer.precedes(other))
+                .filter(other -> !suspect.precedes(other))
                 .mapToLong(Operations::delta)
                 .reduce(0, SimTime::plus);
-        return !grows(all) || sum(seer) <= most
+        return !grows(all) || sum(suspect) <= most
                 ? null
                 : sums.wording(
-                        seer,
+                        suspect,
                         (most == 0 ? "nothing" : "only " + most) + " can have been added by then.");
     }
 
@@ -64,66 +64,66 @@ final class Sums {
                         == Growth.SUM;
     }
 
-    private static boolean answers(Operation operation) {
+    private static boolean hasAnswer(Operation operation) {
         return operation.ok() && operation.command().answers();
     }
 
-    private @Nullable Wording of(Operation seer) {
-        Wording wording = shrunk(seer);
-        wording = wording != null ? wording : sameSum(seer);
-        return wording != null ? wording : tooLittle(seer);
+    private @Nullable Wording of(Operation suspect) {
+        Wording wording = belowEarlierSum(suspect);
+        wording = wording != null ? wording : sameSum(suspect);
+        return wording != null ? wording : tooLittle(suspect);
     }
 
-    private @Nullable Wording shrunk(Operation seer) {
+    private @Nullable Wording belowEarlierSum(Operation suspect) {
         return all.stream()
-                .filter(other -> answers(other) && other.precedes(seer))
-                .filter(other -> sum(other) > sum(seer))
+                .filter(other -> hasAnswer(other) && other.precedes(suspect))
+                .filter(other -> sum(other) > sum(suspect))
                 .findFirst()
                 .map(other -> wording(
-                        seer,
+                        suspect,
                         other.client().owner() + "'s " + CommandWords.owned(other.command())
                                 + " had already returned "
                                 + other.value().text() + " at "
-                                + words.moment(other.returnedNanos(), seer.invokedNanos())
+                                + words.moment(other.returnedNanos(), suspect.invokedNanos())
                                 + ", and the counter only grows.",
                         other))
                 .orElse(null);
     }
 
-    private @Nullable Wording sameSum(Operation seer) {
-        if (delta(seer) == 0) {
+    private @Nullable Wording sameSum(Operation suspect) {
+        if (delta(suspect) == 0) {
             return null;
         }
         return all.stream()
-                .filter(other -> other.id() != seer.id()
-                        && answers(other)
+                .filter(other -> other.id() != suspect.id()
+                        && hasAnswer(other)
                         && delta(other) > 0
-                        && sum(other) == sum(seer))
+                        && sum(other) == sum(suspect))
                 .findFirst()
                 .map(other -> wording(
-                        seer,
+                        suspect,
                         other.client().owner() + "'s " + CommandWords.owned(other.command())
                                 + " returned "
                                 + other.value().text()
-                                + " at " + words.moment(other.returnedNanos(), seer.invokedNanos())
+                                + " at " + words.moment(other.returnedNanos(), suspect.invokedNanos())
                                 + ", too, although one of the two came first.",
                         other))
                 .orElse(null);
     }
 
-    private @Nullable Wording tooLittle(Operation seer) {
-        long least = delta(seer)
+    private @Nullable Wording tooLittle(Operation suspect) {
+        long least = delta(suspect)
                 + all.stream()
-                        .filter(other -> other.precedes(seer))
+                        .filter(other -> other.precedes(suspect))
                         .mapToLong(Operations::delta)
                         .sum();
-        return sum(seer) >= least
+        return sum(suspect) >= least
                 ? null
-                : wording(seer, "what had been added by then makes " + least + ".");
+                : wording(suspect, "what had been added by then makes " + least + ".");
     }
 
-    private Wording wording(Operation seer, String but, Operation... others) {
-        String sentence = seer.text() + " at " + words.moment(seer.invokedNanos()) + ", but " + but;
-        return Wording.of(sentence, Stream.concat(Stream.of(others), Stream.of(seer)));
+    private Wording wording(Operation suspect, String objection, Operation... others) {
+        String sentence = suspect.text() + " at " + words.moment(suspect.invokedNanos()) + ", but " + objection;
+        return Wording.of(sentence, Stream.concat(Stream.of(others), Stream.of(suspect)));
     }
 }

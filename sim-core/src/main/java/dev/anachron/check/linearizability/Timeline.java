@@ -12,10 +12,7 @@ import java.util.stream.IntStream;
  * operations are concurrent.
  */
 final class Timeline {
-    /**
-     * By place, the number of the call that begins there, or the complement of the one that
-     * returns.
-     */
+    /** In order of time: {@code i} where call i begins, and {@code ~i}, which is negative, where it returns. */
     private final int[] events;
 
     private int size;
@@ -24,7 +21,7 @@ final class Timeline {
 
     private final int[] slotOf;
     private int slots;
-    private final IntList freed = new IntList();
+    private final IntList freeSlots = new IntList();
     private final Returns open = new Returns();
 
     private Timeline(int calls) {
@@ -65,7 +62,7 @@ final class Timeline {
     private void open(Call call, int index) {
         events[size++] = index;
         if (call.certain()) {
-            slotOf[index] = freed.size() > 0 ? freed.removeLast() : slots++;
+            slotOf[index] = freeSlots.size() > 0 ? freeSlots.removeLast() : slots++;
             open.add(call.returnedNanos(), index, 0);
         }
     }
@@ -75,7 +72,7 @@ final class Timeline {
         open.removeFirst();
         returnAt[index] = size;
         events[size++] = ~index;
-        freed.add(slotOf[index]);
+        freeSlots.add(slotOf[index]);
     }
 
     int size() {

@@ -15,8 +15,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a change without a cause: one operation left or found a value, a later one found another
- * value, and no operation that could have taken effect between them explains the difference.
+ * Finds a change without a cause, and explains it in a sentence: one operation left or found a
+ * value, a later one found another value, and no operation that could have taken effect between
+ * them explains the difference.
  *
  * <p>This is a proof by itself, whatever else happened. An operation does not count as a cause if
  * it could only have taken effect on a value that cannot have been there either.
@@ -50,12 +51,12 @@ final class Unaccounted {
 
     /** A change without a cause that one of these operations saw; null if there is none. */
     static @Nullable Wording of(
-            List<Operation> seers, List<Operation> operations, OperationWords words) {
+            List<Operation> observers, List<Operation> operations, OperationWords words) {
         List<Operation> all = operations.stream()
                 .filter(operation -> operation.outcome() != Outcome.FAIL)
                 .toList();
         if (WholeValue.of(all)) {
-            return new Unaccounted(new WholeValue(words), all, words).seenBy(seers);
+            return new Unaccounted(new WholeValue(words), all, words).seenBy(observers);
         }
         // Only reads and its own changes matter to an item, which keeps a large set from taking
         // quadratic time.
@@ -65,7 +66,7 @@ final class Unaccounted {
             List<Operation> relevant = Stream.concat(reads.stream(), item.getValue().stream())
                     .sorted(Comparator.comparingInt(Operation::id))
                     .toList();
-            Wording wording = new Unaccounted(item.getKey(), relevant, words).seenBy(seers);
+            Wording wording = new Unaccounted(item.getKey(), relevant, words).seenBy(observers);
             if (wording != null) {
                 return wording;
             }
@@ -73,9 +74,9 @@ final class Unaccounted {
         return null;
     }
 
-    private @Nullable Wording seenBy(List<Operation> seers) {
-        for (int i = seers.size() - 1; i >= 0; i--) {
-            Wording wording = seenBy(seers.get(i));
+    private @Nullable Wording seenBy(List<Operation> observers) {
+        for (int i = observers.size() - 1; i >= 0; i--) {
+            Wording wording = seenBy(observers.get(i));
             if (wording != null) {
                 return wording;
             }
@@ -83,28 +84,25 @@ final class Unaccounted {
         return null;
     }
 
-    private @Nullable Wording seenBy(Operation seer) {
-        Demand demand = demandOf(seer);
+    private @Nullable Wording seenBy(Operation observer) {
+        Demand demand = demandOf(observer);
         if (demand == null) {
             return null;
         }
-        Set<Operation> vain = mayMeet(null, demand) ? null : inVain(null, seer, demand);
+        Set<Operation> vain = mayMeet(null, demand) ? null : impossibleCauses(null, observer, demand);
         if (vain != null) {
-            return wording(null, seer, demand, vain);
+            return wording(null, observer, demand, vain);
         }
-        Operation earlier = lastToTell(seer);
-        vain = earlier == null || mayMeet(earlier, demand) ? null : inVain(earlier, seer, demand);
-        return vain == null ? null : wording(earlier, seer, demand, vain);
+        Operation earlier = lastInformative(observer);
+        vain = earlier == null || mayMeet(earlier, demand) ? null : impossibleCauses(earlier, observer, demand);
+        return vain == null ? null : wording(earlier, observer, demand, vain);
     }
 
-    /**
-     * The last operation before this one whose answer tells something. Earlier ones would leave
-     * more time for a change.
-     */
-    private @Nullable Operation lastToTell(Operation seer) {
+    /** The last operation before the observer that shows anything about the value. An earlier one would leave more time for a change. */
+    private @Nullable Operation lastInformative(Operation observer) {
         for (Operation earlier : latestFirst) {
-            if (earlier.id() != seer.id()
-                    && earlier.precedes(seer)
+            if (earlier.id() != observer.id()
+                    && earlier.precedes(observer)
                     && (aspect.left(earlier) != null || aspect.missed(earlier) != null)) {
                 return earlier;
             }
@@ -112,12 +110,12 @@ final class Unaccounted {
         return null;
     }
 
-    private @Nullable Demand demandOf(Operation seer) {
-        Value found = aspect.found(seer);
+    private @Nullable Demand demandOf(Operation observer) {
+        Value found = aspect.found(observer);
         if (found != null) {
             return new Demand(found, true);
         }
-        Value missed = aspect.missed(seer);
+        Value missed = aspect.missed(observer);
         return missed == null ? null : new Demand(missed, false);
     }
 
@@ -131,12 +129,12 @@ final class Unaccounted {
                 : !demand.there() || !demand.value().equals(aspect.missed(earlier));
     }
 
-    private @Nullable Set<Operation> inVain(
-            @Nullable Operation earlier, Operation seer, Demand demand) {
+    private @Nullable Set<Operation> impossibleCauses(
+            @Nullable Operation earlier, Operation observer, Demand demand) {
         Set<Operation> vain = new LinkedHashSet<>();
         Set<Value> asked = new LinkedHashSet<>();
         asked.add(demand.value());
-        return noneMeets(earlier, seer, demand, new Visited(vain, asked)) ? vain : null;
+        return noneMeets(earlier, observer, demand, new Visited(vain, asked)) ? vain : null;
     }
 
     /**
@@ -148,9 +146,9 @@ final class Unaccounted {
     private record Visited(Set<Operation> vain, Set<Value> asked) {}
 
     private boolean noneMeets(
-            @Nullable Operation earlier, Operation seer, Demand demand, Visited visited) {
+            @Nullable Operation earlier, Operation observer, Demand demand, Visited visited) {
         for (Operation change : all) {
-            Value made = between(earlier, change, seer) ? aspect.makes(change) : null;
+            Value made = between(earlier, change, observer) ? aspect.makes(change) : null;
             if (made == null || !demand.metBy(made)) {
                 continue;
             }
@@ -160,36 +158,36 @@ final class Unaccounted {
             }
             visited.vain().add(change);
             if (visited.asked().add(taken)
-                    && !noneMeets(earlier, seer, new Demand(taken, true), visited)) {
+                    && !noneMeets(earlier, observer, new Demand(taken, true), visited)) {
                 return false;
             }
         }
         return true;
     }
 
-    private static boolean between(@Nullable Operation earlier, Operation change, Operation seer) {
-        return change.id() != seer.id()
-                && !seer.precedes(change)
+    private static boolean between(@Nullable Operation earlier, Operation change, Operation observer) {
+        return change.id() != observer.id()
+                && !observer.precedes(change)
                 && (earlier == null || (change.id() != earlier.id() && !change.precedes(earlier)));
     }
 
     private Wording wording(
-            @Nullable Operation earlier, Operation seer, Demand demand, Set<Operation> vain) {
+            @Nullable Operation earlier, Operation observer, Demand demand, Set<Operation> vain) {
         String changed = demand.there()
                 ? aspect.leaving(demand.value())
                 : aspect.leavingAnythingBut(demand.value());
-        String sentence = seer.client().owner() + " " + aspect.text(seer) + " at "
-                + words.moment(seer.invokedNanos())
+        String sentence = observer.client().owner() + " " + aspect.text(observer) + " at "
+                + words.moment(observer.invokedNanos())
                 + ", but "
-                + (earlier == null ? "" : happened(earlier) + ", and ")
+                + (earlier == null ? "" : returnedText(earlier) + ", and ")
                 + (vain.isEmpty()
                         ? "no operation had " + changed
                         : texts(vain) + ", which could have " + changed + ", cannot have succeeded")
                 + (earlier == null ? " by then." : " since.");
-        return Wording.of(sentence, Stream.of(earlier, seer).filter(Objects::nonNull));
+        return Wording.of(sentence, Stream.of(earlier, observer).filter(Objects::nonNull));
     }
 
-    private String happened(Operation earlier) {
+    private String returnedText(Operation earlier) {
 
         return earlier.client().owner() + "'s " + aspect.text(earlier) + " had already returned at "
                 + words.moment(earlier.returnedNanos());

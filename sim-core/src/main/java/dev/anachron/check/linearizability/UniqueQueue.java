@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class UniqueQueue {
     private final Map<Value, Item> items = new LinkedHashMap<>();
-    private final List<Operation> vain = new ArrayList<>();
+    private final List<Operation> emptyDequeues = new ArrayList<>();
     private List<Operation> all = List.of();
 
     /** An item, with the times at which it was put in and taken out. */
@@ -59,21 +59,18 @@ final class UniqueQueue {
     /** Whether these operations are such a queue and are linearizable. */
     static boolean fits(List<Operation> operations) {
         UniqueQueue queue = new UniqueQueue();
-        return queue.read(operations)
+        return queue.load(operations)
                 && queue.overtaking(OperationWords.USUAL) == null
-                && queue.emptyWhereNothingWasFound();
+                && queue.emptyDequeuesFit();
     }
 
-    /**
-     * An item that overtook another one, as a sentence; null if there is none, or if the queue is
-     * of another kind.
-     */
+    /** An item that overtook another one, as a sentence; null if there is none, or if the queue is of another kind. */
     static @Nullable Wording overtaking(List<Operation> operations, OperationWords words) {
         UniqueQueue queue = new UniqueQueue();
-        return queue.read(operations) ? queue.overtaking(words) : null;
+        return queue.load(operations) ? queue.overtaking(words) : null;
     }
 
-    private boolean read(List<Operation> operations) {
+    private boolean load(List<Operation> operations) {
         all = ProgramOrder.moved(operations).stream()
                 .filter(operation -> operation.outcome() != Outcome.FAIL)
                 .toList();
@@ -93,7 +90,7 @@ final class UniqueQueue {
             return true;
         }
         if (Value.isEmpty(operation.value())) {
-            vain.add(operation);
+            emptyDequeues.add(operation);
             return true;
         }
         Item item = items.get(operation.value());
@@ -133,55 +130,52 @@ final class UniqueQueue {
      * since then show it.
      */
     private Wording overtaking(Item item, Item earlier, OperationWords words) {
-        Operation out = out(item);
+        Operation out = dequeueOf(item);
         String sentence = words.text(out) + ", but " + earlier.in.client().owner() + "'s "
                 + words.command(earlier.in) + " had returned before "
                 + item.in.client().owner() + "'s "
                 + words.command(item.in) + " began, and "
-                + item(earlier).text() + " was still in the queue.";
+                + valueOf(earlier).text() + " was still in the queue.";
         Stream<Operation> others = earlier.outCalled == SimTime.NEVER
                 ? all.stream()
                         .filter(operation -> operation.command() instanceof Command.Dequeue
                                 && operation.returnedNanos() >= earlier.inCalled()
                                 && operation.invokedNanos() <= item.outReturned)
-                : Stream.of(out(earlier));
+                : Stream.of(dequeueOf(earlier));
         return Wording.of(sentence, Stream.concat(Stream.of(earlier.in, item.in, out), others));
     }
 
-    private static Value item(Item item) {
+    private static Value valueOf(Item item) {
         return ((Command.Enqueue) item.in.command()).item();
     }
 
-    private Operation out(Item item) {
+    private Operation dequeueOf(Item item) {
         return all.stream()
                 .filter(operation -> operation.command() instanceof Command.Dequeue
-                        && operation.value().equals(item(item)))
+                        && operation.value().equals(valueOf(item)))
                 .findFirst()
                 .orElseThrow();
     }
 
-    /**
-     * Whether each removal that found nothing overlaps a moment at which the queue may have been
-     * empty.
-     */
-    private boolean emptyWhereNothingWasFound() {
+    /** Whether each removal that found nothing overlaps a moment at which the queue may have been empty. */
+    private boolean emptyDequeuesFit() {
         List<Item> inOrder = sorted(Comparator.comparingLong(Item::inReturned));
         int next = 0;
-        long until = Long.MIN_VALUE;
-        vain.sort(Comparator.comparingLong(Operation::invokedNanos));
-        for (Operation dequeue : vain) {
+        long latestOutNanos = Long.MIN_VALUE;
+        emptyDequeues.sort(Comparator.comparingLong(Operation::invokedNanos));
+        for (Operation dequeue : emptyDequeues) {
             while (next < inOrder.size()
                     && inOrder.get(next).inReturned() < dequeue.invokedNanos()) {
-                until = Math.max(until, inOrder.get(next++).outCalled);
+                latestOutNanos = Math.max(latestOutNanos, inOrder.get(next++).outCalled);
             }
-            long filled = until;
-            for (int i = next; i < inOrder.size() && inOrder.get(i).inReturned() < filled; i++) {
-                if (dequeue.returnedNanos() < filled) {
+            long filledNanos = latestOutNanos;
+            for (int i = next; i < inOrder.size() && inOrder.get(i).inReturned() < filledNanos; i++) {
+                if (dequeue.returnedNanos() < filledNanos) {
                     break;
                 }
-                filled = Math.max(filled, inOrder.get(i).outCalled);
+                filledNanos = Math.max(filledNanos, inOrder.get(i).outCalled);
             }
-            if (dequeue.invokedNanos() < filled && dequeue.returnedNanos() < filled) {
+            if (dequeue.invokedNanos() < filledNanos && dequeue.returnedNanos() < filledNanos) {
                 return false;
             }
         }

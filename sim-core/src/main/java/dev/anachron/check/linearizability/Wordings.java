@@ -20,7 +20,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Puts the contradiction between some operations on one object into words. */
+/**
+ * Explains in one sentence why some operations on one object are not linearizable. It tries the
+ * common patterns first, such as a read of an overwritten value, and otherwise lists the operations
+ * with their times.
+ */
 final class Wordings {
 
     private Wordings() {}
@@ -32,7 +36,7 @@ final class Wordings {
      * @param all every operation on the object, to find out who wrote what was read
      */
     static Wording of(List<Operation> core, List<Operation> all, OperationWords words) {
-        Wording wording = plain(all) ? ofReads(core, all, words) : simple(core, all, words);
+        Wording wording = onlyReadsAndWrites(all) ? ofReads(core, all, words) : simple(core, all, words);
         if (wording == null && core.size() == 1) {
             wording = Sums.tooMuch(core.getFirst(), all, words);
         }
@@ -41,12 +45,12 @@ final class Wordings {
 
     /** A contradiction that one operation shows by its answer alone; null if there is none. */
     static @Nullable Wording simple(
-            List<Operation> seers, List<Operation> all, OperationWords words) {
-        if (plain(all)) {
+            List<Operation> suspects, List<Operation> all, OperationWords words) {
+        if (onlyReadsAndWrites(all)) {
             return null;
         }
-        Wording wording = Sums.of(seers, all, words);
-        return wording != null ? wording : Unaccounted.of(seers, all, words);
+        Wording wording = Sums.of(suspects, all, words);
+        return wording != null ? wording : Unaccounted.of(suspects, all, words);
     }
 
     private static @Nullable Wording ofReads(
@@ -98,11 +102,11 @@ final class Wordings {
                 .orElse(null);
         if (read.value() instanceof Value.Siblings siblings) {
             return wording(
-                    asked(read, words) + ": " + siblings.values().size()
+                    readText(read, words) + ": " + siblings.values().size()
                             + " values, where one copy would have one.",
                     read);
         }
-        return wording(asked(read, words) + UnwrittenValue.but(read, failed), read);
+        return wording(readText(read, words) + UnwrittenValue.but(read, failed), read);
     }
 
     /** A write began after the one that the read returned had ended, and ended before the read. */
@@ -112,7 +116,7 @@ final class Wordings {
             return null;
         }
         return wording(
-                asked(read, write, words) + ", but " + write.client().owner() + "'s "
+                readText(read, write, words) + ", but " + write.client().owner() + "'s "
                         + CommandWords.owned(write.command()) + " had already been acknowledged at "
                         + words.moment(write.returnedNanos(), read.invokedNanos())
                         + (source == null
@@ -137,7 +141,7 @@ final class Wordings {
             return null;
         }
         return wording(
-                asked(read, other, words) + ", but " + other.client().owner() + " had already read "
+                readText(read, other, words) + ", but " + other.client().owner() + " had already read "
                         + other.value().text() + " at "
                         + words.moment(other.returnedNanos(), read.invokedNanos())
                         + (source == null
@@ -163,7 +167,7 @@ final class Wordings {
             for (Operation first : core) {
                 if (first.isRead() && first.value().equals(read.value()) && first.precedes(other)) {
                     return wording(
-                            asked(read, other, words) + ", but "
+                            readText(read, other, words) + ", but "
                                     + first.client().owner()
                                     + " had read it before "
                                     + other.client().owner() + " read "
@@ -181,9 +185,7 @@ final class Wordings {
         return null;
     }
 
-    /**
-     * Another value came after this one, as two operations show, and existed before the read began.
-     */
+    /** Another value came after this one, as two operations show, and existed before the read began. */
     private static @Nullable Wording replaced(
             Operation read,
             @Nullable Operation source,
@@ -197,30 +199,30 @@ final class Wordings {
                 known.add(writer);
             }
         }
-        for (Operation there : known) {
-            if (!there.precedes(read) || writtenOrRead(there).equals(read.value())) {
+        for (Operation witness : known) {
+            if (!witness.precedes(read) || writtenOrRead(witness).equals(read.value())) {
                 continue;
             }
             for (Operation newer : known) {
-                Operation older = writtenOrRead(newer).equals(writtenOrRead(there))
+                Operation older = writtenOrRead(newer).equals(writtenOrRead(witness))
                         ? before(newer, read.value(), known)
                         : null;
-                if (older != null && there.isRead() && isNewer(read, there)) {
-                    return uncovered(there, older, read, words);
+                if (older != null && witness.isRead() && isNewer(read, witness)) {
+                    return olderBetweenNewer(witness, older, read, words);
                 }
                 if (older != null) {
                     return wording(
-                            asked(read, there, words) + ", but " + happened(there) + " at "
-                                    + words.moment(there.returnedNanos(), read.invokedNanos())
+                            readText(read, witness, words) + ", but " + finishedText(witness) + " at "
+                                    + words.moment(witness.returnedNanos(), read.invokedNanos())
                                     + ", and "
-                                    + (newer.equals(there) ? "that" : began(newer))
-                                    + " began after " + happened(older) + ": "
+                                    + (newer.equals(witness) ? "that" : operationText(newer))
+                                    + " began after " + finishedText(older) + ": "
                                     + read.value().text() + " had been overwritten.",
                             source,
-                            writerOf(there, all),
+                            writerOf(witness, all),
                             older,
                             newer,
-                            there,
+                            witness,
                             read);
                 }
             }
@@ -233,11 +235,11 @@ final class Wordings {
         return !other.version().equals(Version.NONE) && other.version().precedes(read.version());
     }
 
-    /** A read returned another value after a newer one had been there, which was there later, too. */
-    private static Wording uncovered(
+    /** The read returned an older value, although the newer one was there both before and after it. */
+    private static Wording olderBetweenNewer(
             Operation read, Operation newer, Operation later, OperationWords words) {
         return wording(
-                asked(read, newer, words) + ", but " + happened(newer) + " at "
+                readText(read, newer, words) + ", but " + finishedText(newer) + " at "
                         + words.moment(newer.returnedNanos(), read.invokedNanos()) + ", and "
                         + later.client().owner() + " read " + later.value().text() + " later, too: "
                         + writtenOrRead(read).text() + " had been overwritten.",
@@ -254,7 +256,7 @@ final class Wordings {
                 .orElse(null);
     }
 
-    private static String happened(Operation operation) {
+    private static String finishedText(Operation operation) {
         return operation.isRead()
                 ? operation.client().owner() + " had already read "
                         + operation.value().text()
@@ -262,7 +264,7 @@ final class Wordings {
                         + " had already been acknowledged";
     }
 
-    private static String began(Operation operation) {
+    private static String operationText(Operation operation) {
         return operation.client().owner()
                 + (operation.isRead()
                         ? "'s read of " + operation.value().text()
@@ -277,7 +279,7 @@ final class Wordings {
             Operation source = operation.isRead() ? writerOf(operation, all) : null;
             // a contradiction that holds for every initial value must not begin earlier: everything
             // since then would become part of it
-            if (source != null && (plain(all) || source.invokedNanos() >= beginNanos)) {
+            if (source != null && (onlyReadsAndWrites(all) || source.invokedNanos() >= beginNanos)) {
                 named.add(source);
             }
         }
@@ -293,7 +295,7 @@ final class Wordings {
     }
 
     /** Whether the object is only read and written. */
-    private static boolean plain(List<Operation> all) {
+    private static boolean onlyReadsAndWrites(List<Operation> all) {
         return all.stream()
                 .allMatch(operation ->
                         operation.isRead() || operation.command() instanceof Command.Write);
@@ -303,11 +305,11 @@ final class Wordings {
         return Wording.of(sentence, Stream.of(operations).filter(Objects::nonNull));
     }
 
-    private static String asked(Operation read, OperationWords words) {
+    private static String readText(Operation read, OperationWords words) {
         return read.text() + " at " + words.moment(read.invokedNanos());
     }
 
-    private static String asked(Operation read, Operation earlier, OperationWords words) {
+    private static String readText(Operation read, Operation earlier, OperationWords words) {
         return read.text() + " at " + words.moment(read.invokedNanos(), earlier.returnedNanos());
     }
 

@@ -9,11 +9,12 @@ import dev.anachron.base.SimTime;
  * Finds the first return at which a register is not linearizable, by one pass over its calls and
  * returns in the order of time. Nothing needs to be sorted.
  *
- * <p>{@link Zones} defines f and s of a cluster. The first return of a cluster fixes its f, so
- * clusters form a line in the order of their f. Its s only grows. As it grows, the cluster passes
- * all others in the line whose f is less than s, since these come before it. For each of them, it
- * checks for a contradiction, and notes that no operation of the passed cluster may be called later
- * than its own f.
+ * <p>A cluster is a write with the reads of its value; f is its earliest return and s its latest
+ * call (see {@link Zones}). The first return of a cluster fixes its f, so clusters form a line in
+ * the order of their f. Its s only grows. As it grows, the cluster passes all others in the line
+ * whose f is less than s, since these come before it. For each of them, it checks for a
+ * contradiction, and notes that no operation of the passed cluster may be called later than its own
+ * f.
  *
  * <p>Without a contradiction, a passed cluster had an operation open at the f of the one that
  * passes it. So a cluster passes no more others than there are open operations. No cluster is
@@ -62,7 +63,7 @@ final class ZoneWalk {
                 register.leave();
             }
             clusters.writer[cluster] = entry;
-            called(cluster, entry);
+            noteCall(cluster, entry);
         }
         if (entries.returns(entry)) {
             open.add(entries.answered(entry), entry, cluster);
@@ -73,7 +74,7 @@ final class ZoneWalk {
         return cluster == INITIAL || clusters.writer[cluster] != NONE;
     }
 
-    private void called(int cluster, int entry) {
+    private void noteCall(int cluster, int entry) {
         clusters.lastCall[cluster] = Math.max(clusters.lastCall[cluster], entries.called(entry));
     }
 
@@ -95,13 +96,13 @@ final class ZoneWalk {
      * {@link Clusters#NONE}.
      */
     private int close(int cluster, int entry) {
-        called(cluster, entry);
+        noteCall(cluster, entry);
         if (clusters.firstReturn[cluster] == SimTime.NEVER) {
             clusters.firstReturn[cluster] = entries.answered(entry);
             clusters.next[tail] = cluster;
             tail = cluster;
         }
-        return contradicted(cluster) ? latest(cluster) : NONE;
+        return contradicted(cluster) ? lastContradicting(cluster) : NONE;
     }
 
     /**
@@ -121,15 +122,15 @@ final class ZoneWalk {
 
     /** Whether another cluster has to come both before and after this one. */
     private boolean contradicted(int cluster) {
-        long until = clusters.lastCall[cluster];
-        int by = clusters.passedBy[cluster];
-        if (by != NONE && clusters.firstReturn[by] < until) {
+        long lastCall = clusters.lastCall[cluster];
+        int passer = clusters.passedBy[cluster];
+        if (passer != NONE && clusters.firstReturn[passer] < lastCall) {
             return true;
         }
-        long since = clusters.firstReturn[cluster];
+        long firstReturn = clusters.firstReturn[cluster];
         int other = clusters.next[clusters.passed[cluster]];
-        while (other != NONE && clusters.firstReturn[other] < until) {
-            if (since < clusters.lastCall[other]) {
+        while (other != NONE && clusters.firstReturn[other] < lastCall) {
+            if (firstReturn < clusters.lastCall[other]) {
                 return true;
             }
             clusters.passedBy[other] = cluster;
@@ -140,7 +141,7 @@ final class ZoneWalk {
     }
 
     /** The last of the clusters that contradict this one, because the closest one explains most. */
-    private int latest(int cluster) {
+    private int lastContradicting(int cluster) {
         int latest = NONE;
         for (int other = INITIAL; other != NONE; other = clusters.next[other]) {
             if (other != cluster

@@ -58,7 +58,7 @@ final class Zones {
         return of(new History(operations)).registers().iterator().next().clash() != null;
     }
 
-    /** Before its first addition a counter looks like a register, but a read of 0 then needs no write. */
+    /** Leaves to the search any counter whose read of 0 seemed wrong: it looks like a register at first, but 0 needs no write. */
     private Zones leavingCounters(Dossier run) {
         for (Register register : registers.values()) {
             Clash clash = register.clash();

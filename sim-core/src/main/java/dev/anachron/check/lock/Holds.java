@@ -71,7 +71,7 @@ public final class Holds {
 
     private final SortedMap<Long, Hold> byToken = new TreeMap<>();
     /** The tokens of holds that ended before their clients knew of them. */
-    private final SortedSet<Long> over = new TreeSet<>();
+    private final SortedSet<Long> endedEarly = new TreeSet<>();
 
     private final SortedMap<String, Hold> newest = new TreeMap<>();
 
@@ -80,7 +80,7 @@ public final class Holds {
         if (!(noted.fact() instanceof Fact.Lease lease)) {
             return null;
         }
-        if (over.contains(lease.token())) {
+        if (endedEarly.contains(lease.token())) {
             return null;
         }
         if (lease.change() == Change.GIVEN) {
@@ -94,7 +94,7 @@ public final class Holds {
         }
         Hold hold = byToken.get(lease.token());
         if (hold == null) {
-            over.add(lease.token());
+            endedEarly.add(lease.token());
         } else if (hold.ended == null) { // a server that starts again executes its log again
             hold.ended = noted;
         }

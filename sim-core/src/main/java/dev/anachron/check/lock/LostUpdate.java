@@ -45,22 +45,22 @@ public record LostUpdate(Operation lost, Operation by) {
         SortedSet<Integer> counted = new TreeSet<>();
         for (Operation operation : run.history().operations()) {
             String key = operation.command().key();
-            String who = operation.client() + " " + key;
+            String clientAndKey = operation.client() + " " + key;
             if (operation.ok() && operation.isRead()) {
-                lastRead.put(who, operation.version());
+                lastRead.put(clientAndKey, operation.version());
             }
-            Version seen = lastRead.get(who);
-            Version made = operation.ok() ? operation.version() : unacknowledged.takenAs(operation);
-            if (FencedWrites.is(operation) && seen != null && made != null && seen.precedes(made)) {
+            Version seen = lastRead.get(clientAndKey);
+            Version written = operation.ok() ? operation.version() : unacknowledged.takenAs(operation);
+            if (FencedWrites.is(operation) && seen != null && written != null && seen.precedes(written)) {
                 acknowledged
                         .getOrDefault(key, new TreeMap<>())
-                        .subMap(seen, false, made, false)
+                        .subMap(seen, false, written, false)
                         .values()
                         .stream()
                         .flatMap(List::stream)
                         .filter(write -> !write.client().equals(operation.client()))
                         .filter(write -> seen.precedes(write.version())
-                                && write.version().precedes(made))
+                                && write.version().precedes(written))
                         .filter(write -> counted.add(write.id()))
                         .forEach(write -> lost.add(new LostUpdate(write, operation)));
             }

@@ -46,15 +46,15 @@ public final class MutualExclusion extends TraceChecker {
         Holds holds = new Holds();
         List<Late> late = new ArrayList<>();
         int writes = 0;
-        boolean wanted = false;
+        boolean contended = false;
         for (TraceEvent event : run.trace().events()) {
             if (event instanceof Invoked invoked
                     && invoked.command() instanceof Command.Acquire acquire) {
-                wanted |= holds.heldByAnother(acquire.key(), invoked.client());
+                contended |= holds.heldByAnother(acquire.key(), invoked.client());
             } else if (event instanceof Noted noted) {
-                Verdict two = twoAtOnce(noted, holds);
-                if (two != null) {
-                    return two;
+                Verdict overlap = twoAtOnce(noted, holds);
+                if (overlap != null) {
+                    return overlap;
                 }
                 Hold own =
                         FencedWrites.isTaken(noted) ? holds.of(FencedWrites.command(noted)) : null;
@@ -68,14 +68,14 @@ public final class MutualExclusion extends TraceChecker {
         if (!late.isEmpty()) {
             return invalid(late, run);
         }
-        if (holds.isEmpty() || !(wanted || refusedLateWrite(run, holds))) {
+        if (holds.isEmpty() || !(contended || refusedLateWrite(run, holds))) {
             return Verdict.untested(NOTHING);
         }
         return Verdict.validFor(
                 writes, "write", "under the lock took effect before another client was given it.");
     }
 
-    /** Such a write would have broken the promise if the storage had taken it. */
+    /** Whether the storage refused a write after the lock had passed on. Taking it would have broken the promise. */
     private static boolean refusedLateWrite(Dossier run, Holds holds) {
         return UnacknowledgedWrites.of(run).refusalNanos().entrySet().stream()
                 .anyMatch(entry -> Optional.ofNullable(

@@ -25,8 +25,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What became of the writes under a lock that were not acknowledged. The history does not show it, since the outcome is unknown
- * both for a late write that the storage took and for a retried one that it refused.
+ * Finds out from the trace whether the storage took or refused each unacknowledged write under a
+ * lock. The history does not show it, since the outcome is unknown both for a late write that the
+ * storage took and for a retried one that it refused.
  */
 public final class UnacknowledgedWrites {
     private static final Dossier.Question<UnacknowledgedWrites> QUESTION =

@@ -75,7 +75,7 @@ final class FinalValues {
         }
         String name = "the final read" + (read.servedBy() == null ? "" : " at " + read.servedBy());
         List<Operation> lost =
-                Stream.concat(lacked.stream(), onlyRead(last, run.history())).toList();
+                Stream.concat(lacked.stream(), lostAfterRead(last, run.history())).toList();
         List<Value> items = items(lost);
         if (!lost.isEmpty()) {
             return Verdict.invalid(
@@ -104,8 +104,8 @@ final class FinalValues {
                 .toList();
     }
 
-    /** As in Jepsen's set-full, an item without an acknowledgement counts once a read has shown it. */
-    private static Stream<Operation> onlyRead(LastRead last, History history) {
+    /** Unacknowledged insertions that an earlier read showed and the final one lacks. They count as lost, as in Jepsen's set-full. */
+    private static Stream<Operation> lostAfterRead(LastRead last, History history) {
         return last.changes().stream()
                 .filter(change -> change.command() instanceof Command.Insert insert
                         && !(change.ok() && change.precedes(last.read()))

@@ -22,7 +22,11 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/** A final read of an object, or without any its last read, with the changes that it should show. */
+/**
+ * Compares the last read of an object with the changes that it should show. It finds the changes
+ * that the read lacks, removed items that are back, and by how much a counter is off. If a run has
+ * final reads, each of them counts. An overwrite is a write or deletion of the whole object.
+ */
 public final class LastRead {
     private static final Question<List<LastRead>> QUESTION =
             run -> run.byObject().stream().flatMap(object -> find(object, run)).toList();
@@ -35,7 +39,7 @@ public final class LastRead {
     /** The acknowledged overwrites that ended before the read began, and began last. */
     private final List<Operation> replacing;
 
-    /** The overwrites that ended last. What follows these follows all. */
+    /** The overwrites that ended last. A change that follows these follows all overwrites. */
     private final List<Operation> endingLast;
 
     /** By item, the insertions that were {@link #perhapsDone}, in the order of invocation. */
@@ -147,7 +151,7 @@ public final class LastRead {
     }
 
     /** The changes that were acknowledged before the read was called, and that nothing can have overwritten. */
-    private Stream<Operation> done() {
+    private Stream<Operation> certainlyDone() {
         return changes.stream()
                 .filter(change -> change.ok()
                         && change.precedes(read)
@@ -170,13 +174,13 @@ public final class LastRead {
     Stream<Operation> lacked() {
         if (isCounter()) {
             boolean empty = read.value().equals(Value.NIL);
-            return done()
+            return certainlyDone()
                     .filter(operation -> empty || Operations.delta(operation) > 0)
                     .reduce((_, later) -> later)
                     .filter(operation -> empty || shortfall() > 0)
                     .stream();
         } else if (!changes.isEmpty()) {
-            return done().filter(this::lacksItem);
+            return certainlyDone().filter(this::lacksItem);
         }
         List<Value> values = Value.siblings(read.value());
         return overwrites.stream()
@@ -199,7 +203,7 @@ public final class LastRead {
 
     /** The acknowledged removals whose items the read has. */
     Stream<Operation> undoneRemovals() {
-        return done().filter(change -> change.command() instanceof Command.Remove remove
+        return certainlyDone().filter(change -> change.command() instanceof Command.Remove remove
                 && has(remove.item())
                 && !mayBeInsertedAfter(remove.item(), change));
     }
@@ -225,27 +229,27 @@ public final class LastRead {
 
     /** By how much a counter is below its least possible sum. */
     public long shortfall() {
-        return beyond(-1);
+        return excess(-1);
     }
 
     /** By how much a counter is above its greatest possible sum. */
     public long surplus() {
-        return beyond(1);
+        return excess(1);
     }
 
     /** Whether each counter has one right sum, which an addition of unknown outcome prevents. */
     public static boolean sumsAreKnown(Dossier run) {
         return of(run).stream()
                 .filter(LastRead::isCounter)
-                .allMatch(last -> last.most(1) == -last.most(-1));
+                .allMatch(last -> last.extremeSum(1) == -last.extremeSum(-1));
     }
 
-    private long beyond(int sign) {
-        return isCounter() ? Math.max(0, sign * sum(read) - most(sign)) : 0;
+    private long excess(int sign) {
+        return isCounter() ? Math.max(0, sign * sum(read) - extremeSum(sign)) : 0;
     }
 
-    /** The greatest possible sum, times the sign. A sum starts from any write that no later one has certainly replaced. */
-    private long most(int sign) {
+    /** With sign 1 the greatest possible sum, with -1 the least one negated. A sum starts from any write that was not certainly replaced. */
+    private long extremeSum(int sign) {
         boolean unwritten = overwrites.stream()
                 .noneMatch(overwrite -> overwrite.ok() && overwrite.precedes(read));
         long start = overwrites.stream()
@@ -256,7 +260,7 @@ public final class LastRead {
                 + perhapsDone()
                         .mapToLong(operation -> Math.max(0, sign * Operations.delta(operation)))
                         .sum()
-                + done().mapToLong(operation -> Math.min(0, sign * Operations.delta(operation)))
+                + certainlyDone().mapToLong(operation -> Math.min(0, sign * Operations.delta(operation)))
                         .sum();
     }
 

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 public final class LossExample {
     private LossExample() {}
 
-    /** The first lacked write if it is lost for good, or another such loss of its object; or else its last read, which was then only stale. */
+    /** Prefers a write that is lost for good: the first lacked one, or another of its object. Otherwise the last read was only stale, and is the example. */
     public static Violation of(Stream<LostWrite> lacked, Dossier run) {
         return lacked.findFirst()
                 .map(write -> Losses.forGood(run)

@@ -17,10 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 
-/**
- * Finds lost items of queues that were emptied at the end: every item that was certainly put in
- * must have come out.
- */
+/** Finds lost items of queues that were emptied at the end: every item that was certainly put in must have come out. */
 final class LostItems {
     /** The history of all equal items. */
     private static final class Item {
@@ -35,7 +32,7 @@ final class LostItems {
     static Verdict judge(
             History history, Predicate<Operation> drained, Predicate<Operation> doubtful) {
         Map<Name, Item> items = new LinkedHashMap<>();
-        long unknown = 0;
+        long unknownDequeues = 0;
         for (Operation operation : history.operations()) {
             String queue = operation.command().key();
             if (operation.command() instanceof Command.Enqueue enqueue) {
@@ -47,21 +44,21 @@ final class LostItems {
                         .out
                         .add(operation);
             } else if (operation.outcome() == Outcome.INFO) {
-                unknown++;
+                unknownDequeues++;
             }
         }
-        return verdict(items, unknown, drained, doubtful, history.words());
+        return verdict(items, unknownDequeues, drained, doubtful, history.words());
     }
 
     private static Verdict verdict(
             Map<Name, Item> items,
-            long unknown,
+            long unknownDequeues,
             Predicate<Operation> drained,
             Predicate<Operation> doubtful,
             OperationWords words) {
         List<Name> lost = new ArrayList<>();
-        long again = 0;
-        long certain = 0;
+        long duplicates = 0;
+        long certainLosses = 0;
         long kept = 0;
         for (Map.Entry<Name, Item> entry : items.entrySet()) {
             Item item = entry.getValue();
@@ -75,31 +72,31 @@ final class LostItems {
                     item.in.stream().filter(in -> in.ok() && drained.test(in)).count();
             for (long missing = acknowledged - item.out.size(); missing > 0; missing--) {
                 lost.add(entry.getKey());
-                certain += item.in.stream().anyMatch(doubtful) ? 0 : 1;
+                certainLosses += item.in.stream().anyMatch(doubtful) ? 0 : 1;
             }
             kept += Math.min(acknowledged, item.out.size());
-            again += Math.max(0, item.out.size() - item.in.size());
+            duplicates += Math.max(0, item.out.size() - item.in.size());
         }
-        String twice = again == 0
+        String duplicateNote = duplicates == 0
                 ? ""
-                : " " + Counts.of(again, "dequeue")
+                : " " + Counts.of(duplicates, "dequeue")
                         + " returned an item more often than it was put in.";
         if (lost.isEmpty()) {
             return kept == 0
                     ? Verdict.untested("Nothing was put in before the queue was emptied.")
                     : Verdict.valid("Nothing is lost: "
                             + (kept == 1 ? "the only item" : "all " + kept + " items")
-                            + " that had been acknowledged came out." + twice);
+                            + " that had been acknowledged came out." + duplicateNote);
         }
         String named = Losses.itemsAre(lost.stream().map(Name::item).toList());
-        if (certain <= unknown) {
+        if (certainLosses <= unknownDequeues) {
             return Verdict.unknown(named + " missing, but the outcome of "
-                    + Counts.of(unknown, "attempt")
+                    + Counts.of(unknownDequeues, "attempt")
                     + " to take something out is not known.");
         }
         Operation in = Objects.requireNonNull(items.get(lost.getFirst())).in.getFirst();
         return Verdict.invalid(
-                named + " lost: acknowledged, but never taken out." + twice,
+                named + " lost: acknowledged, but never taken out." + duplicateNote,
                 List.of(Evidence.of(in, words.text(in))));
     }
 }

@@ -22,22 +22,22 @@ final class LostSums {
      * Up to this many possible sums are computed. Beyond, every sum between the least and the
      * greatest counts as possible.
      */
-    private static final int MOST = 200_000;
+    private static final int SUMS_AT_MOST = 200_000;
 
     /** By amount, the number of additions that may or may not count. */
     private final Map<Long, Integer> doubtful = new TreeMap<>();
 
     /** Whether the counter certainly has a value. */
-    private boolean due;
+    private boolean mustHaveValue;
 
-    private long certain;
+    private long certainSum;
     private long least;
     private long greatest;
 
     private LostSums() {}
 
     static Verdict judge(History history, Set<Long> lastReads) {
-        long right = 0;
+        long rightReads = 0;
         for (History ofKey : history.byKey().values()) {
 
             for (Operation read : ofKey.operations()) {
@@ -48,14 +48,14 @@ final class LostSums {
                     if (wrong != null) {
                         return wrong;
                     }
-                    right++;
+                    rightReads++;
                 }
             }
         }
-        return right == 0
+        return rightReads == 0
                 ? Verdict.untested("There was no last read.")
                 : Verdict.valid("Nothing is lost: "
-                        + (right == 1 ? "the last read shows" : "all " + right + " last reads show")
+                        + (rightReads == 1 ? "the last read shows" : "all " + rightReads + " last reads show")
                         + " every acknowledged addition.");
     }
 
@@ -64,8 +64,8 @@ final class LostSums {
             return;
         }
         if (operation.ok() && operation.returnedNanos() <= read.invokedNanos()) {
-            certain += add.delta();
-            due = true;
+            certainSum += add.delta();
+            mustHaveValue = true;
         } else if (operation.outcome() != Outcome.FAIL && !read.precedes(operation)) {
             least += Math.min(0, add.delta());
             greatest += Math.max(0, add.delta());
@@ -84,7 +84,7 @@ final class LostSums {
             for (int count = 1; left > 0; count = Math.min(2 * count, left)) {
                 sums = withAndWithout(sums, count * equal.getKey());
                 left -= count;
-                if (sums.length > MOST) {
+                if (sums.length > SUMS_AT_MOST) {
                     return true;
                 }
             }
@@ -111,8 +111,8 @@ final class LostSums {
 
     private @Nullable Verdict wrong(Operation read) {
         long shown = LastRead.sum(read);
-        if (isPossible(shown - certain)) {
-            return due && read.value().equals(Value.NIL)
+        if (isPossible(shown - certainSum)) {
+            return mustHaveValue && read.value().equals(Value.NIL)
                     ? Verdict.invalid(
                             read.client().owner()
                                     + " found no value in the end, although additions were acknowledged.",
@@ -124,7 +124,7 @@ final class LostSums {
                 : ", and additions of unknown outcome cannot account for the difference";
         return Verdict.invalid(
                 read.client().owner() + " read " + shown
-                        + " in the end, but the acknowledged additions come to " + certain
+                        + " in the end, but the acknowledged additions come to " + certainSum
                         + unknown + ".",
                 List.of(Evidence.of(read)));
     }

@@ -8,13 +8,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** The share of the active clients that were in no {@linkplain Outages outage}, over time. */
+/** Computes, for any stretch of a run, the share of the active clients that were in no {@linkplain Outages outage}. The measure of availability uses it. */
 public final class AvailableShare {
 
     /** The times with an active client, in order. */
     private final List<Stretch> stretches = new ArrayList<>();
 
-    /** Steps of scripts count alike, however many are simultaneous. */
+    /** A time with a constant share. In a scripted run its weight is the number of active clients, so that each step counts alike. */
     private record Stretch(Interval time, double available, int weight) {}
 
     private record Change(long atNanos, int counted, int waiting) {}

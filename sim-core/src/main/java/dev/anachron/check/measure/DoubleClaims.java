@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The number of names that two clients both got. */
+/** Counts how often a client was told that it had created an object, such as a user name, that another client had got too. */
 public final class DoubleClaims extends AbstractMeasure implements CountedErrors {
     public static final String NAME = "double-claims";
 
@@ -57,8 +57,8 @@ public final class DoubleClaims extends AbstractMeasure implements CountedErrors
                 free.remove(key);
             } else {
                 Operation looked = free.remove(key); // from now on it knows that the name is taken
-                boolean drawn = run.load().client(operation.client()).blind();
-                if (isClaim(operation, looked != null && !drawn)) {
+                boolean writesBlindly = run.load().client(operation.client()).blind();
+                if (isClaim(operation, looked != null && !writesBlindly)) {
                     List<Claim> all = claims.computeIfAbsent(key, _ -> new ArrayList<>());
                     Operation first = created.get(key);
                     if (all.isEmpty() && first != null && !first.sameClient(operation)) {
@@ -112,10 +112,7 @@ public final class DoubleClaims extends AbstractMeasure implements CountedErrors
         return steps;
     }
 
-    /**
-     * Whether an operation claims a name: a write after a read that found nothing, or a conditional
-     * write that took effect.
-     */
+    /** Whether an operation claims a name: a write after a read that found nothing, or a conditional write that took effect. */
     private static boolean isClaim(Operation operation, boolean foundNothing) {
         return operation.command() instanceof Command.PutIfAbsent
                 ? operation.value().equals(Value.of(true))

@@ -37,16 +37,13 @@ public final class ElectionTimes {
     private final List<Long> times = new ArrayList<>();
 
     /** The leaders that have not been elected yet, without those of outdated epochs. */
-    private final Deque<Span<Noted>> coming = new ArrayDeque<>();
+    private final Deque<Span<Noted>> nextLeaders = new ArrayDeque<>();
 
     private @Nullable Span<Noted> leader;
     private long crashedNanos = NONE;
     private final Set<NodeId> informed = new TreeSet<>();
 
-    /**
-     * The new leader's first message, by order of sending, and its type, since the other nodes get
-     * messages of their own.
-     */
+    /** The id and type of the new leader's first message. A node counts as informed once it gets a message of this type with this id or a later one. */
     private long firstId = NONE;
 
     private String firstType = "";
@@ -58,13 +55,13 @@ public final class ElectionTimes {
         this.timeline = timeline;
         timeline.roles().forEach(role -> nodes.add(role.node()));
         long epoch = 0;
-        for (RoleSpan led : timeline.leaderships()) {
-            if (coming.isEmpty() || led.epoch() > epoch) {
-                epoch = led.epoch();
-                coming.add(led);
-            } else if (isSame(led.began(), coming.getLast().ended())) {
+        for (RoleSpan reign : timeline.leaderships()) {
+            if (nextLeaders.isEmpty() || reign.epoch() > epoch) {
+                epoch = reign.epoch();
+                nextLeaders.add(reign);
+            } else if (isSame(reign.began(), nextLeaders.getLast().ended())) {
                 // The leader said again that it leads.
-                coming.add(new Span<>(coming.removeLast().began(), led.ended()));
+                nextLeaders.add(new Span<>(nextLeaders.removeLast().began(), reign.ended()));
             }
         }
     }
@@ -112,9 +109,9 @@ public final class ElectionTimes {
 
     private void see(TraceEvent event) {
         if (event instanceof Noted
-                && !coming.isEmpty()
-                && isSame(event, coming.element().began())) {
-            leader = coming.remove();
+                && !nextLeaders.isEmpty()
+                && isSame(event, nextLeaders.element().began())) {
+            leader = nextLeaders.remove();
             firstId = NONE;
             informed.clear();
             informed.add(leader.began().node());
@@ -123,11 +120,11 @@ public final class ElectionTimes {
         }
     }
 
-    private void seeDuring(Span<Noted> led, TraceEvent event) {
-        NodeId node = led.began().node();
-        if (isSame(event, led.ended())) {
+    private void seeDuring(Span<Noted> reign, TraceEvent event) {
+        NodeId node = reign.began().node();
+        if (isSame(event, reign.ended())) {
             leader = null;
-            if (crashedNanos == NONE && led.endedBy(Change.CRASHED)) {
+            if (crashedNanos == NONE && reign.endedBy(Change.CRASHED)) {
                 crashedNanos = event.atNanos();
             }
         } else if (event instanceof Sent sent && firstId == NONE && sent.from().equals(node)) {

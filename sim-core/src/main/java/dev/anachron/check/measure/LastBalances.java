@@ -51,17 +51,17 @@ final class LastBalances {
      */
     private static long unseenHalves(
             Dossier run, Map<String, Action> last, SortedSet<String> seen) {
-        Map<String, Integer> places = new LinkedHashMap<>();
-        Recorded.committed(run.trace()).forEach(name -> places.put(name, places.size()));
+        Map<String, Integer> commitOrder = new LinkedHashMap<>();
+        Recorded.committed(run.trace()).forEach(name -> commitOrder.put(name, commitOrder.size()));
         long moved = 0;
         for (var named : TransactionNames.of(run.history()).entrySet()) {
             String name = named.getKey();
             if (named.getValue().outcome() == Outcome.INFO
                     && named.getValue().command() instanceof Command.Transaction transfer) {
-                boolean committed = places.containsKey(name);
-                int place = places.getOrDefault(name, Integer.MAX_VALUE);
+                boolean committed = commitOrder.containsKey(name);
+                int place = commitOrder.getOrDefault(name, Integer.MAX_VALUE);
                 last.forEach((key, balance) -> {
-                    if (places.getOrDefault(TransactionNames.writer(balance), -1) > place) {
+                    if (commitOrder.getOrDefault(TransactionNames.writer(balance), -1) > place) {
                         // The balance was computed later, so it includes this write.
                         seen.add(writeName(name, key));
                     }

@@ -16,7 +16,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A percentile of the time from call to return, or the mean. Waiting for locks does not count.
+ * The measures such as {@code latency.read.p99}: a percentile of the time from call to return, or
+ * the mean. Waiting for locks does not count.
  *
  * @param reads whether it measures reads; otherwise all operations that may change an object
  * @param percentile the percentile; null for the mean

@@ -10,9 +10,10 @@ import dev.anachron.history.Operation;
 import java.util.List;
 
 /**
- * Finds out which requests of a client an outage concerned.
+ * Classifies an outage of one client by what still worked meanwhile: it may concern only reads,
+ * only writes, one shard or some keys.
  *
- * @param all the series of its requests
+ * @param all all series of the client's requests
  */
 record OutageNames(NodeId client, List<RequestSeries> all) {
     private static final long EDGE_NANOS = ClientDeadline.LEAST_NANOS;
@@ -50,7 +51,7 @@ record OutageNames(NodeId client, List<RequestSeries> all) {
                 missed.replicas);
     }
 
-    /** Some requests are answered while an outage of all begins or ends. */
+    /** Whether another series worked during the outage. If it missed requests too, answers at the outage's edges do not count. */
     private static boolean worked(RequestSeries other, Interval time) {
         Interval inner = new Interval(time.fromNanos() + EDGE_NANOS, time.toNanos() - EDGE_NANOS);
         return other.workedIn(other.missedIn(time) ? inner : time);

@@ -18,7 +18,7 @@ final class OutageRules {
 
     private OutageRules() {}
 
-    /** Whether a request that is missed at this moment has the same cause as an earlier one. A miss that comes much later may have another. */
+    /** Whether a miss at {@code callNanos} belongs to the same outage as an earlier one: it follows within a second, or during the same fault. */
     static boolean isSameTrouble(Operation earlier, long callNanos, Dossier run) {
         return callNanos <= SimTime.plus(earlier.returnedNanos(), PAUSE_NANOS)
                 || run.timeline().faults().stream()

@@ -7,12 +7,15 @@ import dev.anachron.check.Dossier;
 import dev.anachron.history.Operation;
 import dev.anachron.trace.LoadCounts;
 
-/** How fast queues kept growing. An overloaded cluster has no latency of its own: it depends on the run's length. */
+/**
+ * Measures by how many messages per second the queues grew in the second half of the load; 0 unless
+ * they grew steadily. Growth means overload: latencies then depend on the length of the run.
+ */
 public final class QueueGrowth extends AbstractMeasure {
     /** A stable queue, even at a load of 0.95, rarely gains this many messages. */
-    private static final int LEAST_GAIN = 50;
+    private static final int LEAST_QUEUE_GAIN = 50;
 
-    private static final int LEAST_REQUESTS = 10;
+    private static final int LEAST_REQUEST_GAIN = 10;
 
     public QueueGrowth() {
         super(
@@ -32,16 +35,16 @@ public final class QueueGrowth extends AbstractMeasure {
         long leastStep = Math.min(
                 queued(load, middle) - queued(load, first),
                 queued(load, last) - queued(load, middle));
-        boolean grows = gain >= LEAST_GAIN
+        boolean grows = gain >= LEAST_QUEUE_GAIN
                 && 10 * leastStep >= gain
                 && queued(load, last - 1) > queued(load, first);
         return load.nodes().isEmpty()
                 ? Double.NaN
-                : grows ? 2.0 * gain * SimTime.SECOND / load.loaded().nanos() : elsewhere(run);
+                : grows ? 2.0 * gain * SimTime.SECOND / load.loaded().nanos() : growthOnLinks(run);
     }
 
-    /** A queue on a link shows in the requests: more and more are under way, and answers keep coming, each later than the last. */
-    private static double elsewhere(Dossier run) {
+    /** The growth of a queue on a link: ever more requests are under way, and the quickest answer is slower in each of the last three quarters. */
+    private static double growthOnLinks(Dossier run) {
         Interval loaded = run.load().loaded();
         long quarterNanos = loaded.nanos() / 4;
         long gain = 0;
@@ -50,19 +53,19 @@ public final class QueueGrowth extends AbstractMeasure {
             Interval wait = new Interval(operation.invokedNanos(), operation.returnedNanos());
             gain += (wait.contains(loaded.toNanos()) ? 1 : 0)
                     - (wait.contains(loaded.toNanos() - 2 * quarterNanos) ? 1 : 0);
-            long fromEnd = quarterNanos == 0
+            long quarterFromEnd = quarterNanos == 0
                             || !operation.ok()
                             || !loaded.contains(operation.returnedNanos())
                     ? quickestNanos.length
                     : (loaded.toNanos() - operation.returnedNanos()) / quarterNanos;
-            if (fromEnd < quickestNanos.length) {
-                quickestNanos[(int) fromEnd] =
-                        Math.min(quickestNanos[(int) fromEnd], operation.latencyNanos());
+            if (quarterFromEnd < quickestNanos.length) {
+                quickestNanos[(int) quarterFromEnd] =
+                        Math.min(quickestNanos[(int) quarterFromEnd], operation.latencyNanos());
             }
         }
         long leastStepNanos =
                 Math.min(quickestNanos[0] - quickestNanos[1], quickestNanos[1] - quickestNanos[2]);
-        return gain >= LEAST_REQUESTS
+        return gain >= LEAST_REQUEST_GAIN
                         && quickestNanos[0] != SimTime.NEVER
                         && leastStepNanos > quarterNanos / 20
                 ? 2.0 * gain * SimTime.SECOND / loaded.nanos()

@@ -15,7 +15,11 @@ import java.util.Map;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
-/** The requests of one kind to a shard, or to some of its keys, in the order of their calls. Each was missed or answered on time. */
+/**
+ * Indexes the requests of one kind to a shard, or to some of its keys, for finding outages: which
+ * were missed in a row, and when the next answer came on time. A request is missed if it failed or
+ * exceeded its deadline.
+ */
 final class RequestSeries {
     final Dossier part;
     final Kind kind;
@@ -65,8 +69,8 @@ final class RequestSeries {
             }
         }
         List<RequestSeries> all = new ArrayList<>();
-        byReplicas.forEach((replicas, own) -> Stream.of(Kind.READS, Kind.WRITES, Kind.ALL)
-                .forEach(kind -> all.add(new RequestSeries(part, kind, replicas, own))));
+        byReplicas.forEach((replicas, ofReplicas) -> Stream.of(Kind.READS, Kind.WRITES, Kind.ALL)
+                .forEach(kind -> all.add(new RequestSeries(part, kind, replicas, ofReplicas))));
         return all;
     }
 

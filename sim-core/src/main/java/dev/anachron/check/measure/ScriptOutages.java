@@ -10,24 +10,26 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The outages of a client without a workload. An outage lasts from a missed step to the next. After the last of them it ends where the
- * script stops looking, since a long pause shows nothing (Hauer et al., Meaningful Availability, NSDI 2020).
+ * Finds the outages of a client that follows a script. A step is missed if it fails or exceeds its
+ * deadline. An outage lasts from a missed step to the next step. After the last missed one, it ends
+ * when the script stops asking, since a long pause shows nothing (Hauer et al., Meaningful
+ * Availability, NSDI 2020).
  */
 final class ScriptOutages extends ClientOutages {
     private final Dossier run;
 
-    private final Map<List<Object>, List<Interval>> byKind = new LinkedHashMap<>();
+    private final Map<List<Object>, List<Interval>> byShardAndKind = new LinkedHashMap<>();
 
     /** @param steps by the name of their shard */
     ScriptOutages(Dossier run, Map<String, List<Operation>> steps) {
         this.run = run;
-        steps.forEach(this::add);
+        steps.forEach(this::addShard);
     }
 
-    private void add(String shard, List<Operation> steps) {
+    private void addShard(String shard, List<Operation> steps) {
 
         // Of each kind, the next step if it was missed.
-        Map<Outage.Kind, Missed> next = new LinkedHashMap<>();
+        Map<Outage.Kind, Missed> nextMissed = new LinkedHashMap<>();
         long untilNanos = run.endNanos();
         boolean nextIsMissed = false;
         for (int i = steps.size() - 1; i >= 0; i--) {
@@ -44,7 +46,7 @@ final class ScriptOutages extends ClientOutages {
             }
             nextIsMissed = missed;
             Outage.Kind kind = Outage.Kind.of(step);
-            Missed later = next.remove(kind);
+            Missed later = nextMissed.remove(kind);
             if (missed) {
 
                 long toNanos = untilNanos;
@@ -53,9 +55,9 @@ final class ScriptOutages extends ClientOutages {
                     // Steps of the other kind between them do not make the store available.
                     unavailable.add(new Interval(nextNanos, later.callNanos));
                 }
-                next.put(kind, new Missed(step.invokedNanos(), toNanos));
+                nextMissed.put(kind, new Missed(step.invokedNanos(), toNanos));
                 Interval outage = new Interval(step.invokedNanos(), toNanos);
-                byKind.computeIfAbsent(List.of(shard, kind), _ -> new ArrayList<>())
+                byShardAndKind.computeIfAbsent(List.of(shard, kind), _ -> new ArrayList<>())
                         .add(outage);
                 if (outage.toNanos() == run.endNanos()) {
                     open.add(outage);
@@ -90,6 +92,6 @@ final class ScriptOutages extends ClientOutages {
 
     @Override
     List<Interval> outages(RequestSeries series) {
-        return byKind.getOrDefault(List.of(series.part.shard().name(), series.kind), List.of());
+        return byShardAndKind.getOrDefault(List.of(series.part.shard().name(), series.kind), List.of());
     }
 }

@@ -21,8 +21,10 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
- * The outages of a client with a workload. An outage lasts from a missed request until the last one of its {@linkplain RequestSeries
- * series} that was missed in a row stops showing trouble, or until an answer on time in that series.
+ * Finds the outages of a client with a workload. A request is missed if it fails or exceeds its
+ * deadline. An outage begins with the first of several misses in a row in one {@link
+ * RequestSeries}. It ends with the next answer on time in that series, or earlier if other answers
+ * show that the store has recovered.
  */
 final class WorkloadOutages extends ClientOutages {
     private static final Dossier.Question<LongSummaryStatistics> TIMELY_ANSWER_NANOS =
@@ -39,52 +41,49 @@ final class WorkloadOutages extends ClientOutages {
         return nanos;
     };
 
-    /** A lossy network makes two requests in a row miss now and then. */
+    /** The misses in a row that make an outage of only some keys. A lossy network causes two now and then. */
     private static final int FEWEST_MISSES_OF_KEYS = 3;
 
     private final Dossier run;
     private final Interval workload;
     private final List<Operation> requests;
-    private final List<RequestSeries> all;
+    private final List<RequestSeries> allSeries;
     private final Map<RequestSeries, List<Interval>> outages = new LinkedHashMap<>();
 
     /** @param requests the requests of all the client's series, in the order of their calls */
     WorkloadOutages(
-            Dossier run, Interval workload, List<Operation> requests, List<RequestSeries> all) {
+            Dossier run, Interval workload, List<Operation> requests, List<RequestSeries> allSeries) {
         this.run = run;
         this.workload = workload;
         this.requests = requests;
-        this.all = all;
+        this.allSeries = allSeries;
         observed.add(workload);
         Measuring measuring = run.load().measuring();
         Interval running = new Interval(
                 measuring.skipsElection() ? measuring.window().fromNanos() : 0, SimTime.NEVER);
-        boolean estimates = asksRarely() && requests.stream().anyMatch(Operation::ok);
-        for (RequestSeries series : all) {
+        boolean isSampled = asksRarely() && requests.stream().anyMatch(Operation::ok);
+        for (RequestSeries series : allSeries) {
             for (Misses misses : series.misses(
                     (missed, next) -> OutageRules.isSameTrouble(missed, next.invokedNanos(), run)
                             || next.invokedNanos() < troubleEndNanos(missed, series.part))) {
                 long answerNanos = Math.min(
                         series.answerAfter(misses.last()),
                         troubleEndNanos(misses.last(), series.part));
-                Interval time = outage(misses, answerNanos);
+                Interval time = outageOf(misses, answerNanos);
                 if (!series.replicas.isEmpty() && !lostReplicas(misses, time)) {
                     continue;
                 }
                 outages.computeIfAbsent(series, _ -> new ArrayList<>())
-                        .add(shown(misses, time).within(running));
-                unavailable.addAll(estimates ? estimate(misses, time, answerNanos) : List.of(time));
-                if (series.answerAfter(misses.last()) == SimTime.NEVER && goesOn(misses, time)) {
+                        .add(shownPart(misses, time).within(running));
+                unavailable.addAll(isSampled ? estimate(misses, time, answerNanos) : List.of(time));
+                if (series.answerAfter(misses.last()) == SimTime.NEVER && mayContinue(misses, time)) {
                     open.add(time);
                 }
             }
         }
     }
 
-    /**
-     * A late answer shows that the store served. A failure does not, so it counts until the store may have recovered and answers
-     * any request on time.
-     */
+    /** When the trouble behind a miss ended: at its late answer, or after a failure at the first timely answer since a possible recovery. */
     private long troubleEndNanos(Operation missed, Dossier part) {
         if (missed.ok()) {
             return missed.returnedNanos();
@@ -92,7 +91,7 @@ final class WorkloadOutages extends ClientOutages {
         long recoveryNanos = recoveryNanos(missed, part);
         return Math.max(
                 missed.returnedNanos(),
-                all.stream()
+                allSeries.stream()
                         .mapToLong(series -> series.answerFrom(recoveryNanos))
                         .reduce(SimTime.NEVER, Math::min));
     }
@@ -109,7 +108,7 @@ final class WorkloadOutages extends ClientOutages {
         RequestSeries keys = misses.series();
         Interval early = OutageNames.firstHalf(time);
         return misses.count() >= FEWEST_MISSES_OF_KEYS
-                && all.stream()
+                && allSeries.stream()
                         .anyMatch(other -> other.part.equals(keys.part)
                                 && other.kind == keys.kind
                                 && other.workedIn(early))
@@ -125,7 +124,7 @@ final class WorkloadOutages extends ClientOutages {
                                 fault.parties().stream().anyMatch(keys.replicas::contains));
     }
 
-    private Interval outage(Misses misses, long answerNanos) {
+    private Interval outageOf(Misses misses, long answerNanos) {
         Operation last = misses.last();
         long fromNanos = misses.first().invokedNanos();
         if (last.ok() && misses.series().answerAfter(last) > workload.toNanos()) {
@@ -145,7 +144,7 @@ final class WorkloadOutages extends ClientOutages {
                 Math.max(workload.toNanos(), timeOf(end).toNanos()));
     }
 
-    /** A workload ends early if its client stops for good. */
+    /** When the client stopped asking: at the end of its workload, or earlier if it stopped for good. */
     private long askingEndNanos(NodeId client) {
         return run.timeline().timesWithout(List.of(client), run.endNanos()).stream()
                 .filter(stop -> stop.toNanos() >= workload.toNanos())
@@ -153,16 +152,16 @@ final class WorkloadOutages extends ClientOutages {
                 .reduce(workload.toNanos(), Math::min);
     }
 
-    /** A client that was never served shows no outage before its first request if others were served by then. */
-    private Interval shown(Misses misses, Interval time) {
+    /** The outage as it is reported: it begins only at the first missed request if any client had been served before that. */
+    private Interval shownPart(Misses misses, Interval time) {
         long callNanos = misses.first().invokedNanos();
         return misses.series().part.answer(TIMELY_ANSWER_NANOS).getMin() < callNanos
                 ? new Interval(callNanos, time.toNanos())
                 : time;
     }
 
-    /** Whether the store may have stayed out after the client stopped. */
-    private boolean goesOn(Misses misses, Interval time) {
+    /** Whether the outage may have gone on after the client stopped asking. */
+    private boolean mayContinue(Misses misses, Interval time) {
         Dossier part = misses.series().part;
         return time.toNanos() >= workload.toNanos()
                 && time.nanos() >= ClientDeadline.nanos(misses.last(), run.load())
@@ -171,7 +170,7 @@ final class WorkloadOutages extends ClientOutages {
                 && !OutageRules.isDown(part, time.toNanos());
     }
 
-    /** Rare requests are a sample that misses some outages, so each moment between two counts like the nearer one. */
+    /** The unavailable time of a client that asks rarely. Each moment between two of its requests counts like the nearer request. */
     private List<Interval> estimate(Misses misses, Interval outage, long answerNanos) {
         Operation last = misses.last();
         if (last.ok() && last.returnedNanos() <= run.load().measuring().window().fromNanos()) {
@@ -196,9 +195,9 @@ final class WorkloadOutages extends ClientOutages {
                         .within(workload));
     }
 
-    /** The client's next answer on time, of any kind. A late answer ends its outage earlier, but its sample reaches that far. */
+    /** The client's next answer on time of any kind after a late one, but not before the end of the outage. */
     private long nextAnswerNanos(Operation late, Interval outage) {
-        return all.stream()
+        return allSeries.stream()
                 .mapToLong(series -> series.answerAfter(late))
                 .filter(nanos -> nanos != SimTime.NEVER)
                 .map(nanos -> Math.max(nanos, outage.toNanos()))
@@ -223,7 +222,7 @@ final class WorkloadOutages extends ClientOutages {
         return BinarySearch.firstIndex(requests, operation -> operation.id() >= request.id());
     }
 
-    /** An open client calls again while it waits, and the new request then shows whether it is served. */
+    /** The time from a request's call to its return, or to the next call if that comes first, as it can for an open client. */
     private Interval timeOf(int index) {
         Operation request = requests.get(index);
         long nextNanos = index + 1 < requests.size()

@@ -56,7 +56,7 @@ record Accesses(
         }
     }
 
-    /** The dossier knows a transaction only as a whole. */
+    /** The object's data type. For transactions it is inferred here, since the dossier does not split them by object. */
     ObjectKind kind(Dossier run) {
         return ofTransactions || changes.isEmpty()
                 ? ObjectKind.of(changes)

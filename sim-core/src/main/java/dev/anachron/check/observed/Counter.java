@@ -12,7 +12,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A read of a counter misses additions if its sum is out of their {@linkplain SumBound bounds}. */
+/**
+ * Finds the additions that a read of a counter misses: its sum must lie within the {@linkplain
+ * SumBound bounds} that the additions since the last write or deletion allow.
+ */
 final class Counter implements DataType {
     private final Dossier run;
     private final Writes acknowledged = new Writes();
@@ -54,11 +57,11 @@ final class Counter implements DataType {
             @Nullable Operation reset,
             @Nullable Operation next,
             List<Operation> additions) {
-        boolean known = earlier == null || reset == null || earlier.precedes(reset);
+        boolean orderIsKnown = earlier == null || reset == null || earlier.precedes(reset);
         periods.add(new Period(
                 reset,
                 next,
-                known
+                orderIsKnown
                         ? List.of(
                                 new SumBound(1, reset, additions),
                                 new SumBound(-1, reset, additions))

@@ -18,7 +18,11 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** A set, a list or a text. Each of its items is like a register that is either there or not. */
+/**
+ * Finds the changes that a read of a set, a list or a text misses. Each item is judged like a
+ * register that is either there or not. Only items that may have changed since the previous read
+ * are checked again.
+ */
 final class Elements implements DataType {
     private static final Comparator<Operation> BY_ANSWER =
             Comparator.comparingLong(Operation::returnedNanos);
@@ -33,9 +37,9 @@ final class Elements implements DataType {
     private final List<Operation> acknowledged;
 
     /** The items that the next read may have wrong. All others were right, and have not changed since. */
-    private final List<Item> open = new ArrayList<>();
+    private final List<Item> toRecheck = new ArrayList<>();
 
-    private final ItemChanges shown = new ItemChanges(this::count);
+    private final ItemChanges readDiff = new ItemChanges(this::countCopies);
     private int nextAcknowledged;
 
     private static final class Item {
@@ -45,9 +49,9 @@ final class Elements implements DataType {
         /** Whether a write of the whole object contains the item. */
         boolean written;
 
-        boolean isOpen;
+        boolean needsRecheck;
 
-        /** How often the latest value has the item. */
+        /** How often the latest read has the item. */
         int copies;
     }
 
@@ -75,7 +79,7 @@ final class Elements implements DataType {
         item(value).added.add(addition);
 
         if (value instanceof Value.Text word) {
-            shown.expect(word);
+            readDiff.expect(word);
         }
     }
 
@@ -83,18 +87,18 @@ final class Elements implements DataType {
         return items.computeIfAbsent(Objects.requireNonNull(value), _ -> new Item());
     }
 
-    private void count(Value value, int more) {
+    private void countCopies(Value value, int delta) {
         Item item = items.get(value);
         if (item != null) {
-            item.copies += more;
-            reopen(item);
+            item.copies += delta;
+            markForRecheck(item);
         }
     }
 
-    private void reopen(Item item) {
-        if (!item.isOpen) {
-            item.isOpen = true;
-            open.add(item);
+    private void markForRecheck(Item item) {
+        if (!item.needsRecheck) {
+            item.needsRecheck = true;
+            toRecheck.add(item);
         }
     }
 
@@ -105,19 +109,19 @@ final class Elements implements DataType {
                         && acknowledged.get(i).returnedNanos() <= read.invokedNanos();
                 i++) {
             Value value = Operations.item(acknowledged.get(i).command());
-            (value == null ? items.values() : List.of(item(value))).forEach(this::reopen);
-            // An answer in the same instant binds only its own client, so the next read must look
-            // again.
+            (value == null ? items.values() : List.of(item(value))).forEach(this::markForRecheck);
+            // Only its own client must see a change that is answered in the same instant, so the
+            // next read checks it again.
             nextAcknowledged += acknowledged.get(i).returnedNanos() < read.invokedNanos() ? 1 : 0;
         }
-        shown.moveTo(read);
+        readDiff.moveTo(read);
         List<Operation> missed = new ArrayList<>();
-        open.removeIf(item -> {
-            item.isOpen = addMissed(item, read, missed)
+        toRecheck.removeIf(item -> {
+            item.needsRecheck = addMissed(item, read, missed)
                     || item.added.hasCallDuring(read)
                     || item.removed.hasCallDuring(read)
                     || resets.hasCallDuring(read);
-            return !item.isOpen;
+            return !item.needsRecheck;
         });
         // The items do not show whether a read missed a write of the whole object.
         return missed.isEmpty() && !Accesses.isStart(resets.lastFor(read))
@@ -143,13 +147,13 @@ final class Elements implements DataType {
             return missed.size() > before;
         }
         missed.addAll(item.removed.between(addition, read));
-        List<Operation> wholes = resets.between(addition, read);
-        wholes.stream().filter(whole -> !missed.contains(whole)).forEach(missed::add);
-        return missed.size() > before || !wholes.isEmpty();
+        List<Operation> missedResets = resets.between(addition, read);
+        missedResets.stream().filter(reset -> !missed.contains(reset)).forEach(missed::add);
+        return missed.size() > before || !missedResets.isEmpty();
     }
 
     private List<Operation> missed(Operation read, Collection<Item> candidates) {
-        shown.moveTo(read);
+        readDiff.moveTo(read);
         List<Operation> missed = new ArrayList<>();
         candidates.forEach(item -> addMissed(item, read, missed));
         return missed;

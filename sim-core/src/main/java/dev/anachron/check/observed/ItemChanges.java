@@ -10,17 +10,17 @@ import java.util.function.ObjIntConsumer;
 
 /** Reports the items by which each read of a collection differs from the one before. Successive values are mostly alike. */
 public final class ItemChanges {
-    private final ObjIntConsumer<Value> counter;
+    private final ObjIntConsumer<Value> listener;
     private final BitSet wordLengths = new BitSet();
     private final BitSet firstLetters = new BitSet();
     private List<Value> before = List.of();
 
-    /** The counter gets an item with 1 if a copy of it came, or with -1 if one went. */
-    public ItemChanges(ObjIntConsumer<Value> counter) {
-        this.counter = counter;
+    /** The listener gets an item with 1 if a copy of it came, or with -1 if one went. */
+    public ItemChanges(ObjIntConsumer<Value> listener) {
+        this.listener = listener;
     }
 
-    /** A text does not mark its items, so all its parts count that could be an appended word. */
+    /** Registers an appended word. A text does not mark its items, so every substring with such a length and first letter is reported. */
     public void expect(Value.Text word) {
         wordLengths.set(word.content().length());
         firstLetters.set(word.content().charAt(0));
@@ -55,10 +55,10 @@ public final class ItemChanges {
             tail++;
         }
         for (int i = head; i < old.size() - tail; i++) {
-            counter.accept(old.get(i), -1);
+            listener.accept(old.get(i), -1);
         }
         for (int i = head; i < next.size() - tail; i++) {
-            counter.accept(next.get(i), 1);
+            listener.accept(next.get(i), 1);
         }
     }
 
@@ -77,7 +77,7 @@ public final class ItemChanges {
         for (int length = nextWordLength(0); length > 0; length = nextWordLength(length)) {
             for (int end = Math.max(length, head + 1); end <= text.length(); end++) {
                 if (firstLetters.get(text.charAt(end - length))) {
-                    counter.accept(new Value.Text(text.substring(end - length, end)), sign);
+                    listener.accept(new Value.Text(text.substring(end - length, end)), sign);
                 }
             }
         }

@@ -28,15 +28,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The acknowledged writes that reads lack and never show again. Such a write is lost if a strong read lacks it at a node that
- * {@linkplain SettlingTimes#mustShow must show} it, or if the final reads at all nodes do.
+ * Finds the acknowledged writes that reads prove lost, without using what the nodes have noted. A
+ * read must lack the write, and no later read may show it. That is a proof if it is a strong read
+ * at a node that {@linkplain SettlingTimes#mustShow must show} the write, or if the final reads at
+ * all nodes lack it.
  */
 public final class ObservedLosses {
 
     private final Dossier run;
-    private final BitSet counted = new BitSet();
+    private final BitSet alreadyLost = new BitSet();
     private final List<Missing> lost = new ArrayList<>();
-    private @Nullable SettlingTimes recovery;
+    private @Nullable SettlingTimes settling;
 
     /** A write and a read that lacks it. Either may be a statement of a transaction. */
     public record Missing(Operation write, Operation read) {}
@@ -48,7 +50,7 @@ public final class ObservedLosses {
      */
     public ObservedLosses(Dossier run, List<Operation> known) {
         this.run = run;
-        known.forEach(write -> counted.set(write.id()));
+        known.forEach(write -> alreadyLost.set(write.id()));
         for (ObservedObject object : ObservedObject.of(run)) {
             if (run.clientsOnly()) {
                 findInRecorded(object);
@@ -64,14 +66,14 @@ public final class ObservedLosses {
         return List.copyOf(lost);
     }
 
-    private SettlingTimes recovery() {
-        if (recovery == null) {
-            recovery = new SettlingTimes(run);
+    private SettlingTimes settling() {
+        if (settling == null) {
+            settling = new SettlingTimes(run);
         }
-        return recovery;
+        return settling;
     }
 
-    /** Most runs have no stale reads, or only replicas that lag a little. */
+    /** A quick test that skips most objects: those without stale reads, or whose replicas only lag a little. */
     private boolean mayHaveLost(ObservedObject object) {
         boolean faults = !run.timeline().stops().isEmpty()
                 || run.history().circumstances().finalReadsNanos() != SimTime.NEVER;
@@ -97,7 +99,7 @@ public final class ObservedLosses {
                 continue;
             }
             Object overwritten = object.type() instanceof Register ? first.id() : "";
-            boolean calm = recovery().isCalm(read, SettlingTimes.OF_NODE_NANOS);
+            boolean calm = settling().isCalm(read, SettlingTimes.OF_NODE_NANOS);
             if (tried.add(
                     List.of(SettlingTimes.node(read), read.client().owner(), overwritten, calm))) {
                 deciding.add(i);
@@ -109,9 +111,9 @@ public final class ObservedLosses {
         }
         for (int i : deciding) {
             Operation read = object.reads().get(i).read();
-            List<Operation> missing = missing(object, i, write -> recovery().mustShow(read, write));
+            List<Operation> missing = neverShownFrom(object, i, write -> settling().mustShow(read, write));
             if (!missing.isEmpty() && RequestLog.of(run).isStrong(read)) {
-                add(hasOneCopy(object) ? missing(object, i, write -> true) : missing, read);
+                addLosses(hasOneCopy(object) ? neverShownFrom(object, i, write -> true) : missing, read);
             }
         }
     }
@@ -133,14 +135,14 @@ public final class ObservedLosses {
             return;
         }
         Operation first = reads.get(from).read();
-        boolean marked = run.history().isFinal(first);
+        boolean isMarkedFinal = run.history().isFinal(first);
         List<Operation> last = reads.subList(from, reads.size()).stream()
                 .map(ObservedRead::read)
                 .toList();
-        if (!marked
+        if (!isMarkedFinal
                 && !last.stream()
                         .allMatch(
-                                read -> recovery().isCalm(read, SettlingTimes.OF_REPLICAS_NANOS))) {
+                                read -> settling().isCalm(read, SettlingTimes.OF_REPLICAS_NANOS))) {
             return;
         }
         // Replicas that have not merged yet may each have a part of a sum.
@@ -150,13 +152,13 @@ public final class ObservedLosses {
         long lackedSinceNanos = object.type() instanceof Register
                 ? lackedByAllSinceNanos(reads.subList(from, reads.size()))
                 : 0;
-        List<Operation> missing = missing(
+        List<Operation> missing = neverShownFrom(
                 object,
                 from,
                 write -> !(write.command() instanceof Command.Remove)
-                        && (marked || (isLongBefore(write, first) && !wasOnlyLate(write, object))));
+                        && (isMarkedFinal || (isLongBefore(write, first) && !wasOnlyLate(write, object))));
         // A strong read speaks for the whole store, and a weak one only for its node.
-        add(
+        addLosses(
                 missing.stream()
                         .filter(write -> write.returnedNanos() >= lackedSinceNanos
                                 || RequestLog.of(run).isStrong(first))
@@ -195,7 +197,7 @@ public final class ObservedLosses {
         return sinceNanos != SimTime.NEVER;
     }
 
-    /** Whether all replicas show the same sum, and it is not what each has acknowledged itself. */
+    /** Whether all replicas show the same sum, unless each merely shows the additions that it acknowledged itself. */
     private static boolean isOneSum(ObservedObject counter, List<Operation> reads) {
         Map<NodeId, Long> acknowledgedByNode = new LinkedHashMap<>();
         counter.acknowledged()
@@ -212,26 +214,30 @@ public final class ObservedLosses {
         return read.invokedNanos() - write.returnedNanos() >= SettlingTimes.OF_REPLICAS_NANOS;
     }
 
-    /** A recorded history shows neither all nodes nor their recovery. */
+    /** Finds losses in a history from a file, which shows neither all nodes nor their recovery. */
     private void findInRecorded(ObservedObject object) {
         int from = firstFinalRead(object);
         if (from < object.reads().size()) {
-            add(missing(object, from, write -> true), object.reads().get(from).read());
+            addLosses(neverShownFrom(object, from, write -> true), object.reads().get(from).read());
         } else if (from > 0) {
             Operation last = object.reads().get(from - 1).read();
-            boolean named = last.servedBy() != null || !(object.type() instanceof Register);
-            add(
-                    missing(
+            boolean nodeIsKnown = last.servedBy() != null || !(object.type() instanceof Register);
+            addLosses(
+                    neverShownFrom(
                             object,
                             from - 1,
-                            write -> named
+                            write -> nodeIsKnown
                                     && Objects.equals(write.servedBy(), last.servedBy())
                                     && isLongBefore(write, last)),
                     last);
         }
     }
 
-    /** If no read is marked as final, the last one is: that of a set as for {@code nothing-lost}, of others if no addition follows. */
+    /**
+     * The index of the first final read; the number of reads if there is none. Without marks, the
+     * last read of a counter or collection is final if it follows all acknowledged changes, or any
+     * insertion into a set.
+     */
     private int firstFinalRead(ObservedObject object) {
         List<ObservedRead> reads = object.reads();
         if (run.history().circumstances().finalReadsNanos() != SimTime.NEVER || reads.isEmpty()) {
@@ -247,14 +253,14 @@ public final class ObservedLosses {
         return reads.size() - (decides ? 1 : 0);
     }
 
-    private List<Operation> missing(ObservedObject object, int read, Predicate<Operation> due) {
-        return object.neverShown(read, write -> !counted.get(write.id()) && due.test(write));
+    private List<Operation> neverShownFrom(ObservedObject object, int read, Predicate<Operation> eligible) {
+        return object.neverShown(read, write -> !alreadyLost.get(write.id()) && eligible.test(write));
     }
 
-    private void add(List<Operation> writes, Operation read) {
+    private void addLosses(List<Operation> writes, Operation read) {
         for (Operation write : writes) {
-            if (!counted.get(write.id())) {
-                counted.set(write.id());
+            if (!alreadyLost.get(write.id())) {
+                alreadyLost.set(write.id());
                 lost.add(new Missing(write, read));
             }
         }
@@ -268,7 +274,7 @@ public final class ObservedLosses {
             if (last != null
                     && write != null
                     && (last.staleNanos() >= SettlingTimes.OF_NODE_NANOS
-                            || recovery().crashedBetween(write, last.read()))) {
+                            || settling().crashedBetween(write, last.read()))) {
                 return Optional.of(new Missing(write, last.read()));
             }
         }
@@ -293,7 +299,7 @@ public final class ObservedLosses {
         ObservedRead last = object.lastRead();
         return last != null
                 && last.missed() == 0
-                && last.read().invokedNanos() > recovery().lastCrashNanos()
+                && last.read().invokedNanos() > settling().lastCrashNanos()
                 && !mayHideLoss(object);
     }
 

@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * One object with what its reads missed.
  *
- * @param reads those whose values tell that, in the order of their calls
+ * @param reads the reads whose values show what they missed, in the order of their calls
  */
 record ObservedObject(Accesses accesses, DataType type, List<ObservedRead> reads) {
     private static final Question<List<ObservedObject>> QUESTION = ObservedObject::find;
 
-    /** Logs are left out, and objects that got the commands of several types. */
+    /** All objects of a run, except logs and those that got the commands of several types. */
     static List<ObservedObject> of(Dossier run) {
         return run.answer(QUESTION);
     }

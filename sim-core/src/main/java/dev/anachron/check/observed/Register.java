@@ -12,7 +12,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** A read of a register misses the writes that began after every write of its value had ended. Values may repeat. */
+/**
+ * Finds the writes that a read of a register misses: those that began after every write of the
+ * read's value had ended, and were acknowledged before the read. Values may repeat.
+ */
 final class Register implements DataType {
     private final Accesses accesses;
     private final Writes acknowledged = new Writes();
@@ -74,9 +77,9 @@ final class Register implements DataType {
 
     @Override
     public List<Operation> neverShown(
-            Operation read, List<ObservedRead> later, Predicate<Operation> due) {
+            Operation read, List<ObservedRead> later, Predicate<Operation> eligible) {
         List<Operation> missed = acknowledged.between(lastWriter(read), read);
-        missed.removeIf(due.negate());
+        missed.removeIf(eligible.negate());
         Set<Operation> seen = new LinkedHashSet<>();
         for (int i = 0; i < later.size() && !missed.isEmpty(); i++) {
             Operation other = later.get(i).read();

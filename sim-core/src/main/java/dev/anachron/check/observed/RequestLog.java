@@ -14,7 +14,10 @@ import dev.anachron.trace.TraceEvent.Sent;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/** What only the clients' messages show of their requests. A sweep must repeat its run for that, so ask last. */
+/**
+ * Finds in the clients' messages what the history lacks: which reads were weak, and which additions
+ * arrived twice. A sweep must repeat its run to get the messages, so callers ask this last.
+ */
 public final class RequestLog {
     private static final Question<RequestLog> QUESTION = RequestLog::new;
 
@@ -34,8 +37,8 @@ public final class RequestLog {
                     && sent.message() instanceof Request request
                     && !request.level().equals(ConsistencyLevel.STRONG)) {
                 weakReads.add(new Call(sent.from(), sent.atNanos()));
-            } else if (event instanceof Delivered got
-                    && got.message() instanceof Request request
+            } else if (event instanceof Delivered delivered
+                    && delivered.message() instanceof Request request
                     && request.command() instanceof Command.Add add
                     && !arrived.add(new Call(request.client(), request.serial()))) {
                 repeated.add(new Direction(add.key(), Long.signum(add.delta())));

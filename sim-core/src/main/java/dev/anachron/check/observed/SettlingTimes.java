@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A cluster's only node must show a write as soon as it has restarted.
  */
 final class SettlingTimes {
-    /** The time that the node in charge gets, after the write and after the last fault. */
+    /** The time to show a write that the node in charge gets: the node that acknowledged it, or one that took over. */
     static final long OF_NODE_NANOS = SimTime.millis(500);
 
     /** The time that replicas get, as for {@code convergence}. */
@@ -49,11 +49,11 @@ final class SettlingTimes {
             FaultType.BYZANTINE);
 
     private final Dossier run;
-    private final List<Interval> disturbed;
-    private final List<Interval> someDown;
-    private final Map<NodeId, List<Interval>> down = new LinkedHashMap<>();
+    private final List<Interval> disturbedTimes;
+    private final List<Interval> anyNodeDown;
+    private final Map<NodeId, List<Interval>> downByNode = new LinkedHashMap<>();
 
-    /** By node, the times at which it acknowledged changes, in order. */
+    /** By node, the changes that it acknowledged, in the order of their returns. */
     private final Map<NodeId, List<Operation>> acknowledgements = new LinkedHashMap<>();
 
     /** By object, the calls of the reads that missed nothing, in order. */
@@ -72,14 +72,14 @@ final class SettlingTimes {
             if (run.trace().shards().home(node) != null) {
                 add(stop, !crash, times);
                 if (crash) {
-                    down.computeIfAbsent(node, _ -> new ArrayList<>())
+                    downByNode.computeIfAbsent(node, _ -> new ArrayList<>())
                             .add(new Interval(stop.fromNanos(), stop.toNanos()));
                 }
             }
         }
-        this.disturbed = Interval.union(times);
-        this.someDown =
-                Interval.union(down.values().stream().flatMap(List::stream).toList());
+        this.disturbedTimes = Interval.union(times);
+        this.anyNodeDown =
+                Interval.union(downByNode.values().stream().flatMap(List::stream).toList());
         ObservedObject.of(run).stream()
                 .flatMap(ObservedObject::acknowledged)
                 .forEach(change -> acknowledgements
@@ -104,7 +104,7 @@ final class SettlingTimes {
 
     /** Whether nothing disturbed the store during a read, and for this long before it. */
     boolean isCalm(Operation read, long nanos) {
-        return !new Interval(read.invokedNanos() - nanos, read.returnedNanos()).overlaps(disturbed);
+        return !new Interval(read.invokedNanos() - nanos, read.returnedNanos()).overlaps(disturbedTimes);
     }
 
     /** Whether the node that acknowledged a write crashed between that and a read. */
@@ -113,7 +113,7 @@ final class SettlingTimes {
     }
 
     private @Nullable Interval crashBetween(Operation write, Operation read) {
-        List<Interval> crashes = down.getOrDefault(node(write), List.of());
+        List<Interval> crashes = downByNode.getOrDefault(node(write), List.of());
         int before = firstIndex(crashes, crash -> crash.fromNanos() >= read.returnedNanos());
         return before > 0 && crashes.get(before - 1).fromNanos() >= write.invokedNanos()
                 ? crashes.get(before - 1)
@@ -123,22 +123,22 @@ final class SettlingTimes {
     /** Whether the node of a read is in charge of a write, because it acknowledged it or took over, and has recovered. */
     boolean mustShow(Operation read, Operation write) {
         NodeId node = node(read);
-        boolean alone = run.trace().shards().of(read.command().key()).nodes().equals(List.of(node));
-        if ((run.history().circumstances().leaderless() && !alone) || node.equals(read.client())) {
+        boolean onlyNode = run.trace().shards().of(read.command().key()).nodes().equals(List.of(node));
+        if ((run.history().circumstances().leaderless() && !onlyNode) || node.equals(read.client())) {
             return false;
         }
         Interval crash = crashBetween(write, read);
         Interval since = new Interval(write.returnedNanos(), read.invokedNanos());
         boolean calm = since.nanos() >= OF_NODE_NANOS && isCalm(read, OF_NODE_NANOS);
         if (!node.equals(node(write))) {
-            boolean retired =
+            boolean writerRetired =
                     !acknowledges(node(write), read.invokedNanos() - OF_NODE_NANOS, SimTime.NEVER);
             return calm
-                    && retired
+                    && writerRetired
                     && (crash != null || hasTakenOver(read, write))
                     && !isShownElsewhere(read);
         } else if (crash != null) {
-            return calm || alone || hasRecovered(node, crash, read);
+            return calm || onlyNode || hasRecovered(node, crash, read);
         }
         if (write.command() instanceof Command.Add add && isInSum(add, write, read)) {
             return true;
@@ -148,7 +148,7 @@ final class SettlingTimes {
                 write.command() instanceof Command.Remove && acknowledgements.size() > 1;
         return calm
                 && !mayBeVoid
-                && !new Interval(read.invokedNanos(), read.returnedNanos()).overlaps(someDown);
+                && !new Interval(read.invokedNanos(), read.returnedNanos()).overlaps(anyNodeDown);
     }
 
     /** Whether another read of the object has just lacked nothing, as on the other side of a split brain. */
@@ -169,23 +169,23 @@ final class SettlingTimes {
     /** Whether the node of a read has taken writes since a fault, or has had the time to catch up after its own restart. */
     private boolean hasTakenOver(Operation read, Operation write) {
         Interval since = new Interval(write.returnedNanos(), read.invokedNanos());
-        return (since.overlaps(disturbed)
+        return (since.overlaps(disturbedTimes)
                         && acknowledges(node(read), since.fromNanos(), since.toNanos()))
                 || (new Interval(0, read.invokedNanos())
-                                .overlaps(down.getOrDefault(node(read), List.of()))
+                                .overlaps(downByNode.getOrDefault(node(read), List.of()))
                         && since.nanos() >= OF_REPLICAS_NANOS
                         && isCalm(read, OF_REPLICAS_NANOS));
     }
 
-    /** Whether a node has applied its own recent addition. Otherwise that could stand in for an older one that is lost. */
+    /** Whether the node must have applied its own recent addition by the read. If not, its absence could be taken for the loss of an older one. */
     private boolean isInSum(Command.Add add, Operation addition, Operation read) {
         return add.answers()
-                ? addition.value() instanceof Value.Int told
-                        && read.value() instanceof Value.Int shown
+                ? addition.value() instanceof Value.Int ownSum
+                        && read.value() instanceof Value.Int readSum
                         && add.delta() > 0
-                        && told.number() <= shown.number()
+                        && ownSum.number() <= readSum.number()
                         && isCalm(read, OF_NODE_NANOS)
-                : !down.isEmpty() && isCalm(read, OF_NODE_NANOS);
+                : !downByNode.isEmpty() && isCalm(read, OF_NODE_NANOS);
     }
 
     /** An answer that arrives after a restart may have left before the crash, so only a later change shows that the node works again. */
@@ -207,7 +207,7 @@ final class SettlingTimes {
 
     /** When a node last crashed; -1 if none did. */
     long lastCrashNanos() {
-        return down.values().stream()
+        return downByNode.values().stream()
                 .flatMap(List::stream)
                 .mapToLong(Interval::fromNanos)
                 .max()

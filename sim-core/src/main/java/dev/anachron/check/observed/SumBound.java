@@ -12,7 +12,11 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The least sum that a read of a counter may return, or the greatest. A sum does not name its parts, so each result is the least that explains it. */
+/**
+ * The least sum that a read of a counter may return, or the greatest, and the additions that a read
+ * beyond this bound lacks. A sum does not name its parts, so the fewest additions that explain the
+ * difference count. Amounts are multiplied by the sign, so both bounds use the same code.
+ */
 final class SumBound {
     private final int sign;
     private final long start;
@@ -23,7 +27,7 @@ final class SumBound {
     /** The changes in the other direction, which a read may show, in the order of their calls. */
     private final List<RunningSum> allowed;
 
-    private final long largest;
+    private final long largestAmount;
 
     /** @param sum the amounts of this change and of those before it */
     private record RunningSum(Operation change, long sum) {}
@@ -37,17 +41,17 @@ final class SumBound {
     SumBound(int sign, @Nullable Operation reset, List<Operation> additions) {
         this.sign = sign;
         this.start = reset == null ? 0 : Operations.number(Effect.of(reset));
-        this.required = steps(additions.stream()
+        this.required = runningSums(additions.stream()
                 .filter(addition -> addition.ok()
                         && amount(addition) > 0
                         && (reset == null || reset.precedes(addition)))
                 .sorted(Comparator.comparingLong(Operation::returnedNanos)));
-        this.allowed = steps(additions.stream().filter(addition -> amount(addition) < 0));
-        this.largest =
+        this.allowed = runningSums(additions.stream().filter(addition -> amount(addition) < 0));
+        this.largestAmount =
                 required.stream().mapToLong(step -> amount(step.change)).max().orElse(1);
     }
 
-    private List<RunningSum> steps(Stream<Operation> changes) {
+    private List<RunningSum> runningSums(Stream<Operation> changes) {
         List<RunningSum> steps = new ArrayList<>();
         changes.forEachOrdered(change ->
                 steps.add(new RunningSum(change, sum(steps, steps.size()) + amount(change))));
@@ -62,9 +66,9 @@ final class SumBound {
 
     /** What a read lacks by this bound. The latest additions count as missed. */
     ObservedRead observe(Operation read) {
-        long shown = shown(read);
+        long shownSum = shownSum(read);
         int end = firstIndex(required, step -> step.change.returnedNanos() >= read.invokedNanos());
-        int beyond = firstIndex(required, step -> step.sum > shown);
+        int beyond = firstIndex(required, step -> step.sum > shownSum);
         Operation first = beyond < end ? required.get(beyond).change : null;
         long sum = sum(required, end);
         for (;
@@ -73,29 +77,29 @@ final class SumBound {
                 end++) {
             Operation change = required.get(end).change;
             sum += change.precedes(read) ? amount(change) : 0;
-            first = first == null && sum > shown ? change : first;
+            first = first == null && sum > shownSum ? change : first;
         }
         return new ObservedRead(
-                read, first, first == null ? 0 : (int) ((sum - shown - 1) / largest + 1));
+                read, first, first == null ? 0 : (int) ((sum - shownSum - 1) / largestAmount + 1));
     }
 
     /** The fewest of these additions that explain the difference. */
-    List<Operation> lacked(Operation read, Predicate<Operation> due) {
+    List<Operation> lacked(Operation read, Predicate<Operation> eligible) {
         List<Operation> candidates = required.stream()
                 .map(RunningSum::change)
-                .filter(operation -> operation.precedes(read) && due.test(operation))
+                .filter(operation -> operation.precedes(read) && eligible.test(operation))
                 .sorted(Comparator.comparingLong(operation -> -amount(operation)))
                 .toList();
-        long left = candidates.stream().mapToLong(this::amount).sum() - shown(read);
+        long unexplained = candidates.stream().mapToLong(this::amount).sum() - shownSum(read);
         int count = 0;
-        while (left > 0) {
-            left -= amount(candidates.get(count++));
+        while (unexplained > 0) {
+            unexplained -= amount(candidates.get(count++));
         }
         return candidates.subList(0, count);
     }
 
     /** The most that the read can contain of the required changes. */
-    private long shown(Operation read) {
+    private long shownSum(Operation read) {
         return Math.max(0, margin(read));
     }
 
@@ -107,16 +111,16 @@ final class SumBound {
     private long margin(Operation read) {
         int called =
                 firstIndex(allowed, step -> step.change.invokedNanos() >= read.returnedNanos());
-        long other = sum(allowed, called);
+        long allowedSum = sum(allowed, called);
         for (;
                 called < allowed.size()
                         && allowed.get(called).change.invokedNanos() == read.returnedNanos();
                 called++) {
-            other += read.precedes(allowed.get(called).change)
+            allowedSum += read.precedes(allowed.get(called).change)
                     ? 0
                     : amount(allowed.get(called).change);
         }
-        return sign * (Operations.number(read.value()) - start) - other;
+        return sign * (Operations.number(read.value()) - start) - allowedSum;
     }
 
     private static long sum(List<RunningSum> steps, int count) {

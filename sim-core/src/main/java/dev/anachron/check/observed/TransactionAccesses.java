@@ -24,7 +24,7 @@ final class TransactionAccesses {
     private final History history;
 
     /** By object, the first transaction without an answer that computes its value. */
-    private final Map<String, Operation> computing = new LinkedHashMap<>();
+    private final Map<String, Operation> firstUnanswered = new LinkedHashMap<>();
 
     private @Nullable Map<String, Operation> byName;
 
@@ -42,7 +42,7 @@ final class TransactionAccesses {
                 }
             }
         }
-        computing
+        firstUnanswered
                 .keySet()
                 .forEach(key -> object(key).changes().sort(Comparator.comparingInt(Operation::id)));
     }
@@ -74,7 +74,7 @@ final class TransactionAccesses {
                 } else if (statement instanceof Statement.Append append) {
                     add(transaction, new Command.Append(append.key(), Value.of(append.item())));
                 } else if (statement.writes()) {
-                    computing.putIfAbsent(statement.target(), transaction);
+                    firstUnanswered.putIfAbsent(statement.target(), transaction);
                 }
             }
         }
@@ -92,7 +92,7 @@ final class TransactionAccesses {
         }
         // A transaction without an answer may have computed any number, unless the read names
         // another writer.
-        Operation unanswered = computing.get(read.key());
+        Operation unanswered = firstUnanswered.get(read.key());
         if (unanswered != null && read.value() instanceof Value.Int) {
             byName = byName == null ? TransactionNames.of(history) : byName;
             Operation writer = byName.getOrDefault(TransactionNames.writer(read), unanswered);

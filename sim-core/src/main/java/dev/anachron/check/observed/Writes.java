@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Some changes of one object, for questions about their order in real time. */
+/**
+ * Indexes some changes of one object by time. It tells which of them a read may show last, and
+ * which were acknowledged between an earlier operation and the read.
+ */
 public final class Writes {
     /** The changes, in the order of their calls. */
     private final List<Entry> all = new ArrayList<>(1);
@@ -32,7 +35,8 @@ public final class Writes {
         if (called == 0 || !read.precedes(all.get(called - 1).lastToEnd)) {
             return called == 0 ? null : all.get(called - 1).lastToEnd;
         }
-        // The client's next request began in the instant of the answer, and is not in it.
+        // That change is the client's next request, begun in the instant of the read's answer, so
+        // the read cannot show it.
         int earlier = calledBy(read.returnedNanos() - 1);
         Operation last = earlier == 0 ? null : all.get(earlier - 1).lastToEnd;
         for (Entry entry : all.subList(earlier, called)) {
@@ -77,7 +81,7 @@ public final class Writes {
         return found;
     }
 
-    /** Sums up {@link #between} from its two ends, since a replica that is cut off misses more with every read. */
+    /** The number and the first of the changes of {@link #between}. It looks only at both ends, since a cut-off replica misses more with every read. */
     ObservedRead missedSince(@Nullable Operation earlier, Operation read) {
         Operation first = null;
         int count = 0;
