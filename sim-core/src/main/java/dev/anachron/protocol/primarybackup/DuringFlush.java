@@ -7,7 +7,10 @@ import dev.anachron.spi.Outbox;
 import dev.anachron.spi.ParallelFlush;
 import dev.anachron.spi.Request;
 
-/** Reads while the disk flushes. No entry leaves early: a restarted primary keeps its epoch, and would use the position again. */
+/**
+ * Lets a node answer reads from its last flushed state while its disk is busy. No entry is sent before its flush: a restarted primary keeps
+ * its epoch, and would use the position again.
+ */
 final class DuringFlush implements ParallelFlush {
     private final Replica replica;
     private final Replication replication;
@@ -48,7 +51,7 @@ final class DuringFlush implements ParallelFlush {
 
     private boolean servesStrongRead(Request read) {
         if (read.level().equals(ConsistencyLevel.BOUNDED)) {
-            return replica.isYoung(freshNanos);
+            return replica.isFreshEnough(freshNanos);
         }
         if (replica.rules.localReads()) {
             return requests.canReadAt(read, replica.state().undo().flushedUpTo().position());

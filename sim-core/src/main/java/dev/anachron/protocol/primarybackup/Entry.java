@@ -43,7 +43,7 @@ record Entry(Version version, Incarnation author, Content content) implements Pr
         }
     }
 
-    /** What the label of a message tells of the entry; null for nothing. */
+    /** The command that a message's label shows for this entry; null if the entry has none. */
     @Nullable
     Described telling() {
         return content instanceof Change change ? change.command() : null;

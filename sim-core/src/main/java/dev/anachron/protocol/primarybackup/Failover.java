@@ -39,43 +39,40 @@ record Failover(Replica replica, Replication replication) {
             lead(replica.epoch() + 1, out);
             return;
         }
-        stand(false, out);
+        becomeCandidate(false, out);
     }
 
-    /** The primary hands over to this node. If failover needs no majority, this is enough. */
+    /** The primary hands over to this node. If failover needs no majority, this node leads without an election. */
     void onTakeOver(TakeOver message, Outbox out) {
         if (message.epoch() != replica.epoch() || replica.role() instanceof Primary) {
             return;
         }
         if (replica.rules.failover() == Rules.Failover.MAJORITY) {
-            stand(true, out);
+            becomeCandidate(true, out);
         } else if (replica.service == null || replica.service.primary().equals(replica.self())) {
             lead(replica.service == null ? replica.epoch() + 1 : replica.service.epoch(), out);
         }
     }
 
-    /**
-     * Keeps its own epoch until a majority agrees, so that a node that is cut off does not disturb
-     * the others.
-     */
-    private void stand(boolean planned, Outbox out) {
+    /** Keeps its own epoch until a majority agrees, so that a node that is cut off does not disturb the others. */
+    private void becomeCandidate(boolean planned, Outbox out) {
         Candidate candidate = new Candidate(replica.epoch() + 1, planned);
         replica.become(candidate, out);
         replica.setSuspectTimer(out);
         for (NodeId peer : replica.context.peers()) {
             out.send(peer, new Propose(candidate.epoch(), planned));
         }
-        promised(candidate, replica.self(), replica.log.last(), out);
+        countPromise(candidate, replica.self(), replica.log.last(), out);
         replica.reasons.waitsForPromises(out);
     }
 
     void onPromise(NodeId from, Promise message, Outbox out) {
         if (replica.role() instanceof Candidate candidate && candidate.epoch() == message.epoch()) {
-            promised(candidate, from, message.last(), out);
+            countPromise(candidate, from, message.last(), out);
         }
     }
 
-    private void promised(Candidate candidate, NodeId from, Version last, Outbox out) {
+    private void countPromise(Candidate candidate, NodeId from, Version last, Outbox out) {
         candidate.promises().put(from, last);
         if (candidate.promises().size() == replica.context.majority()) {
             promote(candidate, furthest(candidate), out);
@@ -132,11 +129,11 @@ record Failover(Replica replica, Replication replication) {
             out.send(from, new Superseded(replica.epoch()));
             return;
         }
-        boolean rival = replica.role() instanceof Candidate candidate
+        boolean ownBidWins = replica.role() instanceof Candidate candidate
                 && (candidate.epoch() > message.epoch()
                         || (candidate.epoch() == message.epoch() && goesFirst(from)));
-        boolean content = replica.trustsPrimary() && !message.planned();
-        if (!content && !rival) {
+        boolean trustsPrimary = replica.trustsPrimary() && !message.planned();
+        if (!trustsPrimary && !ownBidWins) {
             replica.follow(message.epoch(), null, out);
             out.note(new Fact.Voted(from, "epoch", message.epoch()));
             out.send(from, new Promise(message.epoch(), replica.log.last()));
@@ -145,10 +142,7 @@ record Failover(Replica replica, Replication replication) {
         }
     }
 
-    /**
-     * Of two candidates for one epoch, the first in the scenario continues. Otherwise both could
-     * block each other for ever.
-     */
+    /** Of two candidates for one epoch, the first in the scenario continues. Otherwise both could block each other for ever. */
     private boolean goesFirst(NodeId rival) {
         List<NodeId> nodes = replica.context.nodes();
         return nodes.indexOf(replica.self()) < nodes.indexOf(rival);
@@ -162,7 +156,7 @@ record Failover(Replica replica, Replication replication) {
 
     /** Fencing: a node that hears of a later epoch stops being the primary. */
     void onSuperseded(NodeId from, Superseded message, Outbox out) {
-        if (message.epoch() > replica.epoch() && !replica.isDeaf()) {
+        if (message.epoch() > replica.epoch() && !replica.ignoresLaterEpochs()) {
             replica.follow(message.epoch(), null, out);
         } else if (message.epoch() > replica.epoch()) {
             replica.reasons.staysPrimary(from, message.epoch(), out);

@@ -10,9 +10,9 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Linearizable reads at any node for which the primary waits. Such a node has every change that another node may show, so a
- * read only waits if a change of its object is not done yet (Terrace and Freedman, "Object storage on CRAQ", 2009; Azure
- * Cosmos DB's read barrier). No clock is needed.
+ * Holds back strong reads until the pending changes of their object are done. This makes reads linearizable at any node for which the
+ * primary waits. Such a node has every change that another node may show, so a read only waits if a change of its object is not done yet
+ * (Terrace and Freedman, "Object storage on CRAQ", 2009; Azure Cosmos DB's read barrier). No clock is needed.
  */
 final class LocalReads {
     private final Replica replica;
@@ -24,9 +24,9 @@ final class LocalReads {
         this.replica = replica;
     }
 
-    /** The last entry that another node may show for this read's object, and this node does not; 0 if there is none. */
-    long lacks(Request read, long shown) {
-        for (long position = replica.log.lastPosition(); position > shown; position--) {
+    /** The position of the last change of the read's object that this node has not applied, although another node may have; 0 if none. */
+    long lacks(Request read, long appliedUpTo) {
+        for (long position = replica.log.lastPosition(); position > appliedUpTo; position--) {
             if (replica.log.get(position).content() instanceof Entry.Change change
                     && change.command().key().equals(read.command().key())) {
                 return position;
@@ -45,8 +45,8 @@ final class LocalReads {
             return;
         }
         long done = replica.done();
-        boolean all = done == replica.log.lastPosition() || !replica.isOnline();
-        while (!waiting.isEmpty() && (all || waiting.firstKey() <= done)) {
+        boolean releasesAll = done == replica.log.lastPosition() || !replica.isOnline();
+        while (!waiting.isEmpty() && (releasesAll || waiting.firstKey() <= done)) {
             Objects.requireNonNull(waiting.remove(waiting.firstKey())).forEach(then);
         }
     }

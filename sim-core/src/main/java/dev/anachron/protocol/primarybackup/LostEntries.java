@@ -40,12 +40,12 @@ final class LostEntries {
     }
 
     private static boolean contradicts(Log log, Replicate message) {
-        return hasAnother(log, message.previous(), message.previousAuthor())
+        return hasOtherEntryAt(log, message.previous(), message.previousAuthor())
                 || message.entries().stream()
-                        .anyMatch(entry -> hasAnother(log, entry.version(), entry.author()));
+                        .anyMatch(entry -> hasOtherEntryAt(log, entry.version(), entry.author()));
     }
 
-    private static boolean hasAnother(Log log, Version entry, @Nullable Incarnation author) {
+    private static boolean hasOtherEntryAt(Log log, Version entry, @Nullable Incarnation author) {
         return entry.position() <= log.lastPosition() && !log.has(entry, author);
     }
 }

@@ -15,7 +15,7 @@ import java.util.Set;
  * With 'outside-log' it also keeps the log, as HDFS does, and is on the larger side of a partition. {@link Supervised} is a node's side of it.
  */
 final class OutsideService {
-    /** So many heartbeats in a row are not lost by chance. */
+    /** The primary loses the log after this many missed heartbeats in a row, which are too many to be chance. */
     private static final long LOG_ROUNDS = 10;
 
     private final List<NodeId> nodes;
@@ -30,10 +30,10 @@ final class OutsideService {
     private final Map<NodeId, Map<NodeId, Long>> silentRounds = new LinkedHashMap<>();
 
     /** For each backup, the clients that have reached the primary since that backup began to miss it. */
-    private final Map<NodeId, Set<NodeId>> reaching = new LinkedHashMap<>();
+    private final Map<NodeId, Set<NodeId>> clientsAtPrimary = new LinkedHashMap<>();
 
     /** For each backup, the clients that have wanted a change there since it last heard the primary. */
-    private final Map<NodeId, Set<NodeId>> wanting = new LinkedHashMap<>();
+    private final Map<NodeId, Set<NodeId>> clientsAtBackup = new LinkedHashMap<>();
 
     /** With 'outside-log', the log of the primaries. */
     final Log log = new Log();
@@ -60,8 +60,7 @@ final class OutsideService {
         return primary;
     }
 
-    /** A node reports that it runs. The service counts reports and not time,
-     * so that neither wrong clocks nor a pause of all nodes make a node seem down. */
+    /** A node reports that it runs. The service counts reports and not time, so neither wrong clocks nor a pause of all nodes make a node seem down. */
     void report(NodeId running) {
         if (running.equals(primary)) {
             unaskedRounds++;
@@ -98,18 +97,19 @@ final class OutsideService {
         return isOutnumberedFor(patienceRounds);
     }
 
-    /** Nodes that have stopped reporting are on neither side. */
+    /** Whether most nodes have gone this many rounds unheard by the primary. A node that has missed over 2 reports is on neither side. */
     private boolean isOutnumberedFor(long rounds) {
-        int lead = 0;
+        int reachedMinusUnreached = 0;
         for (NodeId node : nodes) {
             if (silentRounds.getOrDefault(node, Collections.emptyMap()).getOrDefault(primary, 0L)
                     <= 2) {
-                lead += unheardRounds.getOrDefault(node, 0L) >= rounds ? -1 : 1;
+                reachedMinusUnreached += unheardRounds.getOrDefault(node, 0L) >= rounds ? -1 : 1;
             }
         }
-        return lead < 0;
+        return reachedMinusUnreached < 0;
     }
 
+    /** Whether no client has asked the primary for half the time after which a node counts as down. */
     boolean isPrimaryDeserted() {
         return unaskedRounds > patienceRounds / 2;
     }
@@ -134,37 +134,37 @@ final class OutsideService {
     void appoint(NodeId node) {
         epoch++;
         primary = node;
-        wanting.clear();
+        clientsAtBackup.clear();
         unheardRounds.clear();
         unaskedRounds = 0;
         offline.remove(node);
     }
 
     void onPrimaryHeard(NodeId backup) {
-        wanting.remove(backup);
+        clientsAtBackup.remove(backup);
     }
 
     void onChangeWanted(NodeId backup, NodeId client) {
-        wanting.computeIfAbsent(backup, _ -> new LinkedHashSet<>()).add(client);
+        clientsAtBackup.computeIfAbsent(backup, _ -> new LinkedHashSet<>()).add(client);
     }
 
     List<NodeId> clientsThatWantChangesAt(Set<NodeId> backups) {
         return backups.stream()
-                .flatMap(backup -> wanting.getOrDefault(backup, Collections.emptySet()).stream())
+                .flatMap(backup -> clientsAtBackup.getOrDefault(backup, Collections.emptySet()).stream())
                 .toList();
     }
 
     /** A backup begins to miss the primary. */
     void onSuspicion(NodeId backup) {
-        reaching.put(backup, new LinkedHashSet<>());
+        clientsAtPrimary.put(backup, new LinkedHashSet<>());
     }
 
     void onPrimaryAsked(NodeId client) {
         unaskedRounds = 0;
-        reaching.values().forEach(clients -> clients.add(client));
+        clientsAtPrimary.values().forEach(clients -> clients.add(client));
     }
 
     Set<NodeId> clientsOfPrimarySinceSuspicion(NodeId backup) {
-        return reaching.getOrDefault(backup, Collections.emptySet());
+        return clientsAtPrimary.getOrDefault(backup, Collections.emptySet());
     }
 }

@@ -13,10 +13,7 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The state of a node while it is the primary: the progress of its backups, and the clients that
- * wait.
- */
+/** The state of a node while it is the primary: the progress of its backups, and the clients that wait. */
 final class Primary implements Role {
     /** The state of one backup as the primary knows it. */
     static final class Progress {
@@ -30,7 +27,7 @@ final class Primary implements Role {
         /** With {@link LocalReads}, the position up to which the backup has applied the log. */
         long applied;
 
-        /** Whether 'sync' and 'throttle' wait for the backup. */
+        /** Whether the settings 'replication: sync' and 'throttle' make the primary wait for the backup. */
         boolean awaited = true;
 
         /** If the backup is awaited again but still offline, the position that it needs to be online. */
@@ -47,14 +44,11 @@ final class Primary implements Role {
     private final Map<NodeId, Waiting> waiting = new LinkedHashMap<>();
 
     /** Without deduplication, each copy of a request has its own position and its own answer. */
-    private final Map<Long, Request> copies = new LinkedHashMap<>();
+    private final Map<Long, Request> repeatedRequests = new LinkedHashMap<>();
 
     final Incarnation incarnation;
 
-    /**
-     * The length of the primary's log when its epoch began. Until all of this counts as done, its state may
-     * be behind.
-     */
+    /** The length of the log when this primary began. Until all those entries are done (may be shown to clients), its state may be behind. */
     final long inherited;
 
     /** With 'ship-every', the position up to which the primary sends its log. */
@@ -63,10 +57,7 @@ final class Primary implements Role {
     /** Whether the primary has given up waiting for acknowledgements, until its backups have caught up. */
     boolean degraded;
 
-    /**
-     * The backup that takes over as soon as it has the whole log; until then the primary accepts no
-     * changes. Null otherwise.
-     */
+    /** The backup that takes over as soon as it has the whole log; until then the primary accepts no changes. Null otherwise. */
     @Nullable
     NodeId successor;
 
@@ -156,10 +147,7 @@ final class Primary implements Role {
         return backups.get(backup);
     }
 
-    /**
-     * The position up to which at least {@code count} backups have the log; the end of its own log
-     * if {@code count} is 0.
-     */
+    /** The position up to which at least {@code count} backups have the log; the end of its own log if {@code count} is 0. */
     long acknowledgedBy(int count, long lastPosition) {
         return count == 0 ? lastPosition : reachedBy(count, backup -> backup.acknowledged);
     }
@@ -182,7 +170,7 @@ final class Primary implements Role {
     // Clients
 
     int clientsWaiting() {
-        return waiting.size() + copies.size();
+        return waiting.size() + repeatedRequests.size();
     }
 
     void awaits(long position, Request request) {
@@ -190,7 +178,7 @@ final class Primary implements Role {
     }
 
     void awaitsCopy(long position, Request request) {
-        copies.put(position, request);
+        repeatedRequests.put(position, request);
     }
 
     /** Whether the same command is already in the log. Then its latest attempt will be answered. */
@@ -203,14 +191,12 @@ final class Primary implements Role {
         return true;
     }
 
-    /**
-     * Removes and returns the request with the entry at this position, if its client still waits.
-     */
+    /** Removes and returns the request with the entry at this position, if its client still waits. */
     @Nullable
     Request takeWaiting(NodeId client, long position) {
         Waiting waiter = waiting.get(client);
         if (waiter == null || waiter.position() != position) {
-            return copies.remove(position);
+            return repeatedRequests.remove(position);
         }
         waiting.remove(client);
         return waiter.request();

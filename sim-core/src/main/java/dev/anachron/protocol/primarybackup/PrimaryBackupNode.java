@@ -47,17 +47,17 @@ final class PrimaryBackupNode implements Node {
     private final Watched watched;
     private final @Nullable Supervised supervised;
 
-    PrimaryBackupNode(NodeContext all, Rules rules, @Nullable OutsideService service) {
+    PrimaryBackupNode(NodeContext cluster, Rules rules, @Nullable OutsideService service) {
         NodeContext context = new NodeContext(
-                all.self(),
-                rules.replicas(all.nodes()),
-                all.regions(),
-                all.random(),
-                all.clock(),
-                all.settings(),
-                all.saved());
+                cluster.self(),
+                rules.replicas(cluster.nodes()),
+                cluster.regions(),
+                cluster.random(),
+                cluster.clock(),
+                cluster.settings(),
+                cluster.saved());
         this.replica = new Replica(context, service);
-        replica.reasons.watchedBy(replica.rules.watchers(all.nodes()));
+        replica.reasons.watchedBy(replica.rules.watchers(cluster.nodes()));
         this.replication = new Replication(replica);
         this.watched = new Watched(replica, replication);
         this.failover = new Failover(replica, replication);
@@ -88,7 +88,7 @@ final class PrimaryBackupNode implements Node {
     @Override
     public void onMessage(NodeId from, Message message, Outbox out) {
         switch (message) {
-            case PrimaryBackupMessage ofPeer -> onPeerMessage(from, ofPeer, out);
+            case PrimaryBackupMessage peerMessage -> onPeerMessage(from, peerMessage, out);
             case Request request -> {
                 if (supervised != null) {
                     supervised.onRequest(request, out);

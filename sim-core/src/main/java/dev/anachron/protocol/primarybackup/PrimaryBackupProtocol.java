@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Primary-backup replication, with its settings in scenarios. */
+/** Registers primary-backup replication with the simulator: declares its settings, rejects impossible ones, and creates its nodes. */
 public final class PrimaryBackupProtocol implements Protocol {
     /** The primary can be replaced, or has a lease that can end. Watchers keep their timers even if they do not decide. */
     private static final Requirement PRIMARY_CAN_END = new Requirement(
@@ -234,7 +234,7 @@ public final class PrimaryBackupProtocol implements Protocol {
         this.services = services;
     }
 
-    /** The setting in whose rules a bug is; null if they always apply. */
+    /** The setting without which a bug has no effect; null if the bug needs none. */
     private static @Nullable Requirement requirement(Bug bug) {
         return switch (bug) {
             case ACK_HALF -> Requirement.choice("replication", "sync");

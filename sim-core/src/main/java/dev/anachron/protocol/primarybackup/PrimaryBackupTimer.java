@@ -32,7 +32,7 @@ sealed interface PrimaryBackupTimer extends Timer {
         }
     }
 
-    /** Acknowledged entries are saved at last. */
+    /** A backup saves the entries that it has acknowledged before saving them. */
     record WriteBehind() implements PrimaryBackupTimer {
         static final WriteBehind ONLY = new WriteBehind();
 

@@ -10,21 +10,21 @@ import dev.anachron.spi.internal.RuleLog;
 
 import java.util.List;
 
-/** Says why a replica refuses or waits, for stories. Nothing here changes a run. */
+/** Records in the trace why a replica refuses or waits, one method per reason. The explanation of a run quotes these phrases; they change nothing. */
 final class Reasons {
     private final Replica replica;
     private List<NodeId> watchers = List.of();
 
-    // Every change may give one of these, so they are made once.
-    private final Described backups = new AwaitedAnswers(
-            this::backupsNeeded, to -> to.value(backups() + " to acknowledge the change"));
-    private final Described degraded = to -> to.value(degraded());
+    // Every change may need one of these reasons, so they are created once.
+    private final Described awaitedBackups = new AwaitedAnswers(
+            this::backupsNeeded, to -> to.value(neededBackupsText() + " to acknowledge the change"));
+    private final Described degradedReason = to -> to.value(degradedText());
 
     Reasons(Replica replica) {
         this.replica = replica;
     }
 
-    /** The context of a replica leaves the watchers out. */
+    /** Sets the watchers that the phrases name, since a replica's context does not list them. */
     void watchedBy(List<NodeId> nodes) {
         watchers = nodes;
     }
@@ -119,7 +119,7 @@ final class Reasons {
 
     // Clients
 
-    /** Says what a redirection does not. */
+    /** Records why this node sent a client to the primary, which the redirection itself does not say. */
     void redirects(Request request, Outbox out) {
         if (request.command().readsOnly() && Requests.acceptsAnyCopy(request)) {
             String why = replica.isReadReplica()
@@ -138,7 +138,7 @@ final class Reasons {
                 out.refuses(
                         request.client(),
                         to -> to.value(
-                                "it was a backup, which only " + watchers() + " could promote"));
+                                "it was a backup, which only " + watchersText() + " could promote"));
             case OUTSIDE ->
                 refuses(
                         request.client(),
@@ -148,7 +148,7 @@ final class Reasons {
         }
     }
 
-    private String watchers() {
+    private String watchersText() {
         return (watchers.size() == 1 ? "the watcher " : "the watchers ") + NodeId.list(watchers);
     }
 
@@ -174,7 +174,7 @@ final class Reasons {
     void refusesWhileCatchingUp(Request request, Outbox out) {
         out.refuses(
                 request.client(),
-                to -> to.value("it first needed " + backups()
+                to -> to.value("it first needed " + neededBackupsText()
                         + " to acknowledge the log with which it had started"));
     }
 
@@ -188,7 +188,7 @@ final class Reasons {
     void refusesOldCopy(Request read, Outbox out) {
         out.refuses(
                 read.client(),
-                to -> to.value("its copy may have been more than " + bound() + " old"));
+                to -> to.value("its copy may have been more than " + maxStalenessText() + " old"));
     }
 
     void refusesOffline(Request read, Outbox out) {
@@ -202,10 +202,10 @@ final class Reasons {
         out.refuses(
                 request.client(),
                 to -> to.value("it held back changes, since " + NodeId.list(lagging)
-                        + " lagged by more than " + bound()));
+                        + " lagged by more than " + maxStalenessText()));
     }
 
-    private String bound() {
+    private String maxStalenessText() {
         return SimTime.length(replica.rules.maxStalenessNanos());
     }
 
@@ -232,11 +232,11 @@ final class Reasons {
     /** Changes are done in order, so the latest one waits if any does. */
     void waitsForBackups(Request latest, Outbox out) {
         if (replica.committed() < replica.log.lastPosition()) {
-            out.waits(latest.client(), backups);
+            out.waits(latest.client(), awaitedBackups);
         }
     }
 
-    private String backups() {
+    private String neededBackupsText() {
         List<NodeId> all = awaited();
         int needed = backupsNeeded();
         if (all.size() == 1) {
@@ -246,11 +246,11 @@ final class Reasons {
                 + ")";
     }
 
-    /** Says so if the primary answers a change that fewer backups have than its settings demand. */
+    /** Records the reason if the primary acknowledges a change that fewer backups have than its settings demand. */
     void acknowledges(Primary primary, Outbox out) {
         Rules rules = replica.rules;
         if (primary.degraded) {
-            out.refuses(replica.self(), degraded);
+            out.refuses(replica.self(), degradedReason);
         } else if (rules.waitsFor() != Rules.Wait.ASYNC
                 && primary.size() < replica.context.nodes().size() - 1) {
             refuses(
@@ -266,7 +266,7 @@ final class Reasons {
         }
     }
 
-    private String degraded() {
+    private String degradedText() {
         return "it had stopped waiting for its backups, after "
                 + SimTime.length(replica.rules.degradeNanos())
                 + " without the acknowledgements that it needed";

@@ -2,10 +2,10 @@ package dev.anachron.protocol.primarybackup;
 
 import org.jspecify.annotations.Nullable;
 
-/** A backup's attempts to reach its primary after a crash (PostgreSQL's wal_retrieve_retry_interval). */
+/** Makes a backup ignore its restarted primary until the backup's next periodic attempt to connect (PostgreSQL's wal_retrieve_retry_interval). */
 final class Reconnection {
     private final long everyNanos;
-    private @Nullable Incarnation latest;
+    private @Nullable Incarnation lastPrimary;
 
     /** When the backup last heard its primary, which is the moment of the crash within a heartbeat. */
     private long heardNanos;
@@ -22,11 +22,11 @@ final class Reconnection {
         if (everyNanos == 0) {
             return true;
         }
-        if (latest == null || !latest.node().equals(sender.node())) {
-            latest = sender;
+        if (lastPrimary == null || !lastPrimary.node().equals(sender.node())) {
+            lastPrimary = sender;
             nextAttemptNanos = Long.MIN_VALUE;
-        } else if (latest.precedes(sender)) {
-            latest = sender;
+        } else if (lastPrimary.precedes(sender)) {
+            lastPrimary = sender;
             nextAttemptNanos = nowNanos + everyNanos - (nowNanos - heardNanos) % everyNanos;
         }
         if (nowNanos < nextAttemptNanos) {

@@ -23,8 +23,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state that every node has: an epoch, a role, a log, and the result of its entries. The parts
- * of the protocol ({@link Replication}, {@link Failover}, {@link Requests}) work on it.
+ * The state of a node with data: an epoch, a role, a log, and the store that results from the log. It saves and restores this state,
+ * applies entries and answers their clients, and tracks how long the primary is trusted. The parts of the protocol ({@link Replication},
+ * {@link Failover}, {@link Requests}) work on it.
  */
 final class Replica {
     final NodeContext context;
@@ -59,7 +60,7 @@ final class Replica {
     private long heardOf;
 
     /** The length of the log at the replica's restart, as far as these entries are still there. */
-    private long restored;
+    private long restoredLength;
 
     /** For each watcher, when this node sent the latest report that the watcher has confirmed. */
     private final Map<NodeId, Long> watchersNanos = new TreeMap<>();
@@ -83,7 +84,7 @@ final class Replica {
                 default -> {}
             }
         }
-        this.restored = log.lastPosition();
+        this.restoredLength = log.lastPosition();
         // With an outside log, only the service can make a restarted node the primary again.
         if (rules.outsideLog() && service != null && service.log.lastPosition() > 0) {
             primary = false;
@@ -91,8 +92,8 @@ final class Replica {
                 service.appoint(self());
             }
         }
-        boolean fresh = context.saved().isEmpty();
-        this.role = primary ? newPrimary(context.peers()) : new Backup(fresh ? first : null);
+        boolean firstStart = context.saved().isEmpty();
+        this.role = primary ? newPrimary(context.peers()) : new Backup(firstStart ? first : null);
     }
 
     private Primary newPrimary(List<NodeId> backups) {
@@ -119,7 +120,7 @@ final class Replica {
 
     /** Whether the replica may show less than before its restart, since it does not save how much is done. */
     boolean isRecovering() {
-        return done < restored && log.versionAt(done).epoch() < epoch;
+        return done < restoredLength && log.versionAt(done).epoch() < epoch;
     }
 
     NodeId self() {
@@ -176,8 +177,8 @@ final class Replica {
         out.note(new Fact.Role(role.text(), "epoch", epoch, role instanceof Primary, role.kind()));
     }
 
-    /** Whether the replica ignores later epochs. */
-    boolean isDeaf() {
+    /** Whether this is a primary that no peer can depose: it has no fencing, or obeys only the watchers. */
+    boolean ignoresLaterEpochs() {
         boolean waitsForWatchers = rules.failover() == Rules.Failover.WATCHERS;
         return role instanceof Primary
                 && (waitsForWatchers || rules.fencing() == Rules.Fencing.NONE);
@@ -197,7 +198,7 @@ final class Replica {
         epoch = newEpoch;
         save(new PrimaryBackupDurable.View(epoch, true), out);
         if (rules.outsideLog() && service != null) {
-            copy(service.log, out);
+            copyMissing(service.log, out);
         }
         List<NodeId> backups = has(Bug.NO_BACKUPS_AFTER_PROMOTION) ? List.of() : context.peers();
         Primary primary = newPrimary(backups);
@@ -207,14 +208,14 @@ final class Replica {
         return primary;
     }
 
-    /** Every entry is in the outside log first, so its own log can only be shorter. */
-    private void copy(Log outside, Outbox out) {
+    /** Fetches the end of the outside log. Every entry is written there first, so this node's log can only be shorter. */
+    private void copyMissing(Log outside, Outbox out) {
         for (Entry entry : outside.between(log.lastPosition() + 1, outside.lastPosition())) {
             store(entry, out);
         }
     }
 
-    /** A restarted primary may have kept its role without its log, and nothing is done before an entry of its epoch. */
+    /** Appends the epoch's first entry again if a restart has lost it, since no change is done before the log has an entry of this epoch. */
     void reopenEpoch(Primary primary, Outbox out) {
         if (epoch > 1 && log.last().epoch() < epoch) {
             append(primary, new Entry.EpochBegins(), out);
@@ -256,10 +257,7 @@ final class Replica {
         return trustsUntilNanos;
     }
 
-    /**
-     * No node that answered the message of that instant can promise another epoch before the
-     * returned time.
-     */
+    /** When a lease ends: a node that answered a message sent at {@code heardNanos} promises no other epoch before the returned time. */
     long leaseUntilNanos(long heardNanos) {
         return heardNanos + rules.minSuspectNanos();
     }
@@ -276,15 +274,12 @@ final class Replica {
         }
     }
 
-    /** The lease counts from the report's sending, since the watcher's time began no earlier (Gray and Cheriton). */
+    /** A watcher has confirmed a report. The lease counts from the report's sending, since the watcher's time began no earlier (Gray and Cheriton). */
     void heardBy(NodeId watcher, long sentNanos) {
         watchersNanos.merge(watcher, sentNanos, Math::max);
     }
 
-    /**
-     * Whether a majority of the watchers has heard the replica so recently that they cannot have promoted
-     * another node.
-     */
+    /** Whether a majority of the watchers has heard the replica so recently that they cannot have promoted another node. */
     boolean isWatched() {
         long heardNanos = watchedNanos();
         return heardNanos != Long.MIN_VALUE && nowNanos() < leaseUntilNanos(heardNanos);
@@ -329,7 +324,7 @@ final class Replica {
         unsaved.clear();
     }
 
-    /** Saves this after all earlier changes. */
+    /** Saves a record, after the entries that are still unsaved. */
     private void save(Durable durable, Outbox out) {
         onWriteBehind(out);
         out.save(durable);
@@ -341,12 +336,12 @@ final class Replica {
      */
     void truncate(long from, Outbox out) {
         log.truncate(from);
-        restored = Math.min(restored, from - 1);
+        restoredLength = Math.min(restoredLength, from - 1);
         committed = Math.min(committed, from - 1);
         save(new PrimaryBackupDurable.Truncated(from), out);
         out.note(new Fact.Truncate(from));
         if (from <= state.applied().position()) {
-            state = after(from - 1);
+            state = stateAfter(from - 1);
             done = from - 1;
             laggingCopy.catchUp();
             out.note(new Fact.Snapshot(state.applied(), true));
@@ -354,7 +349,7 @@ final class Replica {
     }
 
     /** The state after the entries up to a position. */
-    private SessionStore after(long position) {
+    private SessionStore stateAfter(long position) {
         SessionStore earlier = new SessionStore(rules.deduplicates());
         for (long i = 1; i <= position; i++) {
             execute(log.get(i), earlier);
@@ -383,7 +378,7 @@ final class Replica {
         return state;
     }
 
-    void hasHeardOf(long position) {
+    void markHeardOf(long position) {
         heardOf = Math.max(heardOf, position);
     }
 
@@ -395,7 +390,7 @@ final class Replica {
         return committed;
     }
 
-    void isFreshAt(long wallNanos) {
+    void markFreshAt(long wallNanos) {
         freshNanos = Math.max(freshNanos, wallNanos);
     }
 
@@ -404,7 +399,7 @@ final class Replica {
     }
 
     /** Whether a copy of that moment is young enough for a bounded read. */
-    boolean isYoung(long copyNanos) {
+    boolean isFreshEnough(long copyNanos) {
         return wallNanos() - copyNanos <= rules.maxStalenessNanos();
     }
 
@@ -429,7 +424,7 @@ final class Replica {
     }
 
     private void apply(Entry entry, Outbox out) {
-        if (entry.position() > restored) { // every copy had the entries from before a restart
+        if (entry.position() > restoredLength) { // every copy had the entries from before a restart
             laggingCopy.fallBehind(entry, state);
         }
         boolean effective = execute(entry, state);

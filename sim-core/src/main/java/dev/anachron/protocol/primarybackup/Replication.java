@@ -17,15 +17,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the log from the primary to its backups. The primary does not wait for answers, and starts
- * again from the position at which a backup misses an entry.
+ * Both sides of replication: the primary sends its log, and backups store and acknowledge it. The primary does not wait for answers, and
+ * starts again from the position at which a backup misses an entry. This class also decides when a change is done, which means that its
+ * client gets the answer, and whether the primary still holds its lease.
  */
 final class Replication {
     private final Replica replica;
     private final Rules rules;
 
     /** The primary from which this backup takes nothing more, since it has lost entries. */
-    private @Nullable Incarnation refused;
+    private @Nullable Incarnation refusedPrimary;
 
     private final Reconnection reconnection;
 
@@ -44,7 +45,7 @@ final class Replication {
             return;
         }
         boolean rival = replica.role() instanceof Primary && message.epoch() == replica.epoch();
-        if (rival || replica.isDeaf()) {
+        if (rival || replica.ignoresLaterEpochs()) {
             replica.reasons.staysPrimary(from, message.epoch(), out);
             return;
         }
@@ -58,7 +59,7 @@ final class Replication {
             // The backup still replays what it has.
             replica.doneUpTo(replica.log.lastPosition(), out);
         } else {
-            copy(from, message, out);
+            appendEntries(from, message, out);
         }
     }
 
@@ -69,13 +70,13 @@ final class Replication {
     private boolean stopsFollowing(Replicate message) {
         if (rules.backupAhead() == Rules.BackupAhead.STOPS
                 && LostEntries.areIn(replica.log, message)) {
-            refused = message.sender();
+            refusedPrimary = message.sender();
         }
-        return message.sender().equals(refused);
+        return message.sender().equals(refusedPrimary);
     }
 
-    private void copy(NodeId from, Replicate message, Outbox out) {
-        replica.hasHeardOf(message.lastPosition());
+    private void appendEntries(NodeId from, Replicate message, Outbox out) {
+        replica.markHeardOf(message.lastPosition());
         if (!replica.log.has(message.previous(), message.previousAuthor())) {
             replica.reasons.refusesEntries(from, out);
             long resumeAt = replica.log.resumeAt(message.previous().position());
@@ -89,21 +90,21 @@ final class Replication {
             // Redis, "Safety of replication when master has persistence turned off".
             replica.truncate(message.lastPosition() + 1, out);
         }
-        boolean shows = rules.acknowledges() == Acknowledges.APPLIED;
+        boolean acksWhenApplied = rules.acknowledges() == Acknowledges.APPLIED;
         if (rules.replays() && message.lastPosition() > replica.done()) {
             Replay replay =
                     new Replay(replica.epoch(), message.lastPosition(), from, message.sentNanos());
             out.setTimer(replay, rules.replayNanos());
-            if (shows) {
+            if (acksWhenApplied) {
                 replica.reasons.waitsForReplay(from, out);
                 return; // the backup acknowledges after the replay
             }
         } else {
-            long known = shows ? message.lastPosition() : message.done();
-            replica.doneUpTo(Math.min(known, message.lastPosition()), out);
+            long appliesUpTo = acksWhenApplied ? message.lastPosition() : message.done();
+            replica.doneUpTo(Math.min(appliesUpTo, message.lastPosition()), out);
         }
         if (replica.committed() >= message.done()) {
-            replica.isFreshAt(message.wallNanos());
+            replica.markFreshAt(message.wallNanos());
         }
         acknowledge(from, message.lastPosition(), message.sentNanos(), out);
     }
@@ -124,10 +125,7 @@ final class Replication {
         }
     }
 
-    /**
-     * A standby that replays its log shows a change even if no client has been told yet that it is
-     * done.
-     */
+    /** A standby that replays its log shows a change even if no client has been told yet that it is done. */
     void onReplay(Replay replay, Outbox out) {
         if (replay.epoch() != replica.epoch() || replica.log.lastPosition() < replay.upTo()) {
             return; // another primary's log has replaced this one
@@ -158,13 +156,13 @@ final class Replication {
     /** This node is the primary from now on, or again. */
     void begin(Primary primary, Outbox out) {
         advance(primary, out);
-        beat(primary, out);
+        sendHeartbeat(primary, out);
         if (rules.shipNanos() > 0) {
             awaitShipping(out);
         }
     }
 
-    /** Just after each multiple of the period, when a disk with the same period has flushed. */
+    /** Sets the timer to just after the next multiple of the period, when a disk with the same period has flushed. */
     private void awaitShipping(Outbox out) {
         long passedNanos = Math.floorMod(replica.nowNanos(), rules.shipNanos());
         out.setTimer(PrimaryBackupTimer.Ship.ONLY, rules.shipNanos() - passedNanos + 1);
@@ -190,13 +188,13 @@ final class Replication {
 
     void onHeartbeat(Heartbeat heartbeat, Outbox out) {
         if (replica.role() instanceof Primary primary && heartbeat.epoch() == replica.epoch()) {
-            beat(primary, out);
+            sendHeartbeat(primary, out);
         }
     }
 
-    private void beat(Primary primary, Outbox out) {
+    private void sendHeartbeat(Primary primary, Outbox out) {
         if (rules.usesWallClock() && holdsLease(primary) && replica.done() >= primary.inherited) {
-            replica.isFreshAt(replica.wallNanos());
+            replica.markFreshAt(replica.wallNanos());
         }
         broadcast(primary, out);
         if (rules.localReads() && replica.done() < replica.committed()) {
@@ -246,7 +244,7 @@ final class Replication {
         }
     }
 
-    /** An offline backup that answers promptly is first awaited again, and is online once it has all that was done without it. */
+    /** An offline backup that answers promptly is first awaited again, and is online once it has all changes that it missed. */
     private void readmit(NodeId backup, Primary.Progress progress) {
         OutsideService service = replica.service;
         if (service == null || service.isOnline(backup) || service.epoch() != replica.epoch()) {
@@ -300,11 +298,11 @@ final class Replication {
             replica.show(primary.appliedByAwaited(replica.committed()), out);
         }
         if (rules.degradeNanos() > 0) {
-            beImpatient(primary, before, out);
+            updateDegradeTimer(primary, before, out);
         }
     }
 
-    /** Without this news, backups would show a change only with the next change or heartbeat. */
+    /** Also tells the backups of a new commit. Otherwise they would show a change only with the next change or heartbeat. */
     void advanceAndTell(Primary primary, Outbox out) {
         long before = replica.committed();
         advance(primary, out);
@@ -320,11 +318,8 @@ final class Replication {
         primary.backups().keySet().forEach(backup -> out.send(backup, commit));
     }
 
-    /**
-     * Semi-synchronous replication waits for a limited time only, and then continues without
-     * acknowledgements.
-     */
-    private void beImpatient(Primary primary, long before, Outbox out) {
+    /** Semi-synchronous replication waits for a limited time only, and then continues without acknowledgements. */
+    private void updateDegradeTimer(Primary primary, long before, Outbox out) {
         Degrade timer = new Degrade(replica.epoch());
         boolean waits = replica.done() < replica.log.lastPosition();
         if (waits && (!primary.impatient || replica.done() > before)) {
@@ -343,7 +338,7 @@ final class Replication {
         }
     }
 
-    /** The backups that lack a change which is older than the bound, if the primary throttles. */
+    /** The backups that lack a change which is older than 'max-staleness', if the primary throttles. */
     List<NodeId> lagging(Primary primary) {
         if (!rules.throttles()) {
             return List.of();

@@ -17,10 +17,7 @@ import dev.anachron.spi.internal.RuleLog;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * The requests of clients: the primary serves changes and strong reads, any node serves other
- * reads.
- */
+/** Answers, redirects or refuses the requests of clients. The primary serves changes and strong reads, any node serves other reads. */
 final class Requests {
     private static final Described HANDING_OVER = to -> to.word("handing-over");
     private static final Described CATCHING_UP = to -> to.word("catching-up");
@@ -64,23 +61,23 @@ final class Requests {
             refuseOffline(request, out);
         } else if (read && acceptsAnyCopy(request) && !needsPrimary(request)) {
             onRead(request, out);
-        } else if (read && isBounded(request) && replica.isYoung(replica.freshNanos())) {
+        } else if (read && isBounded(request) && replica.isFreshEnough(replica.freshNanos())) {
             onRead(request, out);
         } else if (read && isBounded(request) && !(replica.role() instanceof Primary)) {
             replica.reasons.refusesOldCopy(request, out);
-            behind(request, out);
+            replyBehind(request, out);
         } else if (read && replica.rules.localReads()) {
             onLocalRead(request, out);
         } else if (!(replica.role() instanceof Primary primary)) {
             replica.reasons.redirects(request, out);
-            NodeId known = replica.role() instanceof Backup backup ? backup.primary() : null;
-            redirect(request, known, out);
+            NodeId knownPrimary = replica.role() instanceof Backup backup ? backup.primary() : null;
+            redirect(request, knownPrimary, out);
         } else if (!replication.holdsLease(primary)) {
             replica.reasons.refusesWithoutLease(request, out);
             redirect(request, null, out);
         } else if (read && replica.done() < primary.inherited) {
             replica.reasons.refusesWhileCatchingUp(request, out);
-            busy(request, CATCHING_UP, out);
+            replyBusy(request, CATCHING_UP, out);
         } else if (read) {
             onRead(request, out);
         } else {
@@ -119,13 +116,13 @@ final class Requests {
                 && replica.service != null
                 && replica.service.isLogOutOfReach()) {
             replica.reasons.refusesWithoutLog(request, out);
-            busy(request, NO_LOG, out);
+            replyBusy(request, NO_LOG, out);
         } else if (!replication.lagging(primary).isEmpty()) {
             replica.reasons.throttles(request, replication.lagging(primary), out);
-            busy(request, THROTTLED, out);
+            replyBusy(request, THROTTLED, out);
         } else if (primary.successor != null) {
             replica.reasons.handsOver(request, primary.successor, out);
-            busy(request, HANDING_OVER, out);
+            replyBusy(request, HANDING_OVER, out);
         } else {
             replica.append(
                     primary,
@@ -145,7 +142,7 @@ final class Requests {
         }
     }
 
-    private static void busy(Request request, Described why, Outbox out) {
+    private static void replyBusy(Request request, Described why, Outbox out) {
         out.reply(request, new Response.Busy(request.serial(), request.attempt(), why));
     }
 
@@ -153,7 +150,7 @@ final class Requests {
         out.reply(request, new Response.Redirect(request.serial(), request.attempt(), primary));
     }
 
-    // Reads, and what a session has seen
+    // Reads. A session's token is the version of the last entry that the session has seen.
 
     private void onLocalRead(Request read, Outbox out) {
         long position = localReads.lacks(read, replica.applied().position());
@@ -183,24 +180,24 @@ final class Requests {
 
     private void refuseOffline(Request read, Outbox out) {
         replica.reasons.refusesOffline(read, out);
-        behind(read, out);
+        replyBehind(read, out);
     }
 
-    private void behind(Request read, Outbox out) {
+    private void replyBehind(Request read, Outbox out) {
         out.reply(read, new Response.Behind(read.serial(), read.attempt(), replica.applied()));
     }
 
     private void onRead(Request request, Outbox out) {
         if (replica.isRecovering()) {
             replica.reasons.refusesWhileRecovering(request, out);
-            behind(request, out);
+            replyBehind(request, out);
         } else if (hasSeen(request.atLeast())) {
             if (out.keepsLog()) {
                 noteRule(request, out);
             }
             answerFromSomeCopy(request, out);
         } else if (!isAbandoned(request.atLeast())) {
-            behind(request, out);
+            replyBehind(request, out);
         } else if (request.level().equals(ConsistencyLevel.SESSION)) {
             out.reply(
                     request,
@@ -224,10 +221,7 @@ final class Requests {
         return reached && (replica.has(Bug.TOKEN_WITHOUT_EPOCH) || replica.log.has(token));
     }
 
-    /**
-     * Epochs never decrease in a log, so after an entry of a later epoch this one cannot come any
-     * more.
-     */
+    /** Whether the entry of a session's token can no longer arrive: an entry of a later epoch is at or before its position. */
     private boolean isAbandoned(Version token) {
         long position = Math.min(token.position(), replica.applied().position());
         return replica.log.versionAt(position).epoch() > token.epoch();

@@ -7,7 +7,7 @@ import dev.anachron.spi.Spelling;
 
 import java.util.List;
 
-/** The state of a node for fault targets and reports. */
+/** Turns a replica's role, log positions and leases into the {@link NodeState} that reports show and that faults choose their targets by. */
 record StateReport(Replica replica) {
 
     NodeState state() {
@@ -26,7 +26,7 @@ record StateReport(Replica replica) {
             fields.put("offline", "yes");
         }
         if (role instanceof Primary primary) {
-            primary(primary, fields);
+            addPrimaryFields(primary, fields);
         }
         return new NodeState(
                 role.text(),
@@ -37,7 +37,7 @@ record StateReport(Replica replica) {
                 role.kind());
     }
 
-    private void primary(Primary primary, Fields fields) {
+    private void addPrimaryFields(Primary primary, Fields fields) {
         String waitsFor = Spelling.of(replica.rules.waitsFor());
         fields.put("waits", primary.degraded ? "no longer" : waitsFor);
         primary.backups().forEach((backup, progress) -> {

@@ -15,9 +15,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Failover by an {@link OutsideService}. It replaces a primary that is down. It replaces one that is cut off only
- * if clients want changes on the other side, and that side has more nodes, or as many and all the clients. The successor is the
- * first node in the scenario that is online, whatever its log has. With an outside log, the larger side needs no clients.
+ * A node's part in failover by an {@link OutsideService}: it reports to the service, takes silent backups offline, and takes over as
+ * primary. A primary that is down is always replaced. One that is cut off is replaced only if clients want changes on the other side, and
+ * that side has more nodes, or as many and all the clients. The successor is the first node in the scenario that is online, whatever its
+ * log has. With an outside log, the larger side needs no clients.
  */
 final class Supervised {
     private final Replica replica;
@@ -25,7 +26,7 @@ final class Supervised {
     private final OutsideService service;
 
     /** This backup and the others that have told it that they miss the primary; empty while it hears the primary. */
-    private final Set<NodeId> missing = new LinkedHashSet<>();
+    private final Set<NodeId> suspecting = new LinkedHashSet<>();
 
     private long missedEpoch;
 
@@ -58,7 +59,7 @@ final class Supervised {
 
     void onReplicate() {
         if (replica.trustsPrimary()) {
-            missing.clear();
+            suspecting.clear();
             service.onPrimaryHeard(replica.self());
         }
     }
@@ -138,8 +139,8 @@ final class Supervised {
         if (!overdue) {
             service.onSuspicion(replica.self());
         }
-        missing.clear();
-        missing.add(replica.self());
+        suspecting.clear();
+        suspecting.add(replica.self());
         replica.setSuspectTimer(out);
         replica.context.peers().stream()
                 .filter(peer -> !peer.equals(service.primary()))
@@ -153,20 +154,20 @@ final class Supervised {
     void onMissed(NodeId from, Missed missed, Outbox out) {
         if (missed.epoch() == missedEpoch && missesPrimary()) {
             out.send(from, new Agreed(missed.epoch()));
-            missing.add(from);
+            suspecting.add(from);
             takeOverIfChosen(out);
         }
     }
 
     void onAgreed(NodeId from, Agreed agreed, Outbox out) {
         if (agreed.epoch() == missedEpoch && missesPrimary()) {
-            missing.add(from);
+            suspecting.add(from);
             takeOverIfChosen(out);
         }
     }
 
     private boolean missesPrimary() {
-        return !missing.isEmpty() && missedEpoch == service.epoch();
+        return !suspecting.isEmpty() && missedEpoch == service.epoch();
     }
 
     private void takeOverIfChosen(Outbox out) {
@@ -174,7 +175,7 @@ final class Supervised {
         boolean down = service.isDown(old);
         if (!missesPrimary()
                 || !(down || isCutOff())
-                || !isFirst(node -> !service.isDown(node) && (down || missing.contains(node)))) {
+                || !isNextPrimary(node -> !service.isDown(node) && (down || suspecting.contains(node)))) {
             return;
         }
         int remaining = service.online().size() - 1;
@@ -197,12 +198,12 @@ final class Supervised {
     private boolean isCutOff() {
         List<NodeId> running =
                 service.online().stream().filter(node -> !service.isDown(node)).toList();
-        long against = running.stream().filter(missing::contains).count();
-        long others = running.size() - against;
-        List<NodeId> wanting = service.clientsThatWantChangesAt(missing);
+        long suspectingCount = running.stream().filter(suspecting::contains).count();
+        long others = running.size() - suspectingCount;
+        List<NodeId> wanting = service.clientsThatWantChangesAt(suspecting);
         if (replica.rules.outsideLog()) {
-            return against > others
-                    || (against == others && !wanting.isEmpty() && service.isPrimaryDeserted());
+            return suspectingCount > others
+                    || (suspectingCount == others && !wanting.isEmpty() && service.isPrimaryDeserted());
         }
         Set<NodeId> served = service.clientsOfPrimarySinceSuspicion(replica.self());
         // With 'sync', a primary that is cut off is of no use even to the clients that reach it.
@@ -210,11 +211,11 @@ final class Supervised {
                 ? !wanting.isEmpty()
                 : !served.containsAll(wanting);
         boolean deserted = overdue && served.isEmpty();
-        return wanted && (against > others || (against == others && deserted));
+        return wanted && (suspectingCount > others || (suspectingCount == others && deserted));
     }
 
-    /** If no limit on lost changes is promised, a node that is offline is better than none. */
-    private boolean isFirst(Predicate<NodeId> available) {
+    /** Whether this node is the first available one. If no limit on lost changes is promised, a node that is offline is better than none. */
+    private boolean isNextPrimary(Predicate<NodeId> available) {
         List<NodeId> online = service.online().stream().filter(available).toList();
         boolean anyNode = online.isEmpty()
                 && replica.rules.waitsFor() == Rules.Wait.ASYNC

@@ -14,11 +14,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The versions that a replica holds of one object: none, one, or several of which none replaces another (Dynamo, section
- * 4.4).
+ * The versions that a replica holds of one object: none, one, or several of which none replaces another (Dynamo, section 4.4). Such
+ * concurrent versions are siblings. A cell merges with another one, and yields the value that a client reads.
  *
  * @param siblings in the order of their versions
- * @param parts the changes since then that replicas merge; none by default
+ * @param parts with {@code updates: merge}, the changes of a counter, set or list since it was last written as a whole; otherwise none
  */
 record Cell(List<Sibling> siblings, Parts parts) implements Described {
     static final Cell EMPTY = new Cell(List.of());
@@ -36,7 +36,7 @@ record Cell(List<Sibling> siblings, Parts parts) implements Described {
      * that was removed in one version and is in another comes back. Beside other versions, a deleted one has no value.
      */
     Value value() {
-        return parts.isEmpty() ? whole() : parts.appliedTo(whole());
+        return parts.isEmpty() ? valueOfSiblings() : parts.appliedTo(valueOfSiblings());
     }
 
     /** The values of all its versions, unmerged, for the label of a message. */
@@ -51,7 +51,7 @@ record Cell(List<Sibling> siblings, Parts parts) implements Described {
         return new Command.Write(key, all());
     }
 
-    private Value whole() {
+    private Value valueOfSiblings() {
         if (siblings.size() <= 1) {
             return siblings.isEmpty()
                     ? Value.NIL
@@ -61,8 +61,8 @@ record Cell(List<Sibling> siblings, Parts parts) implements Described {
         if (values.size() <= 1) {
             return values.isEmpty() ? Value.NIL : values.getFirst();
         }
-        boolean sets = values.stream().allMatch(Value.Items.class::isInstance);
-        return sets
+        boolean allAreSets = values.stream().allMatch(Value.Items.class::isInstance);
+        return allAreSets
                 ? values.stream()
                         .map(Value.Items::of)
                         .reduce(Value.Items::union)
@@ -94,11 +94,11 @@ record Cell(List<Sibling> siblings, Parts parts) implements Described {
         if (siblings.size() <= 1) {
             return equals(EMPTY) ? List.of() : List.of(version());
         }
-        Value from = toChange();
-        boolean all = from instanceof Value.Items;
+        Value baseValue = toChange();
+        boolean isSet = baseValue instanceof Value.Items;
         return siblings.stream()
-                .filter(sibling -> all || sibling.value().equals(from))
-                .limit(all ? siblings.size() : 1)
+                .filter(sibling -> isSet || sibling.value().equals(baseValue))
+                .limit(isSet ? siblings.size() : 1)
                 .map(Sibling::version)
                 .toList();
     }
@@ -140,11 +140,11 @@ record Cell(List<Sibling> siblings, Parts parts) implements Described {
                 return true;
             }
         }
-        return !parts.isEmpty() && other.partsLeft(parts).addsTo(other.parts);
+        return !parts.isEmpty() && other.partsAfterSiblings(parts).addsTo(other.parts);
     }
 
     /** The given parts, without those that this cell's version of the whole object replaces. */
-    private Parts partsLeft(Parts all) {
+    private Parts partsAfterSiblings(Parts all) {
         return siblings.isEmpty() ? all : all.after(siblings.getLast());
     }
 
@@ -181,7 +181,7 @@ record Cell(List<Sibling> siblings, Parts parts) implements Described {
             return mergeSiblings(other);
         }
         Cell whole = new Cell(siblings).mergeSiblings(new Cell(other.siblings));
-        return new Cell(whole.siblings, whole.partsLeft(parts.merge(other.parts)));
+        return new Cell(whole.siblings, whole.partsAfterSiblings(parts.merge(other.parts)));
     }
 
     private Cell mergeSiblings(Cell other) {

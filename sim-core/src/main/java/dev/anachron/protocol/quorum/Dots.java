@@ -9,10 +9,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The dots that one coordinator has given to one object since it started. A vector clock has one entry per coordinator,
- * and so cannot tell apart two writes that one coordinator takes from clients who do not know of each other. A dot, which
- * names the new version beside the vector, can (Preguiça and others, "Dotted version vectors", 2010). Here c1 and c2
- * have both read version 1 of coordinator A, and then write through A:
+ * Computes which versions a new write replaces (its past), for one coordinator and one object. A dot is a coordinator and one of its
+ * numbers, and names one version. A vector clock has one entry per coordinator, and so cannot tell apart two writes that one coordinator
+ * takes from clients who do not know of each other. A dot beside the vector can (Preguiça and others, "Dotted version vectors", 2010). Here
+ * c1 and c2 have both read version 1 of coordinator A, and then write through A:
  *
  * <pre>
  *                  vector clock                     dotted version vector
@@ -53,7 +53,7 @@ final class Dots {
         return seen.merge(replaced);
     }
 
-    /** A client that got no answer lacks the dot of its own write, which would stay as a sibling. */
+    /** Adds the client's previous write to a past. A client that got no answer lacks the dot of its own write, which would stay as a sibling. */
     VersionVector withOwnWrite(Request request, VersionVector past, Version dot) {
         NodeId client = request.client().owner();
         BlindWrite last = lastOfClient.get(client);
@@ -71,7 +71,7 @@ final class Dots {
         return vector.withRange(dot.position(), dot);
     }
 
-    /** The versions of the coordinator at this place that a sibling replaces need no gaps any more. */
+    /** The versions of the coordinator with this place in the list of nodes that a sibling replaces need no gaps any more. */
     void closeGaps(Sibling sibling, int place) {
         if (sibling.past() != null) {
             replaced = replaced.merge(sibling.past().of(place));

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 record FailureDetector(NodeContext context, Rules rules) {
     private static final Down NONE = new Down(new TreeMap<>());
 
-    /** The nodes that count as down, each with the time for which it has. */
+    /** The nodes that count as down, each with the time for which it has counted as down. */
     record Down(SortedMap<NodeId, Long> nanos) {
         boolean has(NodeId node) {
             return nanos.containsKey(node);

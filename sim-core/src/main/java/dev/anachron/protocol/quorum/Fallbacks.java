@@ -9,12 +9,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A request goes on without the replicas that count as down. With {@code sloppy}, the next nodes of the ring that are up
- * take their places (riak_core_apl). If too few nodes are left, they are the quorum: Riak then runs several fallbacks
- * on one node, and CouchDB accepts what it got. A replica that is only slow is waited for.
+ * Lets a coordinator finish a request without the replicas that count as down. With {@code sloppy}, the next nodes of the ring that are up
+ * take their places (riak_core_apl). If too few nodes are left, they are the quorum: Riak then runs several fallbacks on one node, and
+ * CouchDB accepts what it got. A replica that is only slow is waited for.
  */
 final class Fallbacks {
-    /** So that a round ends whose messages were lost. */
+    /** The limit of checks per round, so that a round ends even if its messages were lost. */
     private static final int MOST_CHECKS = 50;
 
     private final NodeContext context;
@@ -54,15 +54,15 @@ final class Fallbacks {
             return;
         }
         FailureDetector.Down down = coordinator.detector.down(out);
-        List<NodeId> gone = down.among(round.missing());
-        if (gone.isEmpty()) {
+        List<NodeId> downReplicas = down.among(round.missing());
+        if (downReplicas.isEmpty()) {
             return;
         }
-        SortedMap<NodeId, NodeId> homes = chooseStandIns(round, gone, down);
+        SortedMap<NodeId, NodeId> homes = chooseStandIns(round, downReplicas, down);
         Cell cell = round.written();
         if (cell != null) {
             sloppyQuorum.keepHintsFor(
-                    gone.stream()
+                    downReplicas.stream()
                             .filter(home -> !round.homes.containsValue(home))
                             .toList(),
                     round,
@@ -73,7 +73,7 @@ final class Fallbacks {
             settleForThoseUp(round, down);
             out.refuses(
                     context.self(),
-                    to -> to.value("it knew " + NodeId.list(gone) + " to be down, and "
+                    to -> to.value("it knew " + NodeId.list(downReplicas) + " to be down, and "
                             + (homes.isEmpty()
                                     ? "went on with the other nodes"
                                     : "asked " + NodeId.list(List.copyOf(homes.keySet()))
@@ -89,17 +89,17 @@ final class Fallbacks {
         coordinator.proceed(round, out);
     }
 
-    /** Adds stand-ins to the round, and returns each with its replica. */
+    /** Adds stand-ins to the round, and returns each with the replica that it replaces (its home). */
     private SortedMap<NodeId, NodeId> chooseStandIns(
-            Round round, List<NodeId> gone, FailureDetector.Down down) {
+            Round round, List<NodeId> downReplicas, FailureDetector.Down down) {
         round.homes.keySet().removeIf(down::has);
-        List<NodeId> free = down.others(placement.standInsOf(round.key())).stream()
+        List<NodeId> freeStandIns = down.others(placement.standInsOf(round.key())).stream()
                 .filter(node -> rules.sloppy() && !round.contacted.contains(node))
                 .toList();
         SortedMap<NodeId, NodeId> homes = new TreeMap<>();
-        for (NodeId home : gone) {
-            if (homes.size() < free.size() && !round.homes.containsValue(home)) {
-                homes.put(free.get(homes.size()), home);
+        for (NodeId home : downReplicas) {
+            if (homes.size() < freeStandIns.size() && !round.homes.containsValue(home)) {
+                homes.put(freeStandIns.get(homes.size()), home);
             }
         }
         round.homes.putAll(homes);
@@ -107,14 +107,14 @@ final class Fallbacks {
         return homes;
     }
 
-    /** A node that answered before it went down still counts. */
+    /** Lowers the quorum to the nodes that are up. A node that answered before it went down still counts. */
     private void settleForThoseUp(Round round, FailureDetector.Down down) {
-        List<NodeId> able = context.nodes().stream()
+        List<NodeId> usableNodes = context.nodes().stream()
                 .filter(node -> (round.written() == null
                                 ? round.replies.containsKey(node)
                                 : round.acknowledged.contains(node))
                         || (round.contacted.contains(node) && !down.has(node)))
                 .toList();
-        round.settleFor(round.quorum().atMost(able));
+        round.settleFor(round.quorum().atMost(usableNodes));
     }
 }

@@ -6,7 +6,10 @@ import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Timer;
 
-/** Sends a node's hints to the replicas that they are for, until these have them or the hints expire. */
+/**
+ * Sends a node's hints to the replicas that they are for, until these have them or the hints expire. A hint is a write kept for a replica
+ * that was unreachable.
+ */
 final class Handoffs {
     private static final Timer HANDOFF_DUE = new HandoffDue();
 
@@ -42,7 +45,7 @@ final class Handoffs {
         }
     }
 
-    /** The first hint after a rest waits as long as if the timer had gone on. */
+    /** Restarts the resting timer if there is a hint. The timer fires when it would have fired without the rest. */
     void resume(Outbox out) {
         if (resting && replica.hasHints()) {
             resting = false;

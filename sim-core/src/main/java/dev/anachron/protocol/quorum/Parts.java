@@ -39,26 +39,26 @@ record Parts(
                 || command instanceof Command.Append;
     }
 
-    /** The one part that a command changes at the coordinator with this place, which has these parts. */
+    /** The one part that a command changes, starting from these parts. {@code place} is the coordinator's place in the list of nodes. */
     Parts changedBy(Command command, Version version, long place) {
-        PnCounter count = NONE.counter;
-        SortedMap<Long, Version> latest = NONE.counted;
+        PnCounter newCounter = NONE.counter;
+        SortedMap<Long, Version> newCounted = NONE.counted;
         LwwMap item = NONE.items;
-        SortedMap<Version, Value> last = NONE.appended;
+        SortedMap<Version, Value> newAppended = NONE.appended;
         switch (command) {
             case Command.Add add -> {
-                count = counter.of(place).plus(place, add.delta());
-                latest = Maps.with(latest, place, version, Version::max);
+                newCounter = counter.of(place).plus(place, add.delta());
+                newCounted = Maps.with(newCounted, place, version, Version::max);
             }
             case Command.Insert insert ->
                 item = item.with(insert.item().text(), insert.item(), version);
             case Command.Remove remove ->
                 item = item.with(remove.item().text(), Value.NIL, version);
             case Command.Append append ->
-                last = Maps.with(last, version, append.item(), (kept, _) -> kept);
+                newAppended = Maps.with(newAppended, version, append.item(), (kept, _) -> kept);
             default -> throw new IllegalArgumentException("no part can execute " + command);
         }
-        return new Parts(count, latest, item, last);
+        return new Parts(newCounter, newCounted, item, newAppended);
     }
 
     boolean isEmpty() {

@@ -17,8 +17,8 @@ import java.util.TreeMap;
  *
  * @param ballot the proposal's number; the proposal with the highest one counts
  * @param cell the object
- * @param told the answer to the latest change of each client, so that a request takes effect once, also if it is sent
- *     again or if another coordinator finishes it
+ * @param told the answer to the latest change of each client, so that a request takes effect once, even if it is sent again or if another
+ *     coordinator finishes it
  */
 record Proposal(Version ballot, Cell cell, SortedMap<NodeId, ClientReply> told)
         implements Described {

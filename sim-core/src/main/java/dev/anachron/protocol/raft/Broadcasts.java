@@ -11,8 +11,8 @@ import dev.anachron.spi.Outbox;
 import java.util.List;
 
 /**
- * The messages from a leader to its followers. Each broadcast is a round; a round that a majority has acknowledged
- * proves that the leader still led when it was sent (dissertation, section 6.4).
+ * Sends a leader's entries, snapshots and heartbeats to its followers, and renews its lease from their answers. Each broadcast is a round;
+ * a round that a majority has acknowledged proves that the leader still led when it was sent (dissertation, section 6.4).
  */
 final class Broadcasts {
     private final Server server;
@@ -36,7 +36,7 @@ final class Broadcasts {
         }
     }
 
-    /** etcd-io/raft, stepLeader: bcastAppend follows maybeCommit. A follower that is left out learns it with the next message. */
+    /** Tells followers of a new commit at once, as etcd does. With {@code late-commits}, some learn of it only with the next message. */
     void tellCommit(Leader leader, Outbox out) {
         double late = server.settings.lateCommits();
         if (late == 0) {
@@ -84,8 +84,8 @@ final class Broadcasts {
     }
 
     /**
-     * A follower that lacks a whole message does not wait for the next heartbeat. To be called only when it has
-     * acknowledged something new: each duplicate of an answer would start another chain of messages.
+     * Sends on at once if a follower lacks a full message of entries. Call this only when the follower has acknowledged something new: each
+     * duplicate of an answer would start another chain of messages.
      */
     void sendMore(Leader leader, Leader.Progress progress, Outbox out) {
         if (server.log.lastIndex() - progress.nextIndex >= entriesAtMost - 1) {

@@ -16,7 +16,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The commands of clients: entries of the log that are executed once they are committed (section 8). */
+/**
+ * Appends the commands of clients to the log, executes them once they are committed, and answers the clients. A retry gets the stored
+ * result (Raft paper, section 8).
+ */
 final class Commands {
     private final Server server;
     /** Commands that this server took as leader and has not executed, with {@code commit-wait}. */
@@ -61,7 +64,7 @@ final class Commands {
         return server.recognisesRetries() && wasExecuted(request, out);
     }
 
-    /** Like {@link #isExecuted}, but also where retries are not recognised: for a command that this server has forwarded. */
+    /** Like {@link #isExecuted}, but also if retries are not recognised: for a command that this server has forwarded. */
     boolean wasExecuted(Request request, Outbox out) {
         Replica.Session session = server.replica.session(request.client());
         if (session == null || request.serial() > session.serial()) {
@@ -135,7 +138,7 @@ final class Commands {
                 request.done(session.value(), session.version(), server.replica.applied()));
     }
 
-    /** Figure 2, first rule for all servers. */
+    /** Executes the committed entries in order: Figure 2, first rule for all servers. */
     void applyCommitted(Outbox out) {
         if (server.isWitness(server.self())) {
             return;

@@ -14,8 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads that any server answers from its own copy, as soon as this includes what the session has
- * seen, or if it is certainly not too old.
+ * Answers session, eventual and bounded reads from this server's own copy of the store. A session read needs a copy that includes the last
+ * entry that its client has seen (its token); a bounded read needs a copy that is certainly not too old.
  */
 final class CopyReads {
     /** The estimated age for each missing entry: {@link Bug#LAG_ESTIMATE}. */
@@ -76,8 +76,8 @@ final class CopyReads {
     }
 
     /**
-     * Whether another entry was committed in place of the one that the session has seen. That one was acknowledged
-     * before a majority had it. Terms never decrease in a log, so it cannot follow an entry of a later term either.
+     * Whether another entry was committed in place of the one that the session has seen. The session's entry was acknowledged before a
+     * majority had it. Terms never decrease in a log, so it cannot follow an entry of a later term either.
      */
     private boolean isLost(Version seen) {
         Version applied = server.replica.applied();
@@ -170,7 +170,7 @@ final class CopyReads {
         }
     }
 
-    /** Reads the state at a timestamp that the leader has closed, if this is not too old. */
+    /** Reads the state at a closed timestamp, if that is not too old. All entries committed before such a timestamp are applied here. */
     private void onPastRead(Request request, Outbox out) {
         Past.State state = server.past.readable();
         long nowNanos = server.context.clock().wallNanos();

@@ -8,7 +8,10 @@ import dev.anachron.spi.Outbox;
 import dev.anachron.spi.ParallelFlush;
 import dev.anachron.spi.Request;
 
-/** Local reads and replication while the disk flushes (dissertation, section 10.2.1). */
+/**
+ * Decides what a server may do while its disk flushes: answer reads from its last flushed state, forward requests, and send entries before
+ * they are on its own disk (dissertation, section 10.2.1).
+ */
 final class DuringFlush implements ParallelFlush {
     private final Server server;
     private final Reads reads;
@@ -41,7 +44,10 @@ final class DuringFlush implements ParallelFlush {
         return term == server.currentTerm() && led == (server.role() instanceof Leader);
     }
 
-    /** A single voter commits an entry as it appends it, so its learners must wait for the flush. All followers do in hashicorp/raft. */
+    /**
+     * Whether a message may leave before the flush. Never one that commits an unflushed entry, as a single voter's would, and none with
+     * {@code separate-heartbeats}, as in hashicorp/raft.
+     */
     @Override
     public boolean sendsEarly(Message message) {
         return message instanceof AppendEntries append

@@ -19,7 +19,10 @@ import dev.anachron.spi.Outbox;
 
 import java.util.List;
 
-/** Leader election (sections 5.2 and 5.4.1). */
+/**
+ * Leader election (Raft paper, sections 5.2 and 5.4.1): votes, stands for election and takes office. It also makes a leader step down when
+ * no majority answers.
+ */
 final class Elections {
     private final Server server;
     private final Rules rules;
@@ -27,7 +30,7 @@ final class Elections {
     private final Replication replication;
     private final Broadcasts broadcasts;
 
-    /** Whether the last leader asked it to stand, and so gave up its lease. */
+    /** Whether the last leader asked this server to stand, and so gave up its lease. */
     private boolean takesOver;
 
     Elections(Server server, Replication replication, Broadcasts broadcasts) {
@@ -65,10 +68,7 @@ final class Elections {
         out.send(candidate, new VoteReply(server.currentTerm(), granted));
     }
 
-    /**
-     * Dissertation, section 9.6: answers whether it would vote for that server, and changes no
-     * state.
-     */
+    /** Dissertation, section 9.6: answers whether it would vote for that server, and changes no state. */
     void onPreVote(NodeId candidate, PreVote ask, Outbox out) {
         if (!rules.answersPreVote(ask.term(), server.currentTerm())) {
             reasons.ignoresPreVote(candidate, out);
@@ -149,7 +149,7 @@ final class Elections {
         }
     }
 
-    /** Section 5.2. */
+    /** Section 5.2: begins a term, votes for itself and asks the others for their votes. */
     private void becomeCandidate(boolean transfer, Outbox out) {
         takesOver = transfer;
         server.beginTerm();

@@ -18,7 +18,10 @@ import java.util.Objects;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** A follower that serves its clients with the help of the leader ({@link ForwardMode}). */
+/**
+ * Lets a follower forward its clients' requests to the leader, and answer when the leader has ({@link ForwardMode}). If the leader changes
+ * meanwhile, a read starts again, and a relayed change that was lost is refused.
+ */
 final class Forwarding {
     private static final Phrase LEADER_CHANGED = new Phrase("leader-changed");
 
@@ -33,7 +36,7 @@ final class Forwarding {
     /** The confirmed reads whose index is not applied yet. */
     private final List<Confirmed> confirmed = new ArrayList<>();
 
-    /** What it knew when it last looked for requests that their leader will not answer. */
+    /** The term, leader and applied term at the last search for requests whose leader has gone. */
     private View checked = new View(0, false, 0);
 
     private record Forwarded(Request request, @Nullable NodeId leader, long term) {}
@@ -106,7 +109,7 @@ final class Forwarding {
         }
     }
 
-    /** A server that was removed gets no more entries, and would wait for them in vain. */
+    /** Whether this server leads the request's term, and still replicates to the sender. A removed sender would wait for its entry in vain. */
     static boolean isForThisLeader(Server server, Forward forward) {
         NodeId follower = forward.request().router();
         return server.role() instanceof Leader leader
@@ -149,7 +152,7 @@ final class Forwarding {
         }
     }
 
-    /** Called after every event. */
+    /** After every event: answers confirmed reads, and handles the requests whose leader has changed. */
     void proceed(Outbox out) {
         if (!confirmed.isEmpty()) {
             answerConfirmed(out);

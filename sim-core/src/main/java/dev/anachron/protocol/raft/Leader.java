@@ -15,7 +15,10 @@ import java.util.Queue;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A leader's volatile state (Figure 2, "reinitialized after election"), and the clients that wait for it. */
+/**
+ * A leader's volatile state (Raft paper, Figure 2): the progress of each follower, what a majority has reached, the clients that wait, and
+ * pending changes of members or leader. A round is one broadcast to all followers, counted from 1.
+ */
 final class Leader implements Role {
     private static final Group[] NO_GROUPS = {};
 
@@ -32,7 +35,7 @@ final class Leader implements Role {
         private transient Group[] groups = NO_GROUPS;
         /** The latest round in which it denied having an entry that it had acknowledged. */
         long deniedRound;
-        /** For a server that is being added: its {@code matchIndex} when last looked at, and since when it has that. */
+        /** For a server that is being added: its {@code matchIndex} at the last check, and when that last changed. */
         private long watchedIndex = -1;
 
         private long watchedNanos;
@@ -104,7 +107,7 @@ final class Leader implements Role {
     /** The latest acknowledged round at the last check of the quorum. */
     long checkedRound;
 
-    /** The number of timers since that check. */
+    /** How often the check's timer has fired since that check. */
     long ticks;
     /** When a majority last answered, or elected it. */
     long heardNanos;
@@ -119,9 +122,7 @@ final class Leader implements Role {
         final Majority indexes;
         final Majority rounds;
 
-        /**
-         * A leader that is about to be removed does not count itself (dissertation, section 4.2.2).
-         */
+        /** A leader that is about to be removed does not count itself (dissertation, section 4.2.2). */
         Group(Progress[] progress, boolean isMember) {
             this.progress = progress;
             this.indexes = new Majority(progress.length, isMember);
@@ -129,10 +130,7 @@ final class Leader implements Role {
         }
     }
 
-    /**
-     * One group; during joint consensus, one for the new members and one for the old ones (section
-     * 6).
-     */
+    /** One group; during joint consensus, one for the new members and one for the old ones (section 6). */
     private transient Group[] groups = NO_GROUPS;
 
     /** The servers that get entries and do not count for majorities. */
@@ -143,7 +141,7 @@ final class Leader implements Role {
     /** By node, the round in which its change was requested. The requests of one round are one joint change. */
     final Map<NodeId, Long> requestedIn = new LinkedHashMap<>();
 
-    /** The check of the first of them, while it waits for answers. */
+    /** The safety check of the first requested change, while that check waits for answers. */
     @Nullable
     ReconfigCheck reconfigCheck;
 
@@ -155,7 +153,7 @@ final class Leader implements Role {
     /** Whether any server has been asked to stand in this term: voters ignore the lease then. */
     boolean hasSentTimeoutNow;
 
-    /** For stories: the highest round that was acknowledged before this leader had begun it. */
+    /** For the explanation of a run: the highest round that was acknowledged before this leader had begun it. */
     transient long foreignRound;
 
     Leader(long term, Server server) {

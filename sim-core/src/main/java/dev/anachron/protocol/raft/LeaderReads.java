@@ -9,10 +9,9 @@ import java.util.List;
 /**
  * The reads that a leader has not answered yet, and its lease.
  *
- * <p>A pause after a read's own lease check does no harm, since that check lies between call and
- * answer. A read becomes stale if it joins a batch that was checked before the pause, so there are
- * the settings {@code read-batch} and {@code lease-check}. It can join because a woken process
- * reads its sockets before its timers, as an event loop over epoll does.
+ * <p>A pause after a read's own lease check does no harm, since that check lies between call and answer. A read becomes stale if it joins a
+ * batch that was checked before the pause, so there are the settings {@code read-batch} and {@code lease-check}. A read can join such a
+ * batch because a woken process reads its sockets before its timers, as an event loop over epoll does.
  */
 final class LeaderReads {
     /**

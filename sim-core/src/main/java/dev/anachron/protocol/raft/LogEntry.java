@@ -115,7 +115,7 @@ record LogEntry(Version version, Content content) implements RaftDurable {
         }
     }
 
-    /** What the label of a message tells of it; null for nothing. */
+    /** What a message's label shows for this entry; null for nothing. */
     @Nullable
     Described telling() {
         return switch (content) {
@@ -134,9 +134,7 @@ record LogEntry(Version version, Content content) implements RaftDurable {
         return version.epoch();
     }
 
-    /**
-     * A forged copy: another command, or a configuration without one member. Null if there is nothing to forge.
-     */
+    /** A forged copy: another command, or a configuration without one member. Null if there is nothing to forge. */
     @Nullable
     LogEntry forged(RandomStream random) {
         if (content instanceof ClientCommand honest) {
@@ -154,7 +152,7 @@ record LogEntry(Version version, Content content) implements RaftDurable {
         return null;
     }
 
-    /** As the default, but Java can see which {@code describe} it is. A message may have many entries. */
+    /** The same as the default method, but repeated so that the JIT compiler can inline {@code describe}. A message may have many entries. */
     @Override
     public void mixInto(Fingerprint to) {
         describe(to);

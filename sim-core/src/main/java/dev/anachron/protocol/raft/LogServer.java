@@ -19,12 +19,15 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A Raft server whose log belongs to another protocol. That one executes the entries. */
+/**
+ * Offers Raft as a replicated log to another protocol, such as a shard of a database. That protocol appends records, and its {@link Reader}
+ * gets them once they are committed.
+ */
 public final class LogServer implements ReplicatedLog {
     private final RaftNode raft;
     private final Server server;
     private final Reader reader;
-    /** The last entry that the other protocol has got. */
+    /** The last entry that was passed to the reader. */
     private long passed;
 
     /** A server of the group in this context. */

@@ -15,9 +15,8 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * Changes of the cluster's membership, one server at a time (dissertation, chapter 4) or through joint consensus
- * (section 6 of the paper): a configuration
- * is an entry of the log, and a server uses the latest in its log, committed or not (section 4.1).
+ * Lets a leader add and remove servers, one at a time (dissertation, chapter 4) or through joint consensus (section 6 of the paper): a
+ * configuration is an entry of the log, and a server uses the latest in its log, committed or not (section 4.1).
  */
 final class Membership {
     private final Server server;

@@ -11,10 +11,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A follower's copy as it was some seconds ago. CockroachDB's followers answer only at timestamps
- * that their leader has closed, and the leader closes them
- * {@code kv.closed_timestamp.target_duration} behind its own clock (Taft and others, SIGMOD 2020,
- * section 3.4). It is lost in a crash, like the copy.
+ * Keeps a follower's earlier values, so that it can answer a bounded read as of {@code lagNanos} ago. A timestamp is closed when the
+ * follower has applied all entries committed before it. CockroachDB's followers answer only at timestamps that their leader has closed, and
+ * the leader closes them {@code kv.closed_timestamp.target_duration} behind its own clock (Taft and others, SIGMOD 2020, section 3.4). This
+ * history is lost in a crash, like the copy.
  */
 final class Past {
     /**
@@ -23,7 +23,7 @@ final class Past {
     record State(long closedNanos, Version applied) {}
 
     private final long lagNanos;
-    /** The closed moments, from the newest one that can be read on. */
+    /** The closed moments, oldest first. Those before the newest readable one are dropped. */
     private final Deque<State> states = new ArrayDeque<>();
     /** The earlier values of each object, oldest first. */
     private final Map<String, Deque<Cell>> replaced = new TreeMap<>();

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The log. Its entries follow its <em>base</em>: the last entry that the latest snapshot covers (section 7), or an
- * imaginary entry of index 0 and term 0 before the first snapshot.
+ * A server's log in memory, with the comparisons that Raft needs. Its entries follow its <em>base</em>: the last entry that the latest
+ * snapshot covers (section 7), or an imaginary entry of index 0 and term 0 before the first snapshot.
  */
 final class RaftLog {
     private final List<LogEntry> entries = new ArrayList<>();

@@ -10,7 +10,10 @@ import dev.anachron.spi.Request;
 import dev.anachron.spi.Response;
 import dev.anachron.spi.Store;
 
-/** Read-only requests, answered without the log (section 8; dissertation, section 6.4). */
+/**
+ * Answers reads without appending to the log (Raft paper, section 8; dissertation, section 6.4). For a strong read, the leader makes sure
+ * that it still leads: by a round of heartbeats (read index), or by its lease.
+ */
 final class Reads {
     private final Server server;
     private final Broadcasts broadcasts;
@@ -38,7 +41,7 @@ final class Reads {
         }
     }
 
-    /** Answers with the state after the whole log. The usual basis holds if the value is committed. */
+    /** Answers with the state after the whole log. The trace gives {@code usual} as the reason, unless the value is uncommitted. */
     void answerFromLog(Request request, ReadBasis usual, Outbox out) {
         Replica copy = server.uncommitted.all(server);
         Store.Cell cell = copy.read(request.command().key());
@@ -46,7 +49,7 @@ final class Reads {
         answer(request, cell, copy.applied(), committed ? usual : new ReadBasis.Uncommitted(), out);
     }
 
-    /** Consul, rpc.go: canServeReadRequest. */
+    /** Refuses a read until a leader has brought this server up to date after its start, as Consul does (canServeReadRequest). */
     void refuseUntilContact(Request request, Outbox out) {
         out.refuses(
                 request.client(),

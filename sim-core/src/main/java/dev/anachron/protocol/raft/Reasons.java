@@ -12,13 +12,13 @@ import dev.anachron.spi.Request;
 
 import java.util.List;
 
-/** Says why a server refuses or waits, for stories. Nothing here changes a run. */
+/** Records in the trace why a server refuses or waits, one method per reason. The explanation of a run quotes these phrases; they change nothing. */
 final class Reasons {
     private static final String LATER_TERM = "it was already in a later term";
 
     private final Server server;
 
-    // Every request gives one of these, so they are made once.
+    // Every request needs one of these reasons, so they are created once.
     private final Described storedEntry =
             new AwaitedAnswers(this::othersNeeded, to -> to.value(majorityToStore("the entry")));
     private final Described confirmation =
@@ -199,7 +199,7 @@ final class Reasons {
                 to -> to.word("the lease of the previous leader had not expired yet"));
     }
 
-    /** Says what a redirection does not. */
+    /** Records why this server sent a client elsewhere, which the redirection itself does not say. */
     void redirects(Request request, Outbox out) {
         NodeId holder = server.leaseholder();
         if (holder != null && !holder.equals(request.router())) {

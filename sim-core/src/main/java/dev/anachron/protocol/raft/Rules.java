@@ -73,7 +73,7 @@ record Rules(Set<Bug> bugs) {
         return has(Bug.IGNORE_OLD_PRE_VOTES) ? currentTerm + 1 : askedTerm;
     }
 
-    /** A refusal with a later term ends the candidate's own. */
+    /** A candidate adopts the later term of a server that refuses its pre-vote. */
     boolean learnsFromRefusal() {
         return !has(Bug.KEEP_TERM_ON_PRE_VOTE_REFUSAL);
     }
@@ -93,7 +93,7 @@ record Rules(Set<Bug> bugs) {
 
     // Replication: Figure 2, AppendEntries RPC
 
-    /** Step 1. */
+    /** Step 1: a message of an earlier term is refused. */
     boolean isStale(AppendEntries append, long currentTerm) {
         return append.term() < currentTerm && !has(Bug.ACCEPT_STALE_TERM);
     }

@@ -7,7 +7,10 @@ import dev.anachron.spi.internal.RuleLog;
 
 import java.util.List;
 
-/** Says where a leader acts on less than Raft demands, for stories. Nothing here changes a run. */
+/**
+ * Records in the trace when a bug lets a leader skip a rule of Raft: in an election, a change of members or a read. The explanation of a
+ * run quotes these notes; they change nothing.
+ */
 final class Shortcuts {
     private Shortcuts() {}
 

@@ -16,7 +16,7 @@ import dev.anachron.spi.NodeState.Meaning.Kind;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The state of a server for reports, in the words of Figure 2. */
+/** Shows a server's state to reports and to the checks after each step, in the words of the Raft paper's Figure 2. */
 final class StateReport implements ConsensusState {
     private final Server server;
 

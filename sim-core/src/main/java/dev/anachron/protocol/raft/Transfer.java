@@ -9,7 +9,7 @@ import dev.anachron.spi.Outbox;
 
 import org.jspecify.annotations.Nullable;
 
-/** Leadership transfer (dissertation, section 3.10). */
+/** Hands leadership over to another server, on request or because that is the preferred member (Raft dissertation, section 3.10). */
 final class Transfer {
     private final Server server;
     private final Broadcasts broadcasts;

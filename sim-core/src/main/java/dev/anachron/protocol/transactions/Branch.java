@@ -12,7 +12,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** A transaction's part at one participant, until it is committed or aborted. */
+/** A transaction's state at one participant (a node that keeps some of its objects), until it ends: its snapshot, reads and pending writes. */
 final class Branch {
     /** In place of a snapshot that is not taken yet: no commit is later. */
     static final long NO_SNAPSHOT = Long.MAX_VALUE;
@@ -39,8 +39,8 @@ final class Branch {
     Reason doomed;
 
     /**
-     * Tells a branch from one that a late copy of its first statement began after it had been dropped. That one has
-     * neither the locks nor the other statements of the first.
+     * Identifies a branch. After a branch was dropped, a late copy of its first statement can begin a second one for the same transaction.
+     * The second has neither the locks nor the other statements of the first.
      *
      * @param begunNanos by its participant's clock, which also runs across restarts
      * @param number counts the branches since the participant's start
@@ -53,7 +53,7 @@ final class Branch {
     /** The objects that a transaction has read and written, for conflict checks. */
     static final class Footprint {
         final SortedSet<String> read = new TreeSet<>();
-        /** Beginnings of names: the transaction has read all objects that are called so. */
+        /** Key prefixes: the transaction has read all objects whose keys begin with one of them. */
         final SortedSet<String> conditions = new TreeSet<>();
 
         final SortedSet<String> written = new TreeSet<>();
@@ -72,9 +72,9 @@ final class Branch {
         this.coordinator = coordinator;
     }
 
-    void write(Action.Kind kind, String key, Value what, Value now) {
-        writes.add(new Action(kind, key, what, 0, ticket.text()));
-        values.put(key, now);
+    void write(Action.Kind kind, String key, Value argument, Value newValue) {
+        writes.add(new Action(kind, key, argument, 0, ticket.text()));
+        values.put(key, newValue);
         footprint.written.add(key);
     }
 

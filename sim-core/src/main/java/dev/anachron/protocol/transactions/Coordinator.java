@@ -39,19 +39,23 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Takes clients' transactions, sends their statements to the nodes that keep the objects, and decides how they end. */
+/**
+ * Takes clients' transactions, sends their statements to the nodes that keep the objects, and decides how they end. With several
+ * participants it runs two-phase commit. It remembers answers for retries, and repeats its decisions after a restart. A ticket names one
+ * attempt at a transaction.
+ */
 final class Coordinator {
     private final NodeId self;
     private final LocalClock clock;
     private final Shares shares;
     private final Rules rules;
     private final transient Reasons reasons;
-    private final Participant here;
+    private final Participant localParticipant;
     private final Oracle oracle;
-    private final Register register;
+    private final Register outcomes;
     private final Wire wire;
     private final long statementNanos;
-    private final long patienceNanos;
+    private final long timeoutNanos;
     private final boolean deduplicates;
     /** The current transaction of each client, which has one at a time. */
     final SortedMap<NodeId, Running> running = new TreeMap<>();
@@ -67,7 +71,10 @@ final class Coordinator {
     /** Committed transactions that some participants may not know to be committed. */
     final SortedMap<TransactionKey, Decision> decided = new TreeMap<>();
 
-    /** Decided transactions whose time is not past yet. Neither clients nor participants may learn of them. */
+    /**
+     * Transactions in their commit wait: decided, but with a commit time that is not yet past on all clocks. Neither clients nor
+     * participants may learn of them.
+     */
     private final SortedSet<TransactionKey> inCommitWait = new TreeSet<>();
     /** By client, the request that gets its answer at the end of a commit wait. */
     private final SortedMap<NodeId, Request> unanswered = new TreeMap<>();
@@ -79,21 +86,21 @@ final class Coordinator {
             NodeContext context,
             Shares shares,
             Rules rules,
-            Participant here,
+            Participant localParticipant,
             Oracle oracle,
-            Register register,
+            Register outcomes,
             Wire wire) {
-        this.register = register;
+        this.outcomes = outcomes;
         this.self = context.self();
         this.clock = context.clock();
         this.shares = shares;
         this.rules = rules;
-        this.here = here;
-        this.reasons = here.reasons;
+        this.localParticipant = localParticipant;
+        this.reasons = localParticipant.reasons;
         this.oracle = oracle;
         this.wire = wire;
         this.statementNanos = Math.max(1, context.settings().duration("statement"));
-        this.patienceNanos = context.settings().duration("lock-timeout");
+        this.timeoutNanos = context.settings().duration("lock-timeout");
         this.deduplicates = context.settings().flag("deduplicate");
     }
 
@@ -105,17 +112,17 @@ final class Coordinator {
         if (!(request.command() instanceof Command.Transaction transaction)) {
             Described why = new Reason.NotATransaction();
             out.reply(request, new Response.Refused(request.serial(), request.attempt(), why));
-        } else if (last != null && knows(request, last.serial(), last.attempt())) {
+        } else if (last != null && isRepeatOrOlder(request, last.serial(), last.attempt())) {
             if (last.serial() == request.serial()) {
                 reply(request, last, out);
             }
         } else if (current != null
-                && knows(request, current.ticket.serial(), current.ticket.attempt())) {
+                && isRepeatOrOlder(request, current.ticket.serial(), current.ticket.attempt())) {
             if (current.ticket.serial() == request.serial()) {
                 current.request = request; // the answer will go to this attempt
                 reasons.waitsForOthers(current, out);
             }
-        } else if (isOpen(request) || (current != null && current.proposes)) {
+        } else if (isUndecided(request) || (current != null && current.proposes)) {
             reasons.refusesWhileOpen(request.client(), out);
             refuse(request, new Reason.Undecided(), out);
         } else if (!wasRefused(request)) {
@@ -127,8 +134,8 @@ final class Coordinator {
         }
     }
 
-    /** Whether a request is not newer than this one. Without deduplication, each attempt is a new transaction. */
-    private boolean knows(Request request, long serial, long attempt) {
+    /** Whether a request is no newer than the given serial and attempt. Without deduplication, each attempt is a new transaction. */
+    private boolean isRepeatOrOlder(Request request, long serial, long attempt) {
         return serial > request.serial()
                 || (serial == request.serial() && (deduplicates || attempt >= request.attempt()));
     }
@@ -159,14 +166,14 @@ final class Coordinator {
     }
 
     /** Whether an earlier attempt may have been committed, and its outcome is not known yet. */
-    private boolean isOpen(Request request) {
+    private boolean isUndecided(Request request) {
         return proposed.keySet().stream().anyMatch(ticket -> ticket.isFor(request));
     }
 
     private void begin(Running transaction, Outbox out) {
         running.put(transaction.ticket.client(), transaction);
         transaction.snapshot = rules.snapshots() ? Branch.NO_SNAPSHOT : 0;
-        next(transaction, out);
+        runNextStatement(transaction, out);
     }
 
     /** Takes the snapshot; false if its time has to come from another node first. */
@@ -176,7 +183,7 @@ final class Coordinator {
             Steps.snapshot(transaction, rules, out);
             return true;
         }
-        out.setTimer(new TooLate(transaction.ticket), patienceNanos);
+        out.setTimer(new TooLate(transaction.ticket), timeoutNanos);
         reasons.waitsForTimestamp(transaction, out);
         wire.send(oracle.node(), new GetTime(transaction.ticket, false), out);
         return false;
@@ -199,11 +206,11 @@ final class Coordinator {
         } else if (transaction.snapshot == Branch.NO_SNAPSHOT) {
             transaction.snapshot = time.time();
             Steps.snapshot(transaction, rules, out);
-            next(transaction, out);
+            runNextStatement(transaction, out);
         }
     }
 
-    private void next(Running transaction, Outbox out) {
+    private void runNextStatement(Running transaction, Outbox out) {
         while (transaction.next < transaction.program.size()) {
             Statement statement = transaction.program.get(transaction.next);
             if (transaction.snapshot == Branch.NO_SNAPSHOT
@@ -217,7 +224,7 @@ final class Coordinator {
                 out.setTimer(new NextStatement(transaction.ticket), Math.max(1, wait.nanos()));
                 return;
             } else if (!(statement instanceof Statement.OnlyIf only)) {
-                ask(transaction, transaction.resolved(statement), out);
+                sendStatement(transaction, transaction.resolved(statement), out);
                 return;
             } else {
                 Steps.add(
@@ -232,11 +239,11 @@ final class Coordinator {
         end(transaction, out);
     }
 
-    private void ask(Running transaction, Statement statement, Outbox out) {
+    private void sendStatement(Running transaction, Statement statement, Outbox out) {
         List<NodeId> keepers =
                 statement.about().map(key -> List.of(shares.keeper(key))).orElse(shares.nodes());
         if (rules.statementsTimeOut()) {
-            out.setTimer(new TooLate(transaction.ticket), patienceNanos);
+            out.setTimer(new TooLate(transaction.ticket), timeoutNanos);
         }
         transaction.awaited.addAll(keepers);
         for (NodeId keeper : keepers) {
@@ -286,17 +293,17 @@ final class Coordinator {
             prepare(transaction, out);
             return;
         }
-        Reason against =
-                transaction.participants.isEmpty() ? null : here.against(transaction.ticket);
-        if (against != null) {
-            reasons.aborts(transaction, against, out);
-            abort(transaction, against, out);
+        Reason abortReason =
+                transaction.participants.isEmpty() ? null : localParticipant.against(transaction.ticket);
+        if (abortReason != null) {
+            reasons.aborts(transaction, abortReason, out);
+            abort(transaction, abortReason, out);
             return;
         }
-        boolean writes = here.writes(transaction.ticket);
+        boolean writes = localParticipant.writes(transaction.ticket);
         long time = writes && rules.snapshots() ? oracle.next(0, out) : oracle.now();
         Steps.committed(transaction.ticket, time, false, rules, out);
-        transaction.number(here.commitHere(transaction.ticket, time, out));
+        transaction.number(localParticipant.commitHere(transaction.ticket, time, out));
         answer(transaction, out);
     }
 
@@ -308,11 +315,11 @@ final class Coordinator {
                 new TransactionStep.Prepared(List.copyOf(transaction.participants)),
                 out);
         transaction.awaited.addAll(transaction.participants);
-        out.setTimer(new TooLate(transaction.ticket), patienceNanos);
+        out.setTimer(new TooLate(transaction.ticket), timeoutNanos);
         for (NodeId participant : List.copyOf(transaction.participants)) {
-            boolean current = rules.checksReads() && transaction.writes();
+            boolean checksReads = rules.checksReads() && transaction.writes();
             Branch.Id branch = Objects.requireNonNull(transaction.branches.get(participant));
-            wire.send(participant, new Prepare(transaction.ticket, branch, current), out);
+            wire.send(participant, new Prepare(transaction.ticket, branch, checksReads), out);
         }
         waitsForOthers(transaction, out);
     }
@@ -354,8 +361,8 @@ final class Coordinator {
         if (rules.replicates() && !writers.isEmpty()) {
             transaction.proposes = true;
             out.save(new Proposed(transaction.ticket, done(transaction)));
-            out.setTimer(new TooLate(transaction.ticket), patienceNanos);
-            register.propose(transaction.ticket, new Outcome(true, time), out);
+            out.setTimer(new TooLate(transaction.ticket), timeoutNanos);
+            outcomes.propose(transaction.ticket, new Outcome(true, time), out);
             waitsForOthers(transaction, out);
             return;
         }
@@ -424,12 +431,12 @@ final class Coordinator {
     private void answer(Running transaction, Outbox out) {
         running.remove(transaction.ticket.client());
         Response.Done done = done(transaction);
-        Decision hidden =
+        Decision waitingDecision =
                 inCommitWait.contains(transaction.ticket) ? decided.get(transaction.ticket) : null;
         committed(
                 transaction.ticket.client(),
                 done,
-                hidden == null ? 0 : oracle.untilPast(hidden.time()),
+                waitingDecision == null ? 0 : oracle.untilPast(waitingDecision.time()),
                 out);
         answers.put(transaction.ticket.client(), done);
         if (rules.logsDecisions()) {
@@ -517,7 +524,7 @@ final class Coordinator {
             case CommitWait _ -> endCommitWait(ticket, out);
             case NextStatement _ -> {
                 if (transaction != null) {
-                    next(transaction, out);
+                    runNextStatement(transaction, out);
                 }
             }
             case TimeIsPast past -> {
@@ -527,7 +534,7 @@ final class Coordinator {
             }
             case TooLate _ -> {
                 if (proposed.containsKey(ticket) || (transaction != null && transaction.proposes)) {
-                    findOut(ticket, out);
+                    findOutcome(ticket, out);
                 } else if (transaction != null) {
                     reasons.abortsLate(transaction, out);
                     abort(transaction, new Reason.Late(), out);
@@ -537,9 +544,9 @@ final class Coordinator {
     }
 
     /** Asks a majority for an outcome until there is one. */
-    private void findOut(TransactionKey ticket, Outbox out) {
-        out.setTimer(new TooLate(ticket), patienceNanos);
-        register.find(ticket, out);
+    private void findOutcome(TransactionKey ticket, Outbox out) {
+        out.setTimer(new TooLate(ticket), timeoutNanos);
+        outcomes.find(ticket, out);
     }
 
     private @Nullable Running find(TransactionKey ticket) {
@@ -554,11 +561,11 @@ final class Coordinator {
                 answers.put(answered.client(), answered.answer());
                 proposed.keySet().removeIf(ticket -> ticket.client().equals(answered.client()));
             }
-            case Proposed made -> proposed.put(made.ticket(), made.answer());
-            case Decided made ->
+            case Proposed entry -> proposed.put(entry.ticket(), entry.answer());
+            case Decided entry ->
                 decided.put(
-                        made.ticket(),
-                        new Decision(made.time(), new ArrayList<>(made.participants())));
+                        entry.ticket(),
+                        new Decision(entry.time(), new ArrayList<>(entry.participants())));
             case Ended ended -> decided.remove(ended.ticket());
             default -> {}
         }
@@ -569,7 +576,7 @@ final class Coordinator {
      * others.
      */
     void start(Outbox out) {
-        List.copyOf(proposed.keySet()).forEach(ticket -> findOut(ticket, out));
+        List.copyOf(proposed.keySet()).forEach(ticket -> findOutcome(ticket, out));
         new TreeMap<>(decided).forEach((ticket, decision) -> {
             beginCommitWait(ticket, decision.time(), out);
             announce(ticket, out);

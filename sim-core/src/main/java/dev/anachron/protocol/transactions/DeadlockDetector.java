@@ -17,7 +17,7 @@ final class DeadlockDetector {
     private final long timeoutNanos;
     private final boolean abortsSmallest;
     /** The waits when the timers were last set. */
-    private WaitsFor timed = new WaitsFor(new Locks());
+    private WaitsFor timedWaits = new WaitsFor(new Locks());
 
     DeadlockDetector(Settings settings) {
         this.timeoutNanos = settings.duration("deadlock-timeout", 0);
@@ -28,16 +28,19 @@ final class DeadlockDetector {
         return timeoutNanos == 0;
     }
 
-    /** PostgreSQL waits for a transaction, not for a row. So a wait begins again when one ahead of it ends. */
+    /**
+     * Restarts the timer of each transaction whose blockers have changed. PostgreSQL waits for a transaction, not for a row. So a wait
+     * begins again when one ahead of it ends.
+     */
     void updateTimers(Locks locks, Outbox out) {
         if (searchesAtOnce()) {
             return;
         }
         WaitsFor waits = new WaitsFor(locks);
-        waits.changedSince(timed)
+        waits.changedSince(timedWaits)
                 .forEach(key -> out.setTimer(new DeadlockTimeout(key), timeoutNanos));
-        waits.endedSince(timed).forEach(ended -> out.cancelTimer(new DeadlockTimeout(ended)));
-        timed = waits;
+        waits.endedSince(timedWaits).forEach(ended -> out.cancelTimer(new DeadlockTimeout(ended)));
+        timedWaits = waits;
     }
 
     /** The transaction to abort if this one is in a deadlock. Among equals it is the waiter itself. */

@@ -12,7 +12,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The objects of a database as they will be when every participant that has voted knows the decision. */
+/** Computes a database's final state for the checkers: its objects as they will be when every participant that has voted knows the decision. */
 final class DecidedState {
     private DecidedState() {}
 

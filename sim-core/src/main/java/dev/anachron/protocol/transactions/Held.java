@@ -16,18 +16,21 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The effects of a leader's step. They wait until a majority has the records of the step and of all earlier ones. */
+/**
+ * An {@link Outbox} for one step of a shard's leader. It collects the records to replicate, and holds back messages, timers and facts until
+ * a majority has the records of this step and of all earlier ones.
+ */
 final class Held implements Outbox, Journal {
     private final Sender sender;
-    private final Outbox now;
+    private final Outbox immediate;
     private final transient Leaders leaders;
     private final List<Durable> records = new ArrayList<>();
     private final List<Consumer<Outbox>> effects = new ArrayList<>();
-    private boolean binds;
-    /** The place in the log that has to be committed. */
+    private boolean sendsBindingMessage;
+    /** The log position that must be committed before the effects are released. */
     long position;
 
-    /** The client of the last transaction about which the step holds back a message, for stories. */
+    /** The client of the last transaction about which the step holds back a message, for the trace. */
     transient @Nullable NodeId client;
 
     /** Delivers messages to nodes, clients and shards. */
@@ -35,11 +38,11 @@ final class Held implements Outbox, Journal {
         void send(NodeId to, Message message, Outbox out);
     }
 
-    /** Effects of a step that sends with {@code now} what need not wait. */
-    Held(Sender sender, Leaders leaders, Outbox now) {
+    /** Effects that need not wait go straight to {@code immediate}. */
+    Held(Sender sender, Leaders leaders, Outbox immediate) {
         this.sender = sender;
         this.leaders = leaders;
-        this.now = now;
+        this.immediate = immediate;
     }
 
     List<Durable> records() {
@@ -51,7 +54,7 @@ final class Held implements Outbox, Journal {
      * others rely. Such a message could be wrong if there were a new leader already.
      */
     boolean needsMajority() {
-        return binds || !records.isEmpty();
+        return sendsBindingMessage || !records.isEmpty();
     }
 
     void release(Outbox out) {
@@ -60,12 +63,12 @@ final class Held implements Outbox, Journal {
 
     @Override
     public void send(NodeId to, Message message) {
-        if (message instanceof TransactionMessage known && known.isTentative()) {
-            sender.send(to, message, now);
+        if (message instanceof TransactionMessage ofTransaction && ofTransaction.isTentative()) {
+            sender.send(to, message, immediate);
         } else {
-            binds |= message instanceof TransactionMessage || message instanceof Response.Done;
+            sendsBindingMessage |= message instanceof TransactionMessage || message instanceof Response.Done;
             client =
-                    message instanceof TransactionMessage known ? known.ticket().client() : to;
+                    message instanceof TransactionMessage ofTransaction ? ofTransaction.ticket().client() : to;
             effects.add(out -> sender.send(to, message, out));
         }
     }
@@ -73,7 +76,7 @@ final class Held implements Outbox, Journal {
     @Override
     public void setTimer(Timer timer, long delayNanos) {
         if (timer instanceof TransactionTimer.CommitWait) {
-            now.setTimer(timer, delayNanos); // the commit wait runs during the replication
+            immediate.setTimer(timer, delayNanos); // the commit wait runs during the replication
         } else {
             effects.add(out -> out.setTimer(timer, delayNanos));
         }
@@ -91,12 +94,12 @@ final class Held implements Outbox, Journal {
 
     @Override
     public void refuses(NodeId asker, Described why) {
-        now.refuses(leaders.speaker(asker), why);
+        immediate.refuses(leaders.speaker(asker), why);
     }
 
     @Override
     public void waits(NodeId asker, Described what) {
-        now.waits(asker, what);
+        immediate.waits(asker, what);
     }
 
     @Override
@@ -106,7 +109,7 @@ final class Held implements Outbox, Journal {
 
     @Override
     public boolean keepsSteps() {
-        return Steps.areKept(now);
+        return Steps.areKept(immediate);
     }
 
     @Override

@@ -8,7 +8,7 @@ import dev.anachron.spi.LocalClock;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The nodes that probably lead the other shards. */
+/** Guesses which node leads each shard, so that messages to a shard reach its leader. After a silence it tries the shard's next node. */
 final class Leaders {
     private final Shards shards;
     private final LocalClock clock;
@@ -16,7 +16,7 @@ final class Leaders {
     private final SortedMap<String, Belief> beliefs = new TreeMap<>();
 
     /**
-     * A shard's leader, perhaps.
+     * The presumed leader of a shard.
      *
      * @param silentSinceNanos when it was first asked without an answer; -1 if it has answered
      */
@@ -54,7 +54,7 @@ final class Leaders {
         beliefs.put(shards.of(node).name(), new Belief(node, -1));
     }
 
-    /** The node that last spoke for the shard with this name; any other party itself. */
+    /** If the party is the name of a shard, that shard's presumed leader; otherwise the party itself. */
     NodeId speaker(NodeId party) {
         Belief belief = beliefs.get(party.name());
         return belief == null ? party : belief.leader;

@@ -14,9 +14,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The locks of transactions, and the transactions that wait for them. A lock is on one object, or
- * on all objects whose names have a common beginning, including those that do not exist yet
- * (predicate locks: Eswaran, Gray, Lorie and Traiger, 1976).
+ * A participant's lock table: grants locks in the order of their requests, queues the transactions that must wait, and finds deadlocks. A
+ * lock is on one object, or on all objects whose names have a common beginning, including those that do not exist yet (predicate locks:
+ * Eswaran, Gray, Lorie and Traiger, 1976).
  */
 final class Locks {
     private final List<Lock> held = new ArrayList<>();
@@ -55,10 +55,10 @@ final class Locks {
         }
 
         boolean conflicts(Lock other) {
-            return mode.conflicts(other.mode) && meets(other) && !owner.equals(other.owner);
+            return mode.conflicts(other.mode) && overlaps(other) && !owner.equals(other.owner);
         }
 
-        private boolean meets(Lock other) {
+        private boolean overlaps(Lock other) {
             return target.equals(other.target)
                     || (all && other.target.startsWith(target))
                     || (other.all && target.startsWith(other.target));
@@ -116,7 +116,7 @@ final class Locks {
     /** Whether the owner of a request holds one of these locks on its object. */
     static boolean upgrades(Lock wanted, List<Lock> held) {
         return held.stream()
-                .anyMatch(lock -> lock.owner.equals(wanted.owner) && lock.meets(wanted));
+                .anyMatch(lock -> lock.owner.equals(wanted.owner) && lock.overlaps(wanted));
     }
 
     private Stream<Lock> earlier(Lock wanted) {
@@ -130,10 +130,10 @@ final class Locks {
         }
         Search search = new Search(waiter);
         Map<TransactionKey, TransactionKey> reachedFrom = new LinkedHashMap<>();
-        Deque<TransactionKey> open = new ArrayDeque<>();
-        open.add(waiter);
-        while (!open.isEmpty()) {
-            TransactionKey last = open.remove();
+        Deque<TransactionKey> toVisit = new ArrayDeque<>();
+        toVisit.add(waiter);
+        while (!toVisit.isEmpty()) {
+            TransactionKey last = toVisit.remove();
             for (TransactionKey next : search.furtherBlockers(last)) {
                 if (next.equals(waiter)) {
                     List<TransactionKey> cycle = new ArrayList<>();
@@ -145,14 +145,14 @@ final class Locks {
                     return Collections.unmodifiableList(cycle);
                 }
                 if (reachedFrom.putIfAbsent(next, last) == null) {
-                    open.add(next);
+                    toVisit.add(next);
                 }
             }
         }
         return List.of();
     }
 
-    /** False for a newcomer at the end of the queue that holds nothing, which spares most searches. */
+    /** Whether another transaction could be waiting for this one. None waits for the last in the queue if it holds no lock, which spares most searches. */
     private boolean mayBlock(TransactionKey waiter) {
         return waiting.isEmpty()
                 || !waiting.getLast().owner.equals(waiter)
@@ -165,7 +165,7 @@ final class Locks {
         }
     }
 
-    /** Locks with at most two owners for each kind, since one of those two conflicts with a request if any does. */
+    /** A short stand-in for a long list of locks. It keeps two owners per kind of lock: if any such lock blocks a request, one of those two does. */
     private static final class Sample {
         private final Map<Kind, List<Lock>> byKind = new LinkedHashMap<>();
         private final List<Lock> locks = new ArrayList<>();
@@ -183,25 +183,25 @@ final class Locks {
         }
     }
 
-    /** Requests of one kind conflict with the same locks, so a search reads the queue once for all of them. */
+    /** One search for a deadlock. Requests of one kind conflict with the same locks, so the search reads the queue once for all of them. */
     private final class Search {
         private final TransactionKey start;
-        private final Map<TransactionKey, Integer> places = new LinkedHashMap<>();
+        private final Map<TransactionKey, Integer> queuePlaces = new LinkedHashMap<>();
 
         /** By kind of request, how many of the waiting locks were read. */
-        private final Map<Kind, Integer> read = new LinkedHashMap<>();
+        private final Map<Kind, Integer> scannedByKind = new LinkedHashMap<>();
 
         Search(TransactionKey start) {
             this.start = start;
             for (int i = 0; i < waiting.size(); i++) {
-                places.put(waiting.get(i).owner, i);
+                queuePlaces.put(waiting.get(i).owner, i);
             }
         }
 
         /** The transactions that block this waiter, without some that this search has returned before. */
         SortedSet<TransactionKey> furtherBlockers(TransactionKey waiter) {
             SortedSet<TransactionKey> blockers = new TreeSet<>();
-            Integer place = places.get(waiter);
+            Integer place = queuePlaces.get(waiter);
             if (place == null) {
                 return blockers;
             }
@@ -211,12 +211,12 @@ final class Locks {
                 return blockers(wanted);
             }
             Kind kind = Kind.of(wanted);
-            if (read.putIfAbsent(kind, 0) == null) {
+            if (scannedByKind.putIfAbsent(kind, 0) == null) {
                 held.stream().filter(wanted::conflicts).forEach(lock -> blockers.add(lock.owner));
             }
-            int from = read.getOrDefault(kind, 0);
+            int from = scannedByKind.getOrDefault(kind, 0);
             if (from < place && !upgrades(wanted, held)) {
-                read.put(kind, place);
+                scannedByKind.put(kind, place);
                 waiting.subList(from, place).stream()
                         .filter(wanted::conflicts)
                         .forEach(lock -> blockers.add(lock.owner));
@@ -260,32 +260,32 @@ final class Locks {
     }
 
     private List<TransactionKey> grant() {
-        List<TransactionKey> next = new ArrayList<>();
+        List<TransactionKey> unblocked = new ArrayList<>();
         if (waiting.isEmpty()) {
-            return next;
+            return unblocked;
         }
-        Sample taken = new Sample();
+        Sample granted = new Sample();
         Map<TransactionKey, List<Lock>> byOwner = new LinkedHashMap<>();
         for (Lock lock : held) {
-            taken.add(lock);
+            granted.add(lock);
             byOwner.computeIfAbsent(lock.owner, _ -> new ArrayList<>()).add(lock);
         }
-        Sample ahead = new Sample();
+        Sample stillWaiting = new Sample();
         List<Lock> queue = List.copyOf(waiting);
         waiting.clear();
         for (Lock lock : queue) {
-            if (taken.blocks(lock)
-                    || (ahead.blocks(lock)
+            if (granted.blocks(lock)
+                    || (stillWaiting.blocks(lock)
                             && !upgrades(lock, byOwner.getOrDefault(lock.owner, List.of())))) {
                 waiting.add(lock);
-                ahead.add(lock);
+                stillWaiting.add(lock);
             } else {
                 held.add(lock);
-                taken.add(lock);
-                next.add(lock.owner);
+                granted.add(lock);
+                unblocked.add(lock.owner);
             }
         }
-        return next;
+        return unblocked;
     }
 
     List<Lock> held() {

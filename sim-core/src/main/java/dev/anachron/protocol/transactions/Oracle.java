@@ -8,21 +8,21 @@ import dev.anachron.spi.NodeContext;
 import dev.anachron.spi.Outbox;
 
 /**
- * Gives all commits one order, so that a snapshot is a moment of it. One node does it for all, as Percolator's timestamp
- * oracle does (Peng and Dabek, 2010, section 2.3); or each coordinator reads its own clock, which knows how wrong it may
- * be (Corbett and others, "Spanner", 2012, section 3).
+ * Gives timestamps to commits and snapshots, so that all commits have one order. One node does it for all, as Percolator's timestamp oracle
+ * does (Peng and Dabek, 2010, section 2.3); or each coordinator reads its own clock, which knows how wrong it may be (Corbett and others,
+ * "Spanner", 2012, section 3).
  */
 final class Oracle {
     private final NodeId self;
     private final NodeId node;
     private final boolean alone;
     private final LocalClock clock;
-    private final boolean clocks;
+    private final boolean usesClocks;
     private long now;
 
-    Oracle(NodeContext context, boolean clocks) {
+    Oracle(NodeContext context, boolean usesClocks) {
         this.clock = context.clock();
-        this.clocks = clocks;
+        this.usesClocks = usesClocks;
         this.self = context.self();
         this.node = context.nodes().getFirst();
         this.alone = context.nodes().size() == 1;
@@ -34,7 +34,7 @@ final class Oracle {
     }
 
     boolean isHere() {
-        return clocks || node.equals(self);
+        return usesClocks || node.equals(self);
     }
 
     /** Whether this is the only node, so that a commit is one step. */
@@ -44,12 +44,12 @@ final class Oracle {
 
     /** The time of the latest commit; by the clocks, the latest time that it can be. */
     long now() {
-        return clocks ? clock.interval().latestNanos() : now;
+        return usesClocks ? clock.interval().latestNanos() : now;
     }
 
     /** The time for another commit, after all that its participants have seen. */
     long next(long seen, Outbox out) {
-        now = clocks ? Math.max(now(), Math.max(now, seen) + 1) : now + 1;
+        now = usesClocks ? Math.max(now(), Math.max(now, seen) + 1) : now + 1;
         if (!alone) {
             out.save(new Reached(now));
         }
@@ -61,13 +61,10 @@ final class Oracle {
         return Math.max(0, time - clock.interval().earliestNanos() + 1);
     }
 
-    /**
-     * The latest time at which anybody can have read before this moment, if no clock is less certain
-     * than this one.
-     */
+    /** The latest time at which any earlier read can have taken its snapshot, if no clock is less certain than this one. */
     long latestRead() {
-        LocalClock.Interval today = clock.interval();
-        return clocks ? 2 * today.latestNanos() - today.earliestNanos() : 0;
+        LocalClock.Interval interval = clock.interval();
+        return usesClocks ? 2 * interval.latestNanos() - interval.earliestNanos() : 0;
     }
 
     /** Restores the time from the disk, so that it does not go back after a restart. */

@@ -38,14 +38,17 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps a node's objects, and executes the statements of transactions on them. */
+/**
+ * Keeps a node's objects, and executes the statements of transactions on them. It takes their locks, ends deadlocks, votes in two-phase
+ * commit and applies the decision. A {@link Branch} is one transaction's state here, and a ticket names one attempt at a transaction.
+ */
 final class Participant {
     final Rules rules;
     final transient Reasons reasons;
     private final LocalClock clock;
     private final Wire wire;
     private final Inquirer inquirer;
-    private final long patienceNanos;
+    private final long timeoutNanos;
     final Table table;
     final Locks locks = new Locks();
     private final Conflicts conflicts;
@@ -55,7 +58,7 @@ final class Participant {
     private long latestRead;
 
     /** The number of branches since the participant's start. */
-    private long begun;
+    private long branchCount;
 
     /** How a node reaches the others, and itself. */
     interface Wire {
@@ -73,7 +76,7 @@ final class Participant {
         this.rules = rules;
         this.reasons = reasons;
         this.wire = wire;
-        this.patienceNanos = context.settings().duration("lock-timeout");
+        this.timeoutNanos = context.settings().duration("lock-timeout");
         this.table = new Table(rules.initially());
         this.conflicts = new Conflicts(rules);
         this.deadlocks = new DeadlockDetector(context.settings());
@@ -90,7 +93,7 @@ final class Participant {
         }
         if (branch == null) {
             branch =
-                    new Branch(new Branch.Id(clock.nowNanos(), ++begun), ask.ticket(), coordinator);
+                    new Branch(new Branch.Id(clock.nowNanos(), ++branchCount), ask.ticket(), coordinator);
             branches.put(ask.ticket(), branch);
         }
         if (branch.snapshot == Branch.NO_SNAPSHOT
@@ -104,14 +107,14 @@ final class Participant {
             return; // a copy of the message
         }
         if (remote) {
-            out.setTimer(new Abandoned(ask.ticket()), 2 * patienceNanos);
+            out.setTimer(new Abandoned(ask.ticket()), 2 * timeoutNanos);
         }
         branch.step = ask.step();
         branch.statement = ask.statement();
-        if (stopsAt(branch, ask.statement(), out)) {
+        if (abortsBefore(branch, ask.statement(), out)) {
             return;
         }
-        Lock lock = lock(branch, ask.statement());
+        Lock lock = lockFor(branch, ask.statement());
         if (lock == null || locks.take(lock)) {
             perform(branch, ask.statement(), out);
         } else {
@@ -145,10 +148,10 @@ final class Participant {
     }
 
     /** Aborts a doomed transaction, or one that is not the first updater since its snapshot (PostgreSQL's manual, 13.2.2). */
-    private boolean stopsAt(Branch branch, Statement statement, Outbox out) {
+    private boolean abortsBefore(Branch branch, Statement statement, Outbox out) {
         Reason why = branch.doomed;
         if (why == null && statement.writes() && rules.writesLock()) {
-            why = overtaken(branch, statement.target());
+            why = writeConflict(branch, statement.target());
         }
         if (why != null) {
             stop(branch, why, out);
@@ -156,7 +159,7 @@ final class Participant {
         return why != null;
     }
 
-    private @Nullable Reason overtaken(Branch branch, String key) {
+    private @Nullable Reason writeConflict(Branch branch, String key) {
         StoredVersion newest = table.newest(key);
         return rules.checksWrites() && newest.time() > branch.snapshot
                 ? new Reason.Overtaken(key, newest.shownWriter())
@@ -171,7 +174,7 @@ final class Participant {
      * The lock that a statement needs (Berenson and others, table 2); null for none. With
      * snapshots, a read only waits for commits that are under way.
      */
-    private @Nullable Lock lock(Branch branch, Statement statement) {
+    private @Nullable Lock lockFor(Branch branch, Statement statement) {
         String key = statement.about().orElse("");
         if (statement.writes() && rules.writesLock()) {
             return new Lock(
@@ -186,17 +189,17 @@ final class Participant {
 
     private void perform(Branch branch, Statement statement, Outbox out) {
         branch.statement = null;
-        List<Action> actions = act(branch, statement);
+        List<Action> actions = readAndWrite(branch, statement);
         conflicts.doom(branches.values());
         if (branch.doomed != null) {
             stop(branch, branch.doomed, out);
             return;
         }
-        List<TransactionKey> next = List.of();
+        List<TransactionKey> unblocked = List.of();
         if (rules.snapshots() || !rules.keepsReadLocks()) {
-            next = locks.releaseReads(branch.ticket);
+            unblocked = locks.releaseReads(branch.ticket);
         } else if (statement instanceof Statement.ReadAll && !rules.conditionsLock()) {
-            next = locks.releaseCondition(branch.ticket, actions);
+            unblocked = locks.releaseCondition(branch.ticket, actions);
         }
         Steps.executed(branch.ticket, statement, actions, rules, out);
         note(branch.ticket, new Progress.Did(actions), out);
@@ -204,23 +207,23 @@ final class Participant {
                 branch.coordinator,
                 new Executed(branch.ticket, branch.step, branch.id, actions),
                 out);
-        goOn(next, out);
+        resume(unblocked, out);
     }
 
     /** Executes the statements of transactions that can continue. */
-    private void goOn(List<TransactionKey> next, Outbox out) {
-        for (TransactionKey ticket : next) {
+    private void resume(List<TransactionKey> unblocked, Outbox out) {
+        for (TransactionKey ticket : unblocked) {
             Branch branch = branches.get(ticket);
             if (branch != null
                     && branch.statement != null
-                    && !stopsAt(branch, branch.statement, out)) {
+                    && !abortsBefore(branch, branch.statement, out)) {
                 perform(branch, branch.statement, out);
             }
         }
         deadlocks.updateTimers(locks, out);
     }
 
-    private List<Action> act(Branch branch, Statement statement) {
+    private List<Action> readAndWrite(Branch branch, Statement statement) {
         if (statement instanceof Statement.ReadAll all) {
             branch.footprint.conditions.add(all.beginning());
             List<Action> found = new ArrayList<>();
@@ -249,16 +252,16 @@ final class Participant {
             }
             case Statement.Add add -> {
                 actions.add(read(branch, key, statement));
-                long held = actions.getFirst().value() instanceof Value.Int number
+                long oldNumber = actions.getFirst().value() instanceof Value.Int number
                         ? number.number()
                         : 0;
-                Value value = Value.of(held + add.by());
+                Value value = Value.of(oldNumber + add.by());
                 branch.write(Action.Kind.WRITE, key, value, value);
             }
             case Statement.Append append -> {
                 Value item = Value.of(append.item());
                 Value.Listing before =
-                        Value.Listing.of(seen(branch, key, statement).value());
+                        Value.Listing.of(visibleVersion(branch, key, statement).value());
                 branch.write(Action.Kind.APPEND, key, item, before.with(item));
             }
             default -> {}
@@ -273,15 +276,15 @@ final class Participant {
         Action.Kind kind =
                 statement instanceof Statement.ReadAll ? Action.Kind.FOUND : Action.Kind.READ;
         branch.footprint.read.add(key);
-        StoredVersion seen = seen(branch, key, statement);
+        StoredVersion seen = visibleVersion(branch, key, statement);
         return new Action(kind, key, seen.value(), seen.number(), seen.writer());
     }
 
     /** The version that a transaction sees: its own; that of its snapshot; or the newest one. */
-    private StoredVersion seen(Branch branch, String key, Statement statement) {
-        Value own = branch.values.get(key);
-        if (own != null) {
-            return new StoredVersion(own, 0, 0, branch.ticket);
+    private StoredVersion visibleVersion(Branch branch, String key, Statement statement) {
+        Value ownValue = branch.values.get(key);
+        if (ownValue != null) {
+            return new StoredVersion(ownValue, 0, 0, branch.ticket);
         }
         if (rules.snapshots() && !(statement.writes() && rules.writesNewest())) {
             return table.at(key, branch.snapshot);
@@ -289,10 +292,10 @@ final class Participant {
         StoredVersion newest = table.newest(key);
         if (rules.readsDirt()) {
             for (Branch other : branches.values()) {
-                Value dirt = other.values.get(key);
-                if (dirt != null) {
+                Value uncommitted = other.values.get(key);
+                if (uncommitted != null) {
                     long number = newest.number() + other.count(key);
-                    return new StoredVersion(dirt, number, 0, other.ticket);
+                    return new StoredVersion(uncommitted, number, 0, other.ticket);
                 }
             }
         }
@@ -309,7 +312,7 @@ final class Participant {
             return new Reason.Forgotten();
         }
         for (String key : branch.values.keySet()) {
-            Reason why = overtaken(branch, key);
+            Reason why = writeConflict(branch, key);
             if (why != null) {
                 return why;
             }
@@ -340,48 +343,48 @@ final class Participant {
      */
     void prepare(NodeId coordinator, Prepare prepare, Outbox out) {
         TransactionKey ticket = prepare.ticket();
-        boolean current = prepare.current();
+        boolean checksReads = prepare.current();
         Branch branch = branches.get(ticket);
         if (branch != null && branch.prepared) {
             return; // a copy of the message
         }
-        Reason against = branch != null && branch.id.equals(prepare.branch())
-                ? lockForVote(branch, current)
+        Reason abortReason = branch != null && branch.id.equals(prepare.branch())
+                ? lockForVote(branch, checksReads)
                 : new Reason.Forgotten();
-        if (branch == null || against != null) {
+        if (branch == null || abortReason != null) {
             drop(ticket, out);
-            refuse(coordinator, ticket, Objects.requireNonNull(against), out);
+            refuse(coordinator, ticket, Objects.requireNonNull(abortReason), out);
             return;
         }
         out.cancelTimer(new Abandoned(ticket));
         List<Action> writes = numbered(branch);
-        if (writes.isEmpty() && !current) {
+        if (writes.isEmpty() && !checksReads) {
             drop(ticket, out); // "read-only" vote: there is nothing left to decide here
         } else {
             branch.prepared = true;
             Steps.add(ticket, new TransactionStep.Voted(coordinator, rules.logsVotes()), out);
             if (rules.logsVotes()) {
                 out.save(new Voted(ticket, coordinator, writes, changes(branch)));
-                if (current) {
+                if (checksReads) {
                     out.save(new Watched(
                             ticket,
                             List.copyOf(branch.footprint.read),
                             List.copyOf(branch.footprint.conditions)));
                 }
             }
-            out.setTimer(new Undecided(ticket), patienceNanos);
+            out.setTimer(new Undecided(ticket), timeoutNanos);
         }
         long after = rules.usesClocks() ? Math.max(latestRead, table.latest()) : 0;
         wire.send(coordinator, new Prepared(ticket, writes, after), out);
     }
 
     /** Takes the locks that a vote needs. Returns why the transaction cannot commit; null if it can. */
-    private @Nullable Reason lockForVote(Branch branch, boolean current) {
+    private @Nullable Reason lockForVote(Branch branch, boolean checksReads) {
         Reason why = against(branch.ticket);
-        if (why == null && current) {
-            why = changed(branch);
+        if (why == null && checksReads) {
+            why = readConflict(branch);
         }
-        return why != null || (lockWrites(branch) && lockReads(branch, current))
+        return why != null || (lockWrites(branch) && lockReads(branch, checksReads))
                 ? why
                 : new Reason.Late();
     }
@@ -394,7 +397,7 @@ final class Participant {
     }
 
     /** Why the reads of a transaction are no longer current; null if they are. */
-    private @Nullable Reason changed(Branch branch) {
+    private @Nullable Reason readConflict(Branch branch) {
         return Stream.concat(
                         branch.footprint.read.stream(),
                         branch.footprint.conditions.stream()
@@ -406,8 +409,8 @@ final class Participant {
     }
 
     /** Until the decision, no other transaction may change what this one has read. */
-    private boolean lockReads(Branch branch, boolean current) {
-        return !current
+    private boolean lockReads(Branch branch, boolean checksReads) {
+        return !checksReads
                 || (branch.footprint.read.stream()
                                 .filter(key -> !branch.values.containsKey(key))
                                 .allMatch(key -> locks.takeAtOnce(
@@ -454,7 +457,7 @@ final class Participant {
         if (branches.remove(ticket) != null) {
             out.cancelTimer(new Undecided(ticket));
             out.cancelTimer(new Abandoned(ticket));
-            goOn(locks.release(ticket), out);
+            resume(locks.release(ticket), out);
         }
     }
 
@@ -473,7 +476,7 @@ final class Participant {
         if (rules.checksConflicts()) {
             conflicts.committed(branch, time, branches.values());
         }
-        goOn(locks.release(branch.ticket), out);
+        resume(locks.release(branch.ticket), out);
     }
 
     private void add(Change change, long time, TransactionKey writer) {
@@ -511,7 +514,7 @@ final class Participant {
                 if (branch != null) {
                     reasons.waitsForDecision(branch, rules.replicates(), out);
                     inquirer.ask(branch, out);
-                    out.setTimer(timer, patienceNanos);
+                    out.setTimer(timer, timeoutNanos);
                 }
             }
             case TransactionTimer.DeadlockTimeout due -> endDeadlocks(due.ticket(), out);
@@ -557,7 +560,7 @@ final class Participant {
         for (Branch branch : branches.values()) {
             lockWrites(branch);
             lockReads(branch, rules.checksReads());
-            out.setTimer(new Undecided(branch.ticket), patienceNanos);
+            out.setTimer(new Undecided(branch.ticket), timeoutNanos);
         }
     }
 }

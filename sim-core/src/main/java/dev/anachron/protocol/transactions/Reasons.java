@@ -10,7 +10,7 @@ import dev.anachron.spi.internal.TransactionStep;
 
 import java.util.List;
 
-/** Says why a node aborts a transaction or keeps it waiting, for stories. Nothing here changes a run. */
+/** Records in the trace why a node aborts a transaction or keeps it waiting. The explanation of a run quotes these phrases; they change nothing. */
 final class Reasons {
     private final NodeId self;
     private final NodeId oracle;
@@ -18,7 +18,7 @@ final class Reasons {
     private final long patienceNanos;
 
     /** Every transaction may give this reason, so it is made once. */
-    private final Described timestamp = to -> to.value(timestamp());
+    private final Described timestamp = to -> to.value(timestampText());
 
     Reasons(NodeContext context, Oracle oracle) {
         this.self = context.self();
@@ -41,7 +41,7 @@ final class Reasons {
         out.waits(transaction.ticket.client(), timestamp);
     }
 
-    private String timestamp() {
+    private String timestampText() {
         return "a timestamp from " + oracle;
     }
 
@@ -83,21 +83,21 @@ final class Reasons {
 
     private String awaited(Running transaction) {
         if (transaction.awaited.isEmpty()) {
-            return timestamp();
+            return timestampText();
         }
         return List.of(self).containsAll(transaction.awaited) ? "a lock" : transaction.prose();
     }
 
     // Participants
 
-    /** A coordinator on the same node says it itself. */
+    /** Records why a participant stopped a transaction, unless the coordinator is this node, which records the reason itself. */
     void stops(NodeId coordinator, Reason why, Outbox out) {
         if (!coordinator.equals(self)) {
             out.refuses(coordinator, to -> to.value("it stopped the transaction, " + because(why)));
         }
     }
 
-    /** Of a reason that a participant gives: it never waits before it votes, so it is late only for a lock. */
+    /** Words a participant's reason. A participant never waits before it votes, so {@code Late} can only mean that a lock was taken. */
     private static String because(Reason why) {
         return switch (why) {
             case Reason.Deadlock _ -> "which was in a deadlock with another one";
@@ -111,16 +111,16 @@ final class Reasons {
         };
     }
 
-    void waitsForLock(Lock wanted, Participant at, Outbox out) {
+    void waitsForLock(Lock wanted, Participant participant, Outbox out) {
         out.waits(
                 wanted.owner().client(),
-                to -> to.value("the lock on " + wanted.pattern() + ", " + holder(wanted, at)));
+                to -> to.value("the lock on " + wanted.pattern() + ", " + holderText(wanted, participant)));
     }
 
-    private static String holder(Lock wanted, Participant at) {
-        for (Lock held : at.locks.held()) {
+    private static String holderText(Lock wanted, Participant participant) {
+        for (Lock held : participant.locks.held()) {
             if (held.conflicts(wanted)) {
-                Branch branch = at.branches.get(held.owner());
+                Branch branch = participant.branches.get(held.owner());
                 return "which a transaction of " + held.owner().client().owner() + " held"
                         + (branch != null && branch.prepared
                                 ? " until the decision of its coordinator " + branch.coordinator
@@ -128,7 +128,7 @@ final class Reasons {
             }
         }
         return "for which a transaction of "
-                + at.locks.blockersOf(wanted.owner()).first().client().owner() + " had asked first";
+                + participant.locks.blockersOf(wanted.owner()).first().client().owner() + " had asked first";
     }
 
     void waitsForDecision(Branch branch, boolean ofMajority, Outbox out) {

@@ -17,10 +17,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The outcomes of transactions, stored by a majority of the nodes. So the decision does not depend
- * on the coordinator alone: if it is gone, other nodes can find out the outcome, or decide it (Gray
- * and Lamport, "Consensus on transaction commit", 2006, section 4). Each outcome is one instance of
- * Paxos, in which the coordinator has ballot 0.
+ * Stores the outcome of each transaction, commit or abort, on a majority of the nodes. So the decision does not depend on the coordinator
+ * alone: if it is gone, other nodes can find out the outcome, or decide it (Gray and Lamport, "Consensus on transaction commit", 2006,
+ * section 4). Each outcome is one instance of Paxos, in which the coordinator has ballot 0.
  */
 final class Register {
     private static final long NONE = -1;
@@ -114,9 +113,9 @@ final class Register {
     void onAsk(NodeId from, Ask ask, Outbox out) {
         Vote vote = vote(ask.ticket());
         if (ask.ballot() > vote.promised) {
-            Vote now = new Vote(ask.ballot(), vote.ballot, vote.outcome);
-            save(ask.ticket(), now, out);
-            wire.send(from, new Promise(ask.ticket(), ask.ballot(), now.ballot, now.outcome), out);
+            Vote promisedVote = new Vote(ask.ballot(), vote.ballot, vote.outcome);
+            save(ask.ticket(), promisedVote, out);
+            wire.send(from, new Promise(ask.ticket(), ask.ballot(), promisedVote.ballot, promisedVote.outcome), out);
         } else if (ask.ballot() < vote.promised) {
             refuse(from, out);
         }
@@ -157,9 +156,9 @@ final class Register {
             attempt.newest = promise.accepted();
             attempt.outcome = promise.outcome();
         }
-        boolean before = attempt.promised.size() >= context.majority();
+        boolean hadMajority = attempt.promised.size() >= context.majority();
         attempt.promised.add(from);
-        if (!before && attempt.promised.size() >= context.majority()) {
+        if (!hadMajority && attempt.promised.size() >= context.majority()) {
             toAll(new Accept(promise.ticket(), attempt.ballot, attempt.outcome), out);
         }
     }

@@ -42,15 +42,15 @@ final class ReplicatedNode implements Node {
     final ReplicatedLog log;
     private final Leaders leaders;
     private final List<Durable> records = new ArrayList<>();
-    private long committed;
-    /** Records of earlier leaders that this one has committed. Their leaders may not have told anybody. */
+    private long committedPosition;
+    /** Records of earlier leaders that this one has committed. Those leaders may not have announced them. */
     private final List<Durable> inherited = new ArrayList<>();
 
     /** The shard's database, if this node leads. */
     private @Nullable TransactionsNode database;
 
     private long term;
-    private final Deque<Held> held = new ArrayDeque<>();
+    private final Deque<Held> heldSteps = new ArrayDeque<>();
 
     ReplicatedNode(NodeContext context, Shards shards, Shares shares, ReplicatedLog.Maker maker) {
         this.context = context;
@@ -59,13 +59,13 @@ final class ReplicatedNode implements Node {
         this.shard = shards.of(context.self());
         this.leaders =
                 new Leaders(shards, context.clock(), context.settings().duration("lock-timeout"));
-        this.log = maker.make(context, this::committed);
+        this.log = maker.make(context, this::onCommitted);
     }
 
     @Override
     public void start(Outbox out) {
         log.start(out);
-        lead(out);
+        followLeadership(out);
     }
 
     @Override
@@ -75,7 +75,7 @@ final class ReplicatedNode implements Node {
                 if (database == null) {
                     passOn(request, out);
                 } else {
-                    step(node -> node.onMessage(from, request, held.getLast()), out);
+                    step(node -> node.onMessage(from, request, heldSteps.getLast()), out);
                 }
             }
             case Routed answer -> out.send(answer.beyond(), new Routed(from, answer.response()));
@@ -85,20 +85,20 @@ final class ReplicatedNode implements Node {
                     out.send(returned.leader(), returned.message());
                 }
             }
-            case TransactionMessage known -> {
+            case TransactionMessage ofTransaction -> {
                 if (database == null) {
                     out.refuses(
                             from, to -> to.word("it was not serving as the leader of its shard"));
-                    out.send(from, new Returned(known, log.leader()));
+                    out.send(from, new Returned(ofTransaction, log.leader()));
                 } else {
                     leaders.leads(from);
                     NodeId sender = name(shards.of(from));
-                    step(node -> node.onMessage(sender, known, held.getLast()), out);
+                    step(node -> node.onMessage(sender, ofTransaction, heldSteps.getLast()), out);
                 }
             }
             default -> log.onMessage(from, message, out);
         }
-        lead(out);
+        followLeadership(out);
     }
 
     static boolean forwards(Settings settings) {
@@ -124,34 +124,34 @@ final class ReplicatedNode implements Node {
     @Override
     public void onTimer(Timer timer, Outbox out) {
         log.onTimer(timer, out);
-        lead(out);
+        followLeadership(out);
         if (database != null) {
             step(
-                    node -> node.onTimer(timer, held.getLast()),
+                    node -> node.onTimer(timer, heldSteps.getLast()),
                     timer instanceof TransactionTimer.CommitWait,
                     out);
         }
     }
 
     /** Starts the database when this node becomes the leader, and discards it afterwards. */
-    private void lead(Outbox out) {
+    private void followLeadership(Outbox out) {
         if (term == log.leadsIn()) {
             return;
         }
         term = log.leadsIn();
-        held.clear();
+        heldSteps.clear();
         database = null;
         if (term > 0) {
             List<Durable> saved = new ArrayList<>(records);
-            if (committed > 0) {
+            if (committedPosition > 0) {
                 saved.add(new TransactionRecord.Reached(0)); // so that it knows of earlier leaders
             }
             database = database(saved);
-            List<Durable> untold = List.copyOf(inherited);
+            List<Durable> unannounced = List.copyOf(inherited);
             step(
                     node -> {
-                        node.inherit(untold, held.getLast());
-                        node.start(held.getLast());
+                        node.inherit(unannounced, heldSteps.getLast());
+                        node.start(heldSteps.getLast());
                     },
                     out);
         }
@@ -188,22 +188,22 @@ final class ReplicatedNode implements Node {
         if (leading == null) {
             return;
         }
-        long before = held.isEmpty() ? committed : held.getLast().position;
+        long earlierPosition = heldSteps.isEmpty() ? committedPosition : heldSteps.getLast().position;
         Held effects = new Held(this::send, leaders, out);
         effects.position = Long.MAX_VALUE;
-        held.add(effects);
+        heldSteps.add(effects);
         handler.accept(leading);
-        long own = effects.needsMajority() ? log.append(effects.records(), out) : before;
-        effects.position = decided ? before : own;
+        long ownPosition = effects.needsMajority() ? log.append(effects.records(), out) : earlierPosition;
+        effects.position = decided ? earlierPosition : ownPosition;
         release(out);
-        if (effects.position > committed && effects.client != null) {
+        if (effects.position > committedPosition && effects.client != null) {
             out.waits(effects.client, to -> to.word("a majority of its shard to store its log"));
         }
     }
 
-    private void committed(long position, List<Durable> more, Outbox out) {
+    private void onCommitted(long position, List<Durable> more, Outbox out) {
         records.addAll(more);
-        committed = position;
+        committedPosition = position;
         if (database == null && context.self().equals(log.leader())) {
             inherited.addAll(more);
         }
@@ -213,8 +213,8 @@ final class ReplicatedNode implements Node {
     }
 
     private void release(Outbox out) {
-        while (!held.isEmpty() && held.getFirst().position <= committed) {
-            held.removeFirst().release(out);
+        while (!heldSteps.isEmpty() && heldSteps.getFirst().position <= committedPosition) {
+            heldSteps.removeFirst().release(out);
         }
     }
 

@@ -8,9 +8,9 @@ import dev.anachron.spi.Spelling;
 import java.util.List;
 
 /**
- * The rules of an isolation level, except those that a scenario switches off. Levels with locks are
- * those of Berenson and others, "A critique of ANSI SQL isolation levels" (1995), table 2; levels
- * with snapshots follow its section 4.2, and PostgreSQL's README-SSI.
+ * Answers what the chosen isolation level and bugs mean for a node: what it locks, when it takes snapshots, and what a commit checks.
+ * Levels with locks are those of Berenson and others, "A critique of ANSI SQL isolation levels" (1995), table 2; levels with snapshots
+ * follow its section 4.2, and PostgreSQL's README-SSI.
  */
 final class Rules {
     /** The levels that a scenario can choose. */

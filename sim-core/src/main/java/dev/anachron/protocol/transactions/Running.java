@@ -19,13 +19,13 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** A transaction at its coordinator, until the decision. */
+/** A coordinator's state for one transaction, until the decision: its statements, the participants asked, and what it has read and written. */
 final class Running implements Described {
     final TransactionKey ticket;
     final List<Statement> program;
     /** The participants that have done something for the transaction. */
     final SortedSet<NodeId> participants = new TreeSet<>();
-    /** By participant that has answered, the branch that did. */
+    /** For each participant that has answered, the id of the transaction's branch (its state) there. */
     final SortedMap<NodeId, Branch.Id> branches = new TreeMap<>();
 
     /** The nodes that have not answered yet. */
@@ -33,7 +33,7 @@ final class Running implements Described {
     /** The nodes with writes of the transaction. */
     final SortedSet<NodeId> writers = new TreeSet<>();
 
-    private final Map<String, Long> numbers = new LinkedHashMap<>();
+    private final Map<String, Long> valuesByKey = new LinkedHashMap<>();
     private List<Action> actions = new ArrayList<>();
     /** The latest attempt of the transaction's client, which gets the answer. */
     Request request;
@@ -42,6 +42,7 @@ final class Running implements Described {
     /** The commit must have a later time than this. */
     long after;
 
+    /** The index of the next statement in {@link #program}. */
     int next;
     /** Whether participants are asked to vote. */
     boolean prepares;
@@ -64,24 +65,24 @@ final class Running implements Described {
     Statement resolved(Statement statement) {
         return statement instanceof Statement.Change change
                 ? new Statement.Write(
-                        change.key(), numbers.getOrDefault(change.key(), 0L) + change.by())
+                        change.key(), valuesByKey.getOrDefault(change.key(), 0L) + change.by())
                 : statement;
     }
 
     void did(List<Action> more) {
         actions.addAll(more);
         for (Action action : more) {
-            boolean holds =
+            boolean carriesValue =
                     action.kind() != Action.Kind.APPEND && action.kind() != Action.Kind.LOOKED;
-            if (holds && action.value() instanceof Value.Int number) {
-                numbers.put(action.key(), number.number());
+            if (carriesValue && action.value() instanceof Value.Int number) {
+                valuesByKey.put(action.key(), number.number());
             }
         }
     }
 
     /** The sum of the numbers that the transaction has read or written, each object once. */
     long sum() {
-        return numbers.values().stream().mapToLong(number -> number).sum();
+        return valuesByKey.values().stream().mapToLong(number -> number).sum();
     }
 
     /** Adds the version numbers of a participant's writes, which are known when it commits. */
@@ -89,24 +90,24 @@ final class Running implements Described {
         Iterator<Action> numbered = writes.iterator();
         SortedSet<String> keys = new TreeSet<>();
         writes.forEach(write -> keys.add(write.key()));
-        Map<String, Long> last = new LinkedHashMap<>();
+        Map<String, Long> lastVersions = new LinkedHashMap<>();
         List<Action> all = new ArrayList<>();
         for (Action action : actions) {
-            Action known = action;
+            Action withVersion = action;
             if (keys.contains(action.key())) {
                 if (action.kind().writes()) {
-                    known = numbered.next();
-                    last.put(known.key(), known.version());
+                    withVersion = numbered.next();
+                    lastVersions.put(withVersion.key(), withVersion.version());
                 } else if (action.writer().equals(ticket.text())) {
-                    known = new Action(
+                    withVersion = new Action(
                             action.kind(),
                             action.key(),
                             action.value(),
-                            last.getOrDefault(action.key(), 0L),
+                            lastVersions.getOrDefault(action.key(), 0L),
                             action.writer());
                 }
             }
-            all.add(known);
+            all.add(withVersion);
         }
         actions = all;
     }

@@ -18,7 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The database in a cluster with shards, each of which is a group with a replicated log. */
+/** Runs {@link TransactionsProtocol} in a cluster with shards: each shard is a group of nodes that replicate its data through a log. */
 record ShardedTransactions(
         TransactionsProtocol single,
         Shards shards,
@@ -49,7 +49,7 @@ record ShardedTransactions(
         return single.settings().stream().map(ShardedTransactions::withShards).toList();
     }
 
-    /** A shard has a log and waits for its clock, even if it is a single node. */
+    /** Drops the requirement of several nodes or of shards from a setting: even a shard of one node has a log and waits for its clock. */
     private static Setting withShards(Setting setting) {
         if (setting.name().equals("timestamps")) {
             return setting.needing(TransactionsProtocol.SNAPSHOT_ISOLATION);

@@ -22,7 +22,10 @@ import dev.anachron.spi.internal.TransactionStep.Waited;
 import java.util.Collection;
 import java.util.List;
 
-/** Writes the steps of transactions into the journal, for stories. Nothing here changes a run. */
+/**
+ * Records what each transaction did (snapshots, statements, waits, commit or abort) in the run's journal. The explanation of a run reads
+ * that journal; nothing here changes the run.
+ */
 final class Steps {
     private Steps() {}
 
@@ -147,7 +150,7 @@ final class Steps {
         add(transaction.ticket, new Aborted(ground, "", "", List.copyOf(transaction.awaited)), out);
     }
 
-    /** For the reason of a participant. */
+    /** Records an abort for a reason that a participant gave. */
     static void aborted(Running transaction, Reason why, Outbox out) {
         switch (why) {
             case Reason.Overtaken(String key, String by) ->
@@ -161,7 +164,7 @@ final class Steps {
         }
     }
 
-    /** The timer of a shard may also end between two statements, when no answer is due. */
+    /** Records an abort after a timeout. The timer of a shard may also end between two statements, when no answer is due. */
     static void timedOut(Running transaction, NodeId self, List<NodeId> remoteOracle, Outbox out) {
         List<NodeId> awaited = transaction.awaited.isEmpty()
                         && (transaction.prepares || transaction.snapshot == Branch.NO_SNAPSHOT)

@@ -14,10 +14,7 @@ sealed interface TransactionMessage extends Message {
     /** The transaction. */
     TransactionKey ticket();
 
-    /**
-     * Whether no node relies on it before the sender has voted or decided. So the leader of a replicated shard need not
-     * wait for a majority before it sends this.
-     */
+    /** Whether this message promises nothing, unlike a vote or a decision. A shard's leader may send it without waiting for a majority. */
     default boolean isTentative() {
         return this instanceof Execute
                 || this instanceof Executed
@@ -71,7 +68,7 @@ sealed interface TransactionMessage extends Message {
      * To a participant: can you commit?
      *
      * @param branch the one that executed the statements
-     * @param current whether that requires that nothing has changed which the transaction has read
+     * @param current whether the vote also requires that all objects which the transaction has read are unchanged
      */
     record Prepare(TransactionKey ticket, Branch.Id branch, boolean current)
             implements TransactionMessage, Advance {
@@ -101,7 +98,7 @@ sealed interface TransactionMessage extends Message {
         }
     }
 
-    /** To a participant: the decision. */
+    /** To a participant: the decision is to commit. */
     record Commit(TransactionKey ticket, long time) implements TransactionMessage {
         @Override
         public void describe(Description to) {
@@ -112,7 +109,7 @@ sealed interface TransactionMessage extends Message {
         }
     }
 
-    /** To a participant: the other decision. */
+    /** To a participant: the decision is to abort. */
     record Abort(TransactionKey ticket) implements TransactionMessage {
         @Override
         public void describe(Description to) {

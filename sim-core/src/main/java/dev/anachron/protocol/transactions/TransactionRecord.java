@@ -30,7 +30,7 @@ sealed interface TransactionRecord extends Durable {
         }
     }
 
-    /** A participant has voted, and nothing of this may change until the decision. */
+    /** The objects and key prefixes that a transaction has read. After its vote they must not change until the decision. */
     record Watched(TransactionKey ticket, List<String> read, List<String> conditions)
             implements TransactionRecord {
         @Override

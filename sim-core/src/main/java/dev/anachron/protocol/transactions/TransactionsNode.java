@@ -71,10 +71,10 @@ final class TransactionsNode implements Node {
         }
     }
 
-    /** Sends a message; a node handles its own ones at once. */
+    /** Sends a message; a message to this node itself is handled at once. */
     private void send(NodeId to, TransactionMessage message, Outbox out) {
         if (to.equals(self)) {
-            take(self, message, out);
+            handle(self, message, out);
         } else {
             out.send(to, message);
         }
@@ -120,11 +120,11 @@ final class TransactionsNode implements Node {
         if (message instanceof Request request) {
             coordinator.onRequest(request, out);
         } else if (message instanceof TransactionMessage known) {
-            take(from, known, out);
+            handle(from, known, out);
         }
     }
 
-    private void take(NodeId from, TransactionMessage message, Outbox out) {
+    private void handle(NodeId from, TransactionMessage message, Outbox out) {
         switch (message) {
             case Execute execute -> participant.execute(from, execute, !from.equals(self), out);
             case Executed executed -> coordinator.onExecuted(from, executed, out);
@@ -162,8 +162,8 @@ final class TransactionsNode implements Node {
     public void onTimer(Timer timer, Outbox out) {
         if (timer instanceof TransactionTimer due) {
             switch (due) {
-                case TransactionTimer.OfParticipant own -> participant.onTimer(own, out);
-                case TransactionTimer.OfCoordinator own -> coordinator.onTimer(own, out);
+                case TransactionTimer.OfParticipant partTimer -> participant.onTimer(partTimer, out);
+                case TransactionTimer.OfCoordinator partTimer -> coordinator.onTimer(partTimer, out);
             }
         }
     }
@@ -182,12 +182,12 @@ final class TransactionsNode implements Node {
             }
         }
         List<Lock> held = participant.locks.held();
-        held.stream().limit(8).forEach(lock -> fields.put(name(lock), ShownText.of(lock.owner())));
+        held.stream().limit(8).forEach(lock -> fields.put(lockLabel(lock), ShownText.of(lock.owner())));
         participant
                 .locks
                 .waiting()
                 .forEach(lock ->
-                        fields.put(ShownText.of(lock.owner()) + " waits", "for " + name(lock)));
+                        fields.put(ShownText.of(lock.owner()) + " waits", "for " + lockLabel(lock)));
         boolean inDoubt =
                 participant.branches.values().stream().anyMatch(branch -> branch.prepared);
         return new NodeState(
@@ -199,7 +199,7 @@ final class TransactionsNode implements Node {
                 RoleKind.OTHER);
     }
 
-    private static String name(Lock lock) {
+    private static String lockLabel(Lock lock) {
         return lock.pattern() + (lock.writes() ? " written" : " read") + " by";
     }
 

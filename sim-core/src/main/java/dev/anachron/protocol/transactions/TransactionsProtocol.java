@@ -22,7 +22,10 @@ import dev.anachron.spi.Timer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A database with transactions, as scenarios name it. */
+/**
+ * Registers the transactional database with the simulator: declares its settings, creates its nodes, and tells clients which node
+ * coordinates a transaction.
+ */
 public final class TransactionsProtocol implements Protocol {
     private static final String LOCKS = "locks";
     private static final String SNAPSHOTS = "snapshots";
@@ -157,7 +160,7 @@ public final class TransactionsProtocol implements Protocol {
                     .eachNeeding(Bug.values(), TransactionsProtocol::requirement),
             GroupCommit.SETTING);
 
-    /** The part of the database in which a bug is. */
+    /** The settings without which a bug has no effect. */
     private static Requirement requirement(Bug bug) {
         Requirement serializable = Requirement.choice("isolation", "serializable");
         Requirement bySnapshots =
@@ -178,7 +181,7 @@ public final class TransactionsProtocol implements Protocol {
 
     private final ReplicatedLog.Maker log;
     private final Protocol logProtocol;
-    /** The nodes of a run share it, since it takes time to make. */
+    /** Which node keeps which object. Cached for all nodes of a run, since it takes time to compute. */
     private @Nullable Shares shares;
 
     /** A database whose shards, if there are any, keep their data in such logs. */
@@ -240,10 +243,10 @@ public final class TransactionsProtocol implements Protocol {
     @Override
     public Service service(Deployment deployment) {
         Shares keepers = Shares.of(deployment.nodes());
-        return Service.BY_LEADER.servedBy(command -> first(keepers, command));
+        return Service.BY_LEADER.servedBy(command -> keeperOfFirstKey(keepers, command));
     }
 
-    private static NodeId first(Shares keepers, Command command) {
+    private static NodeId keeperOfFirstKey(Shares keepers, Command command) {
         String key = command.key();
         int end = key.indexOf(' ');
         return keepers.keeper(end < 0 ? key : key.substring(0, end));

@@ -10,7 +10,10 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The waits-for graph at one moment. Its edges are not listed, since a long queue has one for each pair. */
+/**
+ * Which transaction waits for which at one moment. {@link DeadlockDetector} compares two such graphs to see whose wait has changed. The
+ * edges are not listed, since a long queue has one for each pair.
+ */
 final class WaitsFor {
     private static final Owner ABSENT = new Owner();
 
@@ -81,27 +84,27 @@ final class WaitsFor {
                 moved.add(key);
             }
         }
-        int last = -1;
+        int lastPlace = -1;
         for (Lock lock : waiting) {
             int place = before.owner(lock.owner()).place;
-            if (place < last) {
+            if (place < lastPlace) {
                 moved.add(lock.owner());
             } else if (!moved.contains(lock.owner())) {
-                last = place;
+                lastPlace = place;
             }
         }
         return moved;
     }
 
     private boolean waitsFor(TransactionKey waiter, TransactionKey other) {
-        Owner own = owner(waiter);
+        Owner waiterLocks = owner(waiter);
         Owner blocker = owner(other);
-        Lock wanted = own.wanted;
+        Lock wanted = waiterLocks.wanted;
         return wanted != null
                 && (blocker.held.stream().anyMatch(wanted::conflicts)
                         || (blocker.wanted != null
-                                && blocker.place < own.place
+                                && blocker.place < waiterLocks.place
                                 && wanted.conflicts(blocker.wanted)
-                                && !Locks.upgrades(wanted, own.held)));
+                                && !Locks.upgrades(wanted, waiterLocks.held)));
     }
 }

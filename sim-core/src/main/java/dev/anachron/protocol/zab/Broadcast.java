@@ -13,8 +13,9 @@ import dev.anachron.spi.Outbox;
 import dev.anachron.spi.Request;
 
 /**
- * Phase 3: the leader proposes, a quorum acknowledges, the leader commits, all in one order. This relies on
- * connections that keep the order of messages. A follower that finds a gap connects again.
+ * Phase 3 of ZAB, for leader and followers: the leader proposes, a quorum acknowledges, the leader commits, all in one order. This relies
+ * on connections that keep the order of messages. A follower that finds a gap connects again. Steps such as l.3.1 (leader) and f.3.2
+ * (follower) are those of the ZAB paper.
  */
 record Broadcast(Peer peer) {
 
@@ -41,7 +42,7 @@ record Broadcast(Peer peer) {
         tellCommitted(leading, out);
     }
 
-    /** A real fault may strike at any point of a tick, so ticks must not be in step with the times of a scenario. */
+    /** A random offset for the leader's ticks. A real fault may strike at any point of a tick, so ticks must not be in step with the times of a scenario. */
     private long drawPhaseNanos() {
         long tickNanos = peer.settings.tickNanos();
         return tickNanos == 0 ? 0 : peer.context.random().nextLong(tickNanos);
@@ -89,7 +90,7 @@ record Broadcast(Peer peer) {
         commitAcknowledged(leading, out);
     }
 
-    /** Step l.3.2. */
+    /** Step l.3.2: commits what a quorum has acknowledged. */
     private void commitAcknowledged(Leading leading, Outbox out) {
         long acknowledged = acknowledged(leading);
         if (acknowledged > peer.committed()) {
@@ -134,7 +135,7 @@ record Broadcast(Peer peer) {
         out.setTimer(heartbeat, peer.settings.heartbeatNanos());
     }
 
-    /** Leader.lead pings twice in a tick, and counts once. */
+    /** Whether too few followers were heard lately. Checked at most once per tick, as in ZooKeeper's Leader.lead. */
     private boolean hasLostQuorum(Leading leading) {
         long nowNanos = peer.nowNanos();
         if (nowNanos - leading.countedNanos < peer.settings.tickNanos()) {
@@ -147,7 +148,7 @@ record Broadcast(Peer peer) {
 
     // Followers
 
-    /** Step f.3.2. */
+    /** Step f.3.2: accepts the next transaction and acknowledges it. */
     void onPropose(NodeId from, Propose message, Outbox out) {
         Transaction transaction = message.transaction();
         if (!peer.follows(from, transaction.zxid().epoch())) {

@@ -12,12 +12,13 @@ import dev.anachron.spi.Outbox;
 import java.util.Collections;
 
 /**
- * Phase 1: a quorum promises to follow no epoch before the new one. Quorums overlap. So no two leaders get the same
- * epoch, and the leader of an earlier epoch can no longer commit.
+ * Phase 1 of ZAB, for leader and followers: a quorum promises to follow no epoch before the new one. Quorums overlap. So no two leaders get
+ * the same epoch, and the leader of an earlier epoch can no longer commit. Steps such as l.1.1 (leader) and f.1.2 (follower) are those of
+ * the ZAB paper.
  */
 record Discovery(Peer peer, Synchronization synchronization) {
 
-    /** The leader oracle has named this leader. */
+    /** The election has chosen this leader. */
     void begin(NodeId leader, Outbox out) {
         if (leader.equals(peer.self())) {
             Leading leading = new Leading();
@@ -44,7 +45,7 @@ record Discovery(Peer peer, Synchronization synchronization) {
         }
     }
 
-    /** Step f.1.2. */
+    /** Step f.1.2: promises to follow the new epoch, and reports this node's history. */
     void onNewEpoch(NodeId from, NewEpoch message, Outbox out) {
         if (!(peer.role() instanceof Following following) || !following.leader().equals(from)) {
             peer.reasons.refusesToFollow(from, message.epoch(), out);

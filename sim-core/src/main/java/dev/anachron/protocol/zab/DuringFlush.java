@@ -11,7 +11,10 @@ import dev.anachron.spi.Outbox;
 import dev.anachron.spi.ParallelFlush;
 import dev.anachron.spi.Request;
 
-/** Local reads and the broadcast while the disk flushes, as beside ZooKeeper's SyncRequestProcessor. */
+/**
+ * Decides what a node may do while its disk flushes: answer reads from its last flushed state, and send proposals early. ZooKeeper does so
+ * beside its SyncRequestProcessor.
+ */
 final class DuringFlush implements ParallelFlush {
     private final Peer peer;
     private final Requests requests;

@@ -11,9 +11,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The leader oracle of section IV, implemented as ZooKeeper's fast leader election: a node that looks for a leader
- * votes for itself, tells the others, and changes to a better vote. The oracle may be wrong; phases 1 and 2 keep the
- * order of transactions safe.
+ * Chooses the node that will try to lead (the ZAB paper's "leader oracle"), by ZooKeeper's fast leader election: a node that looks for a
+ * leader votes for itself, tells the others, and changes to any vote for a node with a later history. The oracle may be wrong; phases 1 and
+ * 2 keep the order of transactions safe.
  */
 final class Election {
     private final Peer peer;
@@ -43,7 +43,7 @@ final class Election {
         }
     }
 
-    /** Follower.followLeader ends with its socket. A leader notices a lost quorum at its next count. */
+    /** A follower that loses the connection to its leader starts an election. A leader only drops the follower, and counts its quorum later. */
     void onConnectionClosed(NodeId from, Outbox out) {
         if (peer.role() instanceof Following following && following.leader().equals(from)) {
             peer.look(out);
@@ -83,7 +83,7 @@ final class Election {
         }
     }
 
-    /** A quorum, including this node, follows a node that agrees to lead. */
+    /** Joins a leader without an election if a quorum, including this node, follows it and it says that it leads. */
     private void onFollowed(Looking looking, NodeId from, Notification message, Outbox out) {
         NodeId leader = message.vote().leader();
         looking.followed().put(from, leader);
@@ -105,7 +105,7 @@ final class Election {
         }
     }
 
-    /** A quorum decides, and this node is one of it. */
+    /** Ends the election if a quorum, including this node, has the same vote. */
     private void count(Looking looking, Outbox out) {
         int others = looking.votes().count(looking.vote());
         NodeId leader = peer.rules.elected(looking.vote().leader(), 1 + others, peer.context);

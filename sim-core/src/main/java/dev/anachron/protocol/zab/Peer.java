@@ -23,9 +23,9 @@ import java.util.List;
 import java.util.function.BiConsumer;
 
 /**
- * The state of a node, in the words of section IV: its epochs, its history, and the transactions that it has
- * delivered. The parts of the protocol ({@link Election}, {@link
- * Discovery}, {@link Synchronization}, {@link Broadcast}, {@link Requests}) work on it.
+ * The state of a ZAB node, in the words of the paper's section IV: its epochs, its role, its history (log), and the transactions that it
+ * has delivered (executed). It saves and restores this state, and executes committed transactions. The parts of the protocol
+ * ({@link Election}, {@link Discovery}, {@link Synchronization}, {@link Broadcast}, {@link Requests}) work on it.
  */
 final class Peer {
     final NodeContext context;
@@ -42,7 +42,7 @@ final class Peer {
     private long round;
     private Role role;
 
-    /** {@link #execute} decides which retries count. */
+    /** The store. It does not detect retries itself; {@link #execute} does. */
     private SessionStore state = new SessionStore(false);
 
     /** The number of transactions that this node knows to be committed. All of them are delivered. */
@@ -135,7 +135,7 @@ final class Peer {
         askForVotes(out);
     }
 
-    /** Step f.1.1. Also after a gap between two messages, since then a connection broke. */
+    /** Step f.1.1: tells the leader this node's epoch. Also called after a gap between two messages, since then a connection broke. */
     void connect(NodeId leader, Outbox out) {
         role = new Following(leader, Phase.DISCOVERY);
         out.send(leader, new CurrentEpoch(acceptedEpoch));

@@ -10,11 +10,11 @@ import dev.anachron.spi.Request;
 
 import org.jspecify.annotations.Nullable;
 
-/** Says why a node refuses or waits, for stories. Nothing here changes a run. */
+/** Records in the trace why a node refuses or waits, one method per reason. The explanation of a run quotes these phrases; they change nothing. */
 final class Reasons {
     private final Peer peer;
 
-    // Every request gives one of these, so they are made once.
+    // Every request needs one of these reasons, so they are created once.
     private final Described quorum = new AwaitedAnswers(
             this::followersNeeded, to -> to.value(quorum() + " to store the transaction"));
     private final Described leader =

@@ -27,8 +27,8 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 
 /**
- * Clients, each connected to one node, as ZooKeeper serves them: that node answers reads from its own
- * state, hands changes to the leader, and answers them when it has delivered them itself.
+ * Serves the clients that are connected to this node, as ZooKeeper does: the node answers reads from its own state, hands changes to the
+ * leader, and answers them when it has delivered them itself.
  */
 final class Requests {
     private static final Described NO_LEADER = to -> to.word("looking-for-a-leader");

@@ -31,9 +31,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Sessions of clients, as in ZooKeeper. Each client is connected to one server, which has its watches and tells the
- * leader of which sessions it has heard. The leader alone decides that a session has ended, and writes it to the log.
- * Without the setting {@code session-timeout} there are none.
+ * Keeps the sessions of clients as ZooKeeper does: connects clients, notifies them of changes that they watch, and ends silent sessions.
+ * Each client is connected to one server, which has its watches and tells the leader of which sessions it has heard. The leader alone
+ * decides that a session has ended, and writes that to the log. Without the setting {@code session-timeout} there are no sessions.
  */
 final class Sessions {
     private final Peer peer;
@@ -50,7 +50,7 @@ final class Sessions {
     private final Map<String, Long> heardNanos = new LinkedHashMap<>();
     /** As the leader: the sessions that it has decided to end. */
     private final SortedSet<String> ending = new TreeSet<>();
-    /** The epoch of these times and decisions. */
+    /** The epoch to which {@link #heardNanos} and {@link #ending} belong. */
     private long epoch;
 
     private static final class Connection {
@@ -100,7 +100,7 @@ final class Sessions {
         }
     }
 
-    /** A server that lacks something which the client has seen refuses it, so that its reads never go back. */
+    /** A server refuses a client that has seen a newer state, so that the client's reads never go back. */
     private void connect(NodeId client, Connect connect, Outbox out) {
         String session = connect.session();
         boolean behind = peer.rules.comparesWhatClientsHaveSeen()
@@ -220,7 +220,7 @@ final class Sessions {
         }
     }
 
-    /** The leader has just asked how far this follower is. */
+    /** Tells the leader, after its ping, which sessions this follower has heard. */
     void report(Outbox out) {
         if (!heard.isEmpty() && peer.role() instanceof Following following) {
             out.send(following.leader(), new HeardOf(List.copyOf(heard)));

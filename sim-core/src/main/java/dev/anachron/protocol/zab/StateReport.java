@@ -10,7 +10,7 @@ import dev.anachron.spi.NodeState.Fields;
 
 import java.util.List;
 
-/** The state of a node for reports, in the words of section IV. */
+/** Shows a node's epochs, role and history to reports and to the checks after each step, in the words of the ZAB paper's section IV. */
 record StateReport(Peer peer) implements ConsensusState {
 
     NodeState state() {

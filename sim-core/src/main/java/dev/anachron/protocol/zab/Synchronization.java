@@ -7,7 +7,7 @@ import dev.anachron.protocol.zab.ZabMessage.NewLeader;
 import dev.anachron.spi.Outbox;
 import dev.anachron.spi.internal.RuleLog;
 
-/** Phase 2: a quorum accepts the leader's history, and thereby commits it. */
+/** Phase 2 of ZAB: a quorum accepts the leader's history, and thereby commits it. Steps such as l.2.1 are those of the ZAB paper. */
 record Synchronization(Peer peer, Broadcast broadcast) {
 
     // The leader
@@ -24,7 +24,7 @@ record Synchronization(Peer peer, Broadcast broadcast) {
         }
     }
 
-    /** {@link Bug#NO_DISCOVERY}. */
+    /** Begins the next epoch without phases 1 and 2: the mistake {@link Bug#NO_DISCOVERY}. */
     void skip(Leading leading, Outbox out) {
         leading.epoch = peer.currentEpoch() + 1;
         RuleLog.note(
@@ -35,7 +35,7 @@ record Synchronization(Peer peer, Broadcast broadcast) {
         broadcast.begin(leading, out);
     }
 
-    /** Transactions that only the follower has are removed: TRUNC and DIFF in ZooKeeper. */
+    /** Tells a follower which of its transactions to keep, and sends those that it lacks (TRUNC and DIFF in ZooKeeper). */
     void send(Leading leading, NodeId follower, Outbox out) {
         Zxid last = leading.lasts.getOrDefault(follower, Zxid.NONE);
         long common = peer.history.upTo(last);

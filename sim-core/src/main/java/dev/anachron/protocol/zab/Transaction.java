@@ -8,8 +8,8 @@ import dev.anachron.base.RandomStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's command with its serial number, by which a retry is recognised. On disk, it was added to the end of the
- * history.
+ * One entry of a node's history: a client's command, with the serial number by which a retry is recognised. It is also the disk record that
+ * says that this entry was appended.
  */
 record Transaction(Zxid zxid, NodeId client, long serial, long attempt, Command command)
         implements ZabDurable {

@@ -6,10 +6,7 @@ import dev.anachron.spi.Durable;
 /** The data that a node keeps on its disk. */
 sealed interface ZabDurable extends Durable
         permits Transaction, ZabDurable.Epochs, ZabDurable.Truncated {
-    /**
-     * Figure 1's {@code f.p} and {@code f.a}; ZooKeeper's files {@code acceptedEpoch} and {@code
-     * currentEpoch}.
-     */
+    /** The latest epoch that the node has promised to follow, and the latest whose history it has accepted ({@code f.p} and {@code f.a} in the ZAB paper). */
     record Epochs(long accepted, long current) implements ZabDurable {
         @Override
         public void describe(Description to) {

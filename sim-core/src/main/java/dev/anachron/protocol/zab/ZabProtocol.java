@@ -23,7 +23,7 @@ import dev.anachron.spi.Timer;
 
 import java.util.List;
 
-/** ZAB, with its settings in scenarios. */
+/** Registers ZAB, the protocol of ZooKeeper, with the simulator: declares its settings and consistency levels, and creates its nodes. */
 public final class ZabProtocol implements Protocol {
     static final String SESSION_TIMEOUT = "session-timeout";
 
@@ -131,7 +131,7 @@ public final class ZabProtocol implements Protocol {
                 ZabTimer.Heartbeat.class);
     }
 
-    /** A read of the server's own state; {@code sync} and such a read; a read that is broadcast like a write. */
+    /** Reads: {@code session} uses the server's own state, {@code leader} syncs first, and {@code strong} is broadcast like a write. */
     @Override
     public Service service(Deployment deployment) {
         return Service.BY_LEADER
