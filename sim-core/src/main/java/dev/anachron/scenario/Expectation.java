@@ -1,10 +1,10 @@
 package dev.anachron.scenario;
 
 /**
- * An expectation of a scenario.
+ * One line of a scenario's {@code expect}: what a run must show, such as {@code linearizable: violated} or a bound for a measure.
  *
  * @param subject the name of a checker or a measure
- * @param demand the demand
+ * @param demand what the subject must be: kept, broken, or a number in some range
  * @param sense the seeds to which it applies
  * @param written its words in the scenario
  */
@@ -74,7 +74,7 @@ public record Expectation(String subject, Demand demand, Sense sense, Written wr
         ALWAYS,
         /** Some seeds, including the scenario's own. */
         SOMETIMES,
-        /** Some seeds, but this run has another one than the scenario. */
+        /** Some seeds, but this run's seed is not the scenario's own. */
         WITH_ANOTHER_SEED
     }
 

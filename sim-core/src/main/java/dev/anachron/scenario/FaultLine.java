@@ -14,12 +14,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The faults in a heading or a legend: "crash of leader at 2s for 4s". They have the targets of the scenario's file,
- * which are true of every seed.
+ * Words the faults of a scenario's variants for headings and legends: "crash of leader at 2s for 4s". It separates the faults that all
+ * variants share from those of one variant; a control is a variant without faults. Targets are named as in the scenario's file, so the
+ * words are true for every seed.
  */
 public final class FaultLine {
-    /** Longer words give way to a summary. */
-    private static final int LETTERS = 130;
+    /** A longer text is replaced by a summary. */
+    private static final int MAX_LENGTH = 130;
 
     private static final int KINDS_AT_MOST = 4;
     private static final String NONE = "no faults";
@@ -52,33 +53,33 @@ public final class FaultLine {
 
     /** The faults that all variants have, except for controls. */
     public static String ofAll(List<Variant> all) {
-        return text(shared(all));
+        return text(sharedFaults(all));
     }
 
-    /** Controls that run alone are still cut at the faults of the whole scenario, so their heading must deny these. */
+    /** "no faults" if only controls run, although the scenario has faults: their results are still divided into phases by those faults. */
     public static String ofControls(List<Variant> running, List<Variant> whole) {
-        Predicate<Variant> spared = variant -> faults(variant).isEmpty();
-        return running.stream().allMatch(spared) && !whole.stream().allMatch(spared) ? NONE : "";
+        Predicate<Variant> isControl = variant -> faults(variant).isEmpty();
+        return running.stream().allMatch(isControl) && !whole.stream().allMatch(isControl) ? NONE : "";
     }
 
     /** The faults of a variant that another one lacks. */
     public static String of(Variant variant, List<Variant> all) {
         if (faults(variant).isEmpty()) {
-            // Readers compare with the first variant. It says so itself if no other is like it.
-            long spared = all.stream().filter(other -> faults(other).isEmpty()).count();
-            boolean notable = spared < all.size()
-                    && (spared == 1
+            // Say "no faults" if that sets this variant apart from the first one, or from all others.
+            long controlCount = all.stream().filter(other -> faults(other).isEmpty()).count();
+            boolean notable = controlCount < all.size()
+                    && (controlCount == 1
                             || !faults(all.getFirst()).isEmpty()
-                            || !shared(all).isEmpty());
+                            || !sharedFaults(all).isEmpty());
             return notable ? NONE : "";
         }
-        return text(own(variant, all));
+        return text(ownFaults(variant, all));
     }
 
     /** The faults of a variant for a legend, whose later lines say only how they differ from the first line. */
     public static String inLegend(Variant variant, List<Variant> all) {
-        List<Words> ofFirst = own(all.getFirst(), all);
-        List<Words> own = own(variant, all);
+        List<Words> ofFirst = ownFaults(all.getFirst(), all);
+        List<Words> own = ownFaults(variant, all);
         if (variant.name().equals(all.getFirst().name())
                 || ofFirst.isEmpty()
                 || faults(variant).isEmpty()) {
@@ -92,20 +93,20 @@ public final class FaultLine {
         return own.isEmpty() ? "" : "also " + text(own);
     }
 
-    /** A control takes nothing from what several other variants share. */
-    private static List<Words> shared(List<Variant> all) {
-        List<Variant> struck =
+    /** The faults that all variants have. Controls are ignored if at least two variants have faults. */
+    private static List<Words> sharedFaults(List<Variant> all) {
+        List<Variant> withFaults =
                 all.stream().filter(variant -> !faults(variant).isEmpty()).toList();
-        List<Variant> sharing = struck.size() > 1 ? struck : all;
+        List<Variant> sharing = withFaults.size() > 1 ? withFaults : all;
         List<Words> shared =
                 new ArrayList<>(sharing.isEmpty() ? List.of() : faults(sharing.getFirst()));
         sharing.forEach(variant -> shared.retainAll(faults(variant)));
         return shared;
     }
 
-    private static List<Words> own(Variant variant, List<Variant> all) {
+    private static List<Words> ownFaults(Variant variant, List<Variant> all) {
         List<Words> own = new ArrayList<>(faults(variant));
-        own.removeAll(shared(all));
+        own.removeAll(sharedFaults(all));
         return own;
     }
 
@@ -124,9 +125,9 @@ public final class FaultLine {
     private static String text(List<Words> faults) {
         String whole = listed(faults, part -> true);
         String brief = listed(faults, part -> part != Part.DETAILS);
-        if (whole.length() <= LETTERS) {
+        if (whole.length() <= MAX_LENGTH) {
             return whole;
-        } else if (brief.length() <= LETTERS || faults.size() == 1) {
+        } else if (brief.length() <= MAX_LENGTH || faults.size() == 1) {
             return brief;
         }
         List<String> kinds = faults.stream().map(Words::kind).distinct().toList();

@@ -5,13 +5,13 @@ import dev.anachron.scenario.Scenario.Variant;
 
 import java.util.List;
 
-/** Puts into words what a reader has changed with {@code --set} or a knob. */
+/** Words the changes that a user made with {@code --set} or a control on the page, so that a report can show them beside the author's text. */
 public final class ReadersChange {
     private static final String VARIANTS = "variants.";
 
     private ReadersChange() {}
 
-    /** The changes that reach a variant; empty if they outdate no text of the author there. */
+    /** The changes that apply to a variant, as one line; empty if the author's texts about that variant are still valid. */
     public static String text(Told told, Variant variant, List<String> sets) {
         boolean outdated = told.changed().contains(variant.name())
                 || (told.changed().contains("") && variant.changes().isEmpty());
@@ -24,15 +24,15 @@ public final class ReadersChange {
      * @param sets each as {@code path=value}
      */
     public static List<String> in(Variant variant, List<String> sets) {
-        String own = VARIANTS + variant.name() + ".";
+        String variantPrefix = VARIANTS + variant.name() + ".";
         return sets.stream()
-                .filter(set -> set.startsWith(own) || reaches(set, variant))
-                .map(set -> set.startsWith(own) ? set.substring(own.length()) : set)
+                .filter(set -> set.startsWith(variantPrefix) || reaches(set, variant))
+                .map(set -> set.startsWith(variantPrefix) ? set.substring(variantPrefix.length()) : set)
                 .map(set -> words(effective(set, variant)))
                 .toList();
     }
 
-    /** Zero may be a code, and the variant's values say what it stands for. */
+    /** Replaces a setting's 0, which may mean "all" or "never", by the value that the variant shows for it. */
     private static String effective(String set, Variant variant) {
         String path = set.replaceFirst("\\s*=\\s*0[a-z]*$", "");
         return variant.values().stream()
@@ -43,13 +43,13 @@ public final class ReadersChange {
                 .orElse(set);
     }
 
-    /** A variant's own value for a path, or for a section around it, replaces the reader's. */
+    /** Whether a change applies to a variant. It does not if the variant sets that path itself, or a section around it. */
     private static boolean reaches(String set, Variant variant) {
         String path = set.substring(0, Math.max(0, set.indexOf('='))).strip();
         return !set.startsWith(VARIANTS)
                 && variant.changes().stream()
                         .map(change -> change.substring(0, change.indexOf(": ")))
-                        .noneMatch(own -> (path + ".").startsWith(own + "."));
+                        .noneMatch(changedPath -> (path + ".").startsWith(changedPath + "."));
     }
 
     private static String words(String set) {

@@ -37,7 +37,7 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that determines a run except the seed.
+ * Everything that determines a run except the seed: the input of a simulation. The nested records are its parts.
  *
  * @param durationNanos the end of the run
  * @param cluster the nodes
@@ -112,20 +112,20 @@ public record Setup(
 
     /** This set-up with only the faults that have these indexes. They keep their random choices. */
     public Setup withOnly(IntPredicate kept) {
-        List<PlannedFault> left = new ArrayList<>();
+        List<PlannedFault> remaining = new ArrayList<>();
         Map<Long, List<FaultType>> omitted = new TreeMap<>();
         for (int i = 0; i < faults.size(); i++) {
             PlannedFault planned = faults.get(i);
             List<FaultType> before =
                     omitted.computeIfAbsent(planned.atNanos(), _ -> new ArrayList<>());
             if (kept.test(i)) {
-                left.add(planned.after(
+                remaining.add(planned.after(
                         before.size(), before.contains(planned.fault().type())));
             } else {
                 before.add(planned.fault().type());
             }
         }
-        return with(left);
+        return with(remaining);
     }
 
     /**
@@ -466,7 +466,8 @@ public record Setup(
     }
 
     /**
-     * The random choices of a fault depend on those before it at the same moment, so removed ones still count.
+     * The faults that were removed before a fault at the same moment. They are remembered so that the remaining fault keeps its random
+     * choices.
      *
      * @param faults their number
      * @param ofItsKind whether one of them was of the same kind

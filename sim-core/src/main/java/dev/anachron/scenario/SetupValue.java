@@ -1,7 +1,8 @@
 package dev.anachron.scenario;
 
 /**
- * A value of a set-up that is not known to be without effect, in the words of the scenario's file.
+ * One setting of a set-up as reports show it in headings and legends, such as {@code read-quorum: 2}. Settings known to have no effect get
+ * none.
  *
  * @param party the client, group or node that has it; empty for the whole cluster
  */
@@ -20,7 +21,7 @@ public record SetupValue(Rank rank, String party, String key, String value, Topi
         OTHER
     }
 
-    /** Decides when and how a reader sees it. */
+    /** Decides when a report shows the value. Each constant says what the value is, and then when it is shown. */
     public enum Rank {
         /** The protocol or the number of nodes: always, and without its key. */
         NAME,

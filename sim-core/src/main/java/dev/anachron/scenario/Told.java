@@ -6,14 +6,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The author's texts for readers, besides the story.
+ * The texts and slides that a scenario's author wrote for its report, besides the story, and which of them a user's changes have outdated.
  *
  * @param answer the answer to the question, in sentences with values from runs; empty to derive it
  * @param about the measure or promise that the question is about; empty to derive it
  * @param questions questions to readers about what will happen
  * @param changed the variants with another set-up or seed than the author knew; the scenario as
  *     written has an empty name
- * @param unanswered those of them of which the answer may be false
+ * @param unanswered the changed variants for which the author's answer may be false
  * @param slides the pictures that the author asks for
  * @param outdatedStories the stories of the changed variants, by their names
  */

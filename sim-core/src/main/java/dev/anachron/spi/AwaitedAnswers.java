@@ -6,9 +6,10 @@ import dev.anachron.base.Description;
 import java.util.function.IntSupplier;
 
 /**
- * A reason for {@link Outbox#waits} with a number, so that a story can say whether too few nodes answered.
+ * A reason for {@link Outbox#waits} with the number of answers that are needed, so that a run's explanation can say whether too few nodes
+ * answered.
  *
- * @param needed how many other nodes must answer at least; it is asked when the node begins to wait
+ * @param needed how many other nodes must answer at least; evaluated when the node begins to wait
  */
 public record AwaitedAnswers(IntSupplier needed, Described what) implements Described {
     @Override

@@ -5,7 +5,10 @@ import dev.anachron.base.NodeId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A view of what {@link StepRules} cannot learn from a node's facts. Each part is optional. It is read after each handler, and changes no hash. */
+/**
+ * A node's inner state, for the checks of {@link StepRules} that its facts cannot answer. Each method is optional. It is read after each
+ * handler, and changes no hash.
+ */
 public interface ConsensusState {
     /** For a number that the node does not report. */
     long UNKNOWN = -1;

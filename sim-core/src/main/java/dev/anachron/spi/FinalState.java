@@ -12,8 +12,7 @@ import java.util.TreeMap;
  * What a store holds at the end of a run, once its nodes have told each other all that they know. It decides which
  * acknowledged changes are lost where versions cannot: a merge or a commit may drop a change and keep a later one.
  *
- * <p>The clients' answers alone would miss unread data. Running on until all faults heal might
- * never end.
+ * <p>A protocol computes it, since the clients' answers would miss unread data, and running on until all faults heal might never end.
  *
  * @param objects those that were written, by name
  */

@@ -62,9 +62,9 @@ public record InitialLogs(SortedMap<NodeId, List<Long>> terms) {
                 .flatMap(List::stream)
                 .max(Long::compare)
                 .ifPresent(term -> records.add(new Term(term)));
-        List<Long> own = terms.getOrDefault(node, List.of());
-        for (int i = 0; i < own.size(); i++) {
-            records.add(new Entry(new Version(own.get(i), i + 1L)));
+        List<Long> nodeTerms = terms.getOrDefault(node, List.of());
+        for (int i = 0; i < nodeTerms.size(); i++) {
+            records.add(new Entry(new Version(nodeTerms.get(i), i + 1L)));
         }
         return records;
     }

@@ -1,8 +1,8 @@
 package dev.anachron.spi;
 
 /**
- * What a cluster needs in order to serve its clients again after faults. A hunt reports a cluster that has this and does
- * not serve.
+ * What a cluster needs in order to serve its clients again after faults. A hunt (a search over many runs) reports a cluster that has all it
+ * needs and still does not serve.
  *
  * @param spareNodes how many nodes may stay down, paused or cut off; negative if the cluster need not recover at all
  * @param despitePartialLinks whether those nodes may also stay connected in one direction, or to some nodes only

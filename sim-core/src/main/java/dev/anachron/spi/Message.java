@@ -18,8 +18,8 @@ public interface Message extends Described {
     }
 
     /**
-     * Whether a node takes it up even while it waits for its disk, as a thread of its own would. The handler may save
-     * nothing, and must say nothing that relies on the write that is under way.
+     * Whether a node handles this message even while it waits for its disk, as a thread of its own would. The handler may save nothing, and
+     * must say nothing that relies on the write that is under way.
      */
     default boolean isUrgent() {
         return false;
@@ -52,8 +52,8 @@ public interface Message extends Described {
     }
 
     /**
-     * Words its arrow in diagrams, such as {@code Put x=3}. Commands and values may be shortened, and all before them stays
-     * whole. A list holds entries of a log. A message that says nothing here has its type and gist, or else its description.
+     * Writes the label of this message's arrow in diagrams, such as {@code Put x=3}. A diagram may shorten commands and values, but no
+     * words before them, and reads a list as log entries. By default the label is the type and {@link #gist}, or else the description.
      */
     default void label(Description to) {}
 }

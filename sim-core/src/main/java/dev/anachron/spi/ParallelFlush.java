@@ -3,8 +3,8 @@ package dev.anachron.spi;
 import dev.anachron.base.NodeId;
 
 /**
- * What a node does while its disk flushes. All other inputs and effects wait for the flush, so by default a node can neither
- * show nor count anything that a crash could undo.
+ * Lets a node answer some reads and send some messages while its disk flushes; a protocol implements it. All other inputs and effects wait
+ * for the flush, so by default a node can neither show nor count anything that a crash could undo.
  */
 public interface ParallelFlush {
     Setting SETTING = Setting.flag(

@@ -9,8 +9,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a cluster is made. To run a node takes {@link #name()} and {@link #create}; each of the other methods has a
- * default and is overridden where a protocol differs from it.
+ * What a protocol's author implements: it creates the nodes, and tells the simulator the protocol's settings, promises and interface for
+ * clients. Only {@link #name()} and {@link #create} are required.
  */
 public interface Protocol {
     /** As scenarios write it, for example {@code raft}. */
@@ -76,7 +76,7 @@ public interface Protocol {
         return List.of();
     }
 
-    /** The rules that each step of its nodes keeps, such as {@link StepRules#RAFT}. They show a hunt mistakes before these do harm. */
+    /** The rules that each step of its nodes keeps, such as {@link StepRules#RAFT}. With them a search finds mistakes before these do harm. */
     default StepRules stepRules(Deployment deployment) {
         return StepRules.NONE;
     }

@@ -38,9 +38,9 @@ public record Request(
         boolean forLeader,
         @Nullable NodeId router)
         implements Message {
-    private Request with(long number, Command sent, VersionVector seen, @Nullable NodeId via) {
+    private Request with(long newAttempt, Command sent, VersionVector seen, @Nullable NodeId via) {
         return new Request(
-                client, serial, number, sent, level, atLeast, seen, timestampNanos, forLeader, via);
+                client, serial, newAttempt, sent, level, atLeast, seen, timestampNanos, forLeader, via);
     }
 
     /** This request of a client that has read these versions of the object. */

@@ -8,10 +8,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Something without which a {@link Setting} has no effect. A scenario that gives the setting nevertheless gets a notice.
+ * A condition without which a {@link Setting} has no effect: {@code acks} needs {@code replication: semi-sync}. The loader warns of a
+ * scenario that gives the setting without meeting the condition.
  *
  * @param text completes "it needs …"
- * @param name the name in a list that needs it; empty if the whole setting does
+ * @param name for a setting that is a list of names, the one name that needs the condition; empty if the whole setting does
  */
 public record Requirement(String text, Predicate<Situation> test, String name) {
     /** A requirement of a whole setting. */

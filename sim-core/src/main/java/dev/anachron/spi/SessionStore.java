@@ -27,7 +27,7 @@ public final class SessionStore implements Described {
         this(true);
     }
 
-    /** A store that executes a retry again, unless it deduplicates. */
+    /** Without {@code deduplicates}, the store executes a retry again. */
     public SessionStore(boolean deduplicates) {
         this.deduplicates = deduplicates;
     }
@@ -48,7 +48,7 @@ public final class SessionStore implements Described {
         return store.read(key);
     }
 
-    /** Answers a question about a node of a coordination service. */
+    /** Answers a read of a ZooKeeper node (znode). */
     public Store.Cell look(ZnodeRequest asked) {
         return store.look(asked);
     }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param choices the admissible words, for {@link Kind#CHOICE} and {@link Kind#NAMES}
  * @param meaning one sentence
  * @param requirements it has an effect only if all of them are met
- * @param freeValues the values that a hunt may give it
+ * @param freeValues other values that a hunt (a search for failing runs) may try
  */
 public record Setting(
         String name,
@@ -50,12 +50,12 @@ public record Setting(
         return new Setting(name, kind, fallback, choices, meaning, List.of(all), freeValues);
     }
 
-    /** This threshold, on which no promise depends. A hunt also tries these values, so choose ones that short runs reach. */
+    /** This setting with other values for a hunt to try. No promise may depend on it; choose thresholds that short runs reach. */
     public Setting free(String... values) {
         return new Setting(name, kind, fallback, choices, meaning, requirements, List.of(values));
     }
 
-    /** This list of an enum's names, each of which has an effect only if its requirement is met; null for none. */
+    /** This setting, a list of an enum's names, with a requirement for each name. The function returns null for a name without one. */
     public <E extends Enum<E>> Setting eachNeeding(
             E[] names, Function<E, @Nullable Requirement> requirement) {
         List<Requirement> all = new ArrayList<>();

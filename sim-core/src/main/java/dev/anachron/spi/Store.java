@@ -45,7 +45,7 @@ public final class Store implements Described {
         return znodes;
     }
 
-    /** Answers a question about a node, with the last change of what it asks for. */
+    /** Answers a read of a ZooKeeper node (znode), with the version of the last change of what was read. */
     public Cell look(ZnodeRequest asked) {
         if (asked.verb() == Verb.GET) {
             return read(asked.key());
@@ -54,7 +54,7 @@ public final class Store implements Described {
         return new Cell(znodes.look(asked), changed(asked.key(), children));
     }
 
-    /** The last change of a node with a session, of an object, or of the names below a path. */
+    /** The last change of a znode or object at this path, or with {@code children} of the names below it. */
     public Version changed(String path, boolean children) {
         Version ofNode = znodes.changed(path, children);
         return children || !ofNode.equals(Version.NONE) ? ofNode : read(path).version();

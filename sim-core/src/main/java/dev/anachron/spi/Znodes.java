@@ -11,17 +11,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The tree of a coordination service, as ZooKeeper's programmer's guide describes it: nodes that live as long as the
- * session that created them, and numbers in names that only grow. All nodes are of sessions, and a node that has others
- * below it need not be created. What stays and holds data is an object of the {@link Store}.
+ * The tree of nodes (znodes) of a coordination service such as ZooKeeper, as part of a {@link Store}. It opens and ends sessions, and
+ * creates, lists and deletes nodes. Every node is ephemeral: it lives as long as the session that created it. Parents need not be created,
+ * and lasting data is in the store's ordinary objects.
  */
 public final class Znodes {
     private final SortedMap<String, Znode> nodes = new TreeMap<>();
-    /** By parent: how many nodes it has ever had below it, and the last change of them. */
+    /** By parent: how many children it has ever had ({@code born}), which numbers the next one, and the last change of its children. */
     private final SortedMap<String, Parent> parents = new TreeMap<>();
     /** The open sessions, with the entries that opened them. */
     private final SortedMap<String, Version> sessions = new TreeMap<>();
-    /** The nodes that went with the latest change. */
+    /** The nodes that the latest change removed. */
     private List<Znode> gone = List.of();
 
     /**
@@ -52,7 +52,7 @@ public final class Znodes {
         return new NodeId(session.substring(0, session.lastIndexOf('/')));
     }
 
-    /** What one of the names ends in: 7 for {@code c1-7}. */
+    /** The sequence number at the end of a node's name: 7 for {@code c1-7}. */
     public static long number(String name) {
         return Long.parseLong(name.substring(name.lastIndexOf('-') + 1));
     }

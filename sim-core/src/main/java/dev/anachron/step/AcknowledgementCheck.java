@@ -27,14 +27,14 @@ final class AcknowledgementCheck implements StepCheck {
 
     @Override
     public void noted(Noted noted, NodeSteps node) {
-        if (entry(noted).position() > 0) {
+        if (storedEntry(noted).position() > 0) {
             gain = noted;
         } else if (noted.fact() instanceof Fact.Truncate || noted.fact() instanceof Fact.Recover) {
             loss = noted;
         }
     }
 
-    private static Version entry(Noted noted) {
+    private static Version storedEntry(Noted noted) {
         return switch (noted.fact()) {
             case Fact.Append append -> append.entry();
             case Fact.Accepted accepted -> accepted.proposal();
@@ -57,7 +57,7 @@ final class AcknowledgementCheck implements StepCheck {
         boolean acknowledges = gain != null
                 && node.sends
                 && !node.log.leads()
-                && (last == null || entry(last).position() < entry(gain).position());
+                && (last == null || storedEntry(last).position() < storedEntry(gain).position());
         acknowledged[node.index] = acknowledges ? gain : last;
         gain = null;
         loss = null;
@@ -66,26 +66,26 @@ final class AcknowledgementCheck implements StepCheck {
     private static boolean isLost(Noted last, Noted loss, NodeSteps node) {
         if (loss.fact() instanceof Fact.Recover recover) {
             return Math.max(recover.lastIndex(), node.log.base().position())
-                    < entry(last).position();
+                    < storedEntry(last).position();
         }
-        return !(last.fact() instanceof Fact.Accepted) && !node.stores(entry(last));
+        return !(last.fact() instanceof Fact.Accepted) && !node.stores(storedEntry(last));
     }
 
-    private void report(Noted last, Noted by, NodeSteps node) {
+    private void report(Noted lastAcknowledged, Noted lossFact, NodeSteps node) {
         String what =
-                entry(last) + ", which it had acknowledged at " + SimTime.moment(last.atNanos());
-        if (by.fact() instanceof Fact.Recover) {
+                storedEntry(lastAcknowledged) + ", which it had acknowledged at " + SimTime.moment(lastAcknowledged.atNanos());
+        if (lossFact.fact() instanceof Fact.Recover) {
             group.report(
                     StepRule.ACKNOWLEDGED_ENTRIES_STAY,
                     node.id + " restarted without " + what,
-                    last,
-                    by);
-        } else if (entry(last).epoch() == group.latestEpoch) {
+                    lastAcknowledged,
+                    lossFact);
+        } else if (storedEntry(lastAcknowledged).epoch() == group.latestEpoch) {
             group.report(
                     StepRule.ACKNOWLEDGED_ENTRIES_STAY,
                     node.id + " removed " + what + ", although no later term had begun",
-                    last,
-                    by);
+                    lastAcknowledged,
+                    lossFact);
         }
     }
 

@@ -8,10 +8,13 @@ import dev.anachron.trace.TraceEvent.Noted;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Checks the rules of commits. Only the latest committed entry is checked, since a log with it has all earlier ones. */
+/**
+ * Checks that a committed entry is stored by a quorum, and that a leader commits only up to an entry of its own term. Only the latest
+ * committed entry is checked, since a log with it has all earlier ones.
+ */
 final class CommitCheck implements StepCheck {
     private final ConsensusGroup group;
-    private long highest;
+    private long highestIndex;
 
     /** The fact of the present handler that commits more than any before, and the node's term then. */
     private @Nullable Noted advance;
@@ -35,8 +38,8 @@ final class CommitCheck implements StepCheck {
         long index = fact instanceof Fact.Commit commit
                 ? commit.index()
                 : fact instanceof Fact.Apply apply ? apply.entry().position() : 0;
-        if (index > highest) {
-            highest = index;
+        if (index > highestIndex) {
+            highestIndex = index;
             advance = noted;
             term = node.log.leads() && fact instanceof Fact.Commit ? node.log.term() : 0;
         } else if (fact instanceof Fact.Truncate || fact instanceof Fact.Recover) {
@@ -46,7 +49,7 @@ final class CommitCheck implements StepCheck {
 
     @Override
     public void ended(NodeSteps node) {
-        Fact.Append entry = node.log.entry(highest);
+        Fact.Append entry = node.log.entry(highestIndex);
         if (advance != null && entry != null && !node.voters().isEmpty()) {
             latest = new Committed(advance, entry.entry(), node.voters());
             checkQuorum(latest, null);
@@ -62,17 +65,17 @@ final class CommitCheck implements StepCheck {
         if (!group.checks(StepRule.COMMITTED_ON_QUORUM)) {
             return;
         }
-        String few = group.belowQuorum(
+        String shortfall = group.belowQuorum(
                 committed.voters(),
                 group.rules.commitQuorum(),
                 node -> node.stores(committed.entry()));
-        if (few != null) {
-            String did = lost == null
+        if (shortfall != null) {
+            String action = lost == null
                     ? committed.noted().node() + " committed "
                     : lost.node() + " lost the committed entry ";
             group.report(
                     StepRule.COMMITTED_ON_QUORUM,
-                    did + committed.entry() + ", which was then stored by " + few,
+                    action + committed.entry() + ", which was then stored by " + shortfall,
                     committed.noted(),
                     lost);
         }

@@ -17,7 +17,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The nodes that share a log, with the checks of their rules. */
+/**
+ * The nodes that share a log, with all checks of their rules ({@link StepCheck}). The checks ask it whether a rule applies and whether some
+ * nodes are a quorum, and report broken rules to it.
+ */
 final class ConsensusGroup {
     final List<NodeId> ids;
     final StepRules rules;
@@ -38,7 +41,7 @@ final class ConsensusGroup {
     /** Whether an operator has asked for other members. */
     boolean reconfigured;
 
-    private final Map<StepRule, long[]> tests = new EnumMap<>(StepRule.class);
+    private final Map<StepRule, long[]> testCounts = new EnumMap<>(StepRule.class);
     private final Map<StepRule, BrokenRule> broken;
     private @Nullable BrokenRule contradiction;
 
@@ -58,13 +61,13 @@ final class ConsensusGroup {
             new StateCheck(this),
             reads
         };
-        rules.rules().forEach(rule -> tests.put(rule, new long[1]));
+        rules.rules().forEach(rule -> testCounts.put(rule, new long[1]));
         ids.forEach(id -> nodes.put(id, new NodeSteps(id, nodes.size(), this)));
     }
 
-    /** Counts a test of a rule; returns whether it is still to be checked. */
+    /** Whether a rule is to be checked: it applies, is not yet broken, and no facts have contradicted each other. If so, this counts one test of it. */
     boolean checks(StepRule rule) {
-        long[] count = tests.get(rule);
+        long[] count = testCounts.get(rule);
         if (count == null || contradiction != null || broken.containsKey(rule)) {
             return false;
         }
@@ -73,7 +76,7 @@ final class ConsensusGroup {
     }
 
     long tests(StepRule rule) {
-        return Objects.requireNonNull(tests.get(rule))[0];
+        return Objects.requireNonNull(testCounts.get(rule))[0];
     }
 
     /**
@@ -100,7 +103,8 @@ final class ConsensusGroup {
     }
 
     /**
-     * Says in words who counts, if that is no quorum of each group of voters; null if it is one.
+     * Null if the nodes that {@code counts} accepts are a quorum of each group of voters. Otherwise a text such as "only n1; a quorum is 2
+     * of 3".
      *
      * @param size 0 for a majority
      */

@@ -16,10 +16,10 @@ final class EpochCheck implements StepCheck {
     private final ConsensusGroup group;
     private final Bounds[] bounds;
 
-    /** By instance, the first decision. A node may fill an instance that is decided with any ballot. */
+    /** By Paxos instance, the first decision. Once an instance is decided, a node may accept its value with any ballot. */
     private final Map<Long, Noted> chosen = new LinkedHashMap<>();
 
-    /** What binds one node. */
+    /** The highest term, promise and accepted ballots of one node, below which it must never go. */
     private static final class Bounds {
         @Nullable
         Noted role;
@@ -105,8 +105,8 @@ final class EpochCheck implements StepCheck {
                 && epoch(now) < epoch(before)) {
             group.report(
                     StepRule.TERMS_NEVER_FALL,
-                    node.id + " was in " + named(node, epoch(now)) + ", but it had acted in "
-                            + named(node, epoch(before)) + node.crashSince(before.atNanos()),
+                    node.id + " was in " + epochText(node, epoch(now)) + ", but it had acted in "
+                            + epochText(node, epoch(before)) + node.crashSince(before.atNanos()),
                     before,
                     now);
         }
@@ -115,26 +115,26 @@ final class EpochCheck implements StepCheck {
         }
     }
 
-    private void checkPromise(NodeSteps node, String did, long epoch, @Nullable Noted noted) {
-        Bounds own = bounds[node.index];
-        if (group.checks(StepRule.PROMISES_NEVER_FALL) && epoch < own.promised) {
+    private void checkPromise(NodeSteps node, String action, long epoch, @Nullable Noted noted) {
+        Bounds nodeBounds = bounds[node.index];
+        if (group.checks(StepRule.PROMISES_NEVER_FALL) && epoch < nodeBounds.promised) {
             group.report(
                     StepRule.PROMISES_NEVER_FALL,
-                    node.id + " " + did + " " + named(node, epoch)
-                            + ", but it had promised or accepted " + named(node, own.promised)
-                            + " at " + SimTime.moment(own.promisedNanos)
-                            + node.crashSince(own.promisedNanos),
-                    own.promise,
+                    node.id + " " + action + " " + epochText(node, epoch)
+                            + ", but it had promised or accepted " + epochText(node, nodeBounds.promised)
+                            + " at " + SimTime.moment(nodeBounds.promisedNanos)
+                            + node.crashSince(nodeBounds.promisedNanos),
+                    nodeBounds.promise,
                     noted);
         }
     }
 
     private void raisePromise(NodeSteps node, long epoch, @Nullable Noted noted) {
-        Bounds own = bounds[node.index];
-        if (epoch > own.promised) {
-            own.promised = epoch;
-            own.promisedNanos = group.nowNanos;
-            own.promise = noted;
+        Bounds nodeBounds = bounds[node.index];
+        if (epoch > nodeBounds.promised) {
+            nodeBounds.promised = epoch;
+            nodeBounds.promisedNanos = group.nowNanos;
+            nodeBounds.promise = noted;
         }
     }
 
@@ -142,7 +142,7 @@ final class EpochCheck implements StepCheck {
         return ((Fact.Role) role.fact()).epoch();
     }
 
-    private static String named(NodeSteps node, long epoch) {
+    private static String epochText(NodeSteps node, long epoch) {
         return (node.role == null ? "ballot" : ((Fact.Role) node.role.fact()).era()) + " " + epoch;
     }
 }

@@ -23,14 +23,14 @@ final class MembershipCheck {
     /** Checks a step in which a leader only appended an entry, and got other voters. */
     void changed(
             NodeSteps leader, Noted append, List<List<NodeId>> before, List<List<NodeId>> after) {
-        String wrong =
+        String mistakeText =
                 before.isEmpty() || after.isEmpty() || !group.checks(StepRule.SAFE_RECONFIGURATION)
                         ? null
                         : mistake(leader.log, before, after);
-        if (wrong != null) {
+        if (mistakeText != null) {
             group.report(
                     StepRule.SAFE_RECONFIGURATION,
-                    leader.id + " changed the members " + wrong,
+                    leader.id + " changed the members " + mistakeText,
                     append);
         }
         latest = ((Fact.Append) append.fact()).entry();

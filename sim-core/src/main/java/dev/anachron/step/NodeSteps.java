@@ -17,7 +17,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Takes the steps of one node from the engine, and keeps what several checks ask about it. */
+/**
+ * The engine reports each step of one node here: its input, facts and messages. When the handler ends, this class passes the facts to all
+ * checks. It also keeps the node's log, role and voters, which several checks need.
+ */
 public final class NodeSteps {
     final NodeId id;
     final int index;

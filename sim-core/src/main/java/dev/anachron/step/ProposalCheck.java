@@ -14,13 +14,13 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Which values acceptors may accept, and when one is chosen ("Paxos Made Simple", sections 2.2 and 2.3). */
+/** Checks that acceptors accept only safe values, and that a chosen value was accepted by a quorum ("Paxos Made Simple", sections 2.2 and 2.3). */
 final class ProposalCheck implements StepCheck {
     private final ConsensusGroup group;
     private final Map<Long, List<Ballot>> instances = new LinkedHashMap<>();
 
     /** By ballot, the role with which a proposer began it. */
-    private final Map<Long, Noted> begun = new LinkedHashMap<>();
+    private final Map<Long, Noted> ballotStarts = new LinkedHashMap<>();
 
     /** The facts of the present handler. */
     private final List<Noted> unchecked = new ArrayList<>();
@@ -44,7 +44,7 @@ final class ProposalCheck implements StepCheck {
     public void noted(Noted noted, NodeSteps node) {
         switch (noted.fact()) {
             case Fact.Accepted accepted -> {
-                ballot(noted, accepted).acceptors().add(node);
+                ballotOf(noted, accepted).acceptors().add(node);
                 unchecked.add(noted);
             }
             case Fact.Chosen _ -> unchecked.add(noted);
@@ -55,9 +55,9 @@ final class ProposalCheck implements StepCheck {
         }
     }
 
-    /** Checks that a restarted node does not use a ballot again. If its ballots count for all instances, it has forgotten what it proposed in them. */
+    /** Checks that a restarted node does not use a ballot again. It may have forgotten what it proposed in that ballot. */
     private void checkFreshBallot(Noted noted, long ballot, NodeSteps node) {
-        Noted first = begun.putIfAbsent(ballot, noted);
+        Noted first = ballotStarts.putIfAbsent(ballot, noted);
         if (first != null
                 && first.node().equals(node.id)
                 && node.crashedNanos > first.atNanos()
@@ -71,7 +71,7 @@ final class ProposalCheck implements StepCheck {
         }
     }
 
-    private Ballot ballot(Noted noted, Fact.Accepted accepted) {
+    private Ballot ballotOf(Noted noted, Fact.Accepted accepted) {
         List<Ballot> all = ballots(accepted.proposal());
         for (Ballot ballot : all) {
             if (ballot.number() == accepted.proposal().epoch()
@@ -105,18 +105,18 @@ final class ProposalCheck implements StepCheck {
     }
 
     private void checkAcceptance(Noted noted, Fact.Accepted accepted, NodeSteps node) {
-        Ballot own = ballot(noted, accepted);
+        Ballot ownBallot = ballotOf(noted, accepted);
         for (Ballot other : ballots(accepted.proposal())) {
-            Ballot lower = other.number() < own.number() ? other : own;
-            boolean same = other.number() == own.number();
-            if (!other.value().equals(own.value())
-                    && (same || belowQuorum(lower.acceptors(), node) == null)) {
+            Ballot lower = other.number() < ownBallot.number() ? other : ownBallot;
+            boolean sameBallot = other.number() == ownBallot.number();
+            if (!other.value().equals(ownBallot.value())
+                    && (sameBallot || belowQuorum(lower.acceptors(), node) == null)) {
                 group.report(
                         StepRule.SAFE_PROPOSALS,
-                        node.id + " accepted " + own.text() + " for instance "
+                        node.id + " accepted " + ownBallot.text() + " for instance "
                                 + accepted.proposal().position() + ", but "
                                 + other.first().node() + " had accepted " + other.text()
-                                + (same ? "" : ", and ballot " + lower.number() + " had a quorum"),
+                                + (sameBallot ? "" : ", and ballot " + lower.number() + " had a quorum"),
                         other.first(),
                         noted);
                 return;
@@ -125,20 +125,20 @@ final class ProposalCheck implements StepCheck {
     }
 
     private void checkChoice(Noted noted, Fact.Chosen chosen, NodeSteps node) {
-        List<NodeSteps> most = List.of();
+        List<NodeSteps> mostAcceptors = List.of();
         for (Ballot ballot : ballots(chosen.proposal())) {
             if (ballot.value().equals(chosen.value())) {
                 if (belowQuorum(ballot.acceptors(), node) == null) {
                     return;
                 }
-                most = ballot.acceptors().size() > most.size() ? ballot.acceptors() : most;
+                mostAcceptors = ballot.acceptors().size() > mostAcceptors.size() ? ballot.acceptors() : mostAcceptors;
             }
         }
         group.report(
                 StepRule.CHOSEN_BY_QUORUM,
                 node.id + " took \"" + ShownText.of(chosen.value()) + "\" for chosen in instance "
                         + chosen.proposal().position()
-                        + ", but in its best ballot it was accepted by " + belowQuorum(most, node),
+                        + ", but in its best ballot it was accepted by " + belowQuorum(mostAcceptors, node),
                 noted);
     }
 

@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Checks what a leader must know before it answers a strong read (Raft dissertation, section 6.4). */
+/** Checks that a leader which answers a strong read knows all earlier commits, and has heard a quorum since the request (Raft dissertation, section 6.4). */
 final class ReadCheck implements StepCheck {
     private final ConsensusGroup group;
 
-    /** By receiver and sender, the highest number of a message. */
+    /** By receiver and sender, the latest message received, as its number in the order of sending. */
     private final long[][] heard;
 
     /** By client, its latest read. */
@@ -72,13 +72,13 @@ final class ReadCheck implements StepCheck {
         if (read == null || read.serial() != served.serial() || !read.strong()) {
             return;
         }
-        long known = Math.max(leader.log.committed(), leader.log.lastInState());
-        if (group.checks(StepRule.READS_SEE_COMMITS) && known < index(read.commit())) {
+        long knownIndex = Math.max(leader.log.committed(), leader.log.lastInState());
+        if (group.checks(StepRule.READS_SEE_COMMITS) && knownIndex < index(read.commit())) {
             group.report(
                     StepRule.READS_SEE_COMMITS,
                     leader.id + " answered a read of " + served.client().owner()
                             + " with commit index "
-                            + known + ", although index " + index(read.commit())
+                            + knownIndex + ", although index " + index(read.commit())
                             + " was committed before the request arrived",
                     read.commit(),
                     answer);
@@ -86,15 +86,15 @@ final class ReadCheck implements StepCheck {
         if (group.reconfigured || !group.checks(StepRule.READS_CONFIRMED_BY_QUORUM)) {
             return;
         }
-        String few = group.belowQuorum(
+        String shortfall = group.belowQuorum(
                 leader.voters(),
                 group.rules.commitQuorum(),
                 steps -> steps == leader || heard[leader.index][steps.index] > read.number());
-        if (few != null) {
+        if (shortfall != null) {
             group.report(
                     StepRule.READS_CONFIRMED_BY_QUORUM,
                     leader.id + " answered a read of " + served.client().owner()
-                            + ", although since the request it had been confirmed by " + few,
+                            + ", although since the request it had been confirmed by " + shortfall,
                     answer);
         }
     }

@@ -12,7 +12,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Checks that replicas at one position have one state. If nodes do not show their states, a difference shows in whether a change takes effect. */
+/**
+ * Checks that replicas at one log position have the same state, and that no request is executed twice. If nodes do not show their states,
+ * it compares whether each change took effect.
+ */
 final class StateCheck implements StepCheck {
     private final ConsensusGroup group;
     private final Map<Long, Noted> applied = new LinkedHashMap<>();
@@ -87,12 +90,12 @@ final class StateCheck implements StepCheck {
         if (noted == null || state == null) {
             return;
         }
-        Reached own = new Reached(noted, entry, Fingerprint.of(state));
-        Reached first = states.putIfAbsent(entry.position(), own);
+        Reached reached = new Reached(noted, entry, Fingerprint.of(state));
+        Reached first = states.putIfAbsent(entry.position(), reached);
         if (first != null
                 && first.entry().equals(entry)
                 && group.checks(StepRule.ONE_STATE_PER_POSITION)
-                && first.fingerprint() != own.fingerprint()) {
+                && first.fingerprint() != reached.fingerprint()) {
             group.report(
                     StepRule.ONE_STATE_PER_POSITION,
                     node.id + " had another state after the entry " + entry + " than "

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Checks the steps of all nodes of one run. */
+/** Checks a protocol's {@link StepRules} while a run goes on. The engine reports each node's steps to its {@link NodeSteps}, and reads the result here. */
 public final class StepMonitor {
     private final Map<NodeId, NodeSteps> nodes = new LinkedHashMap<>();
     private final List<ConsensusGroup> groups = new ArrayList<>();
@@ -44,12 +44,12 @@ public final class StepMonitor {
 
     /** The rules of a shard; none if its versions differ in them. */
     public static StepRules rules(Setup.Cluster cluster, Shards.Shard shard) {
-        Deployment usual = cluster.deployment(shard);
-        StepRules rules = cluster.protocol().stepRules(usual);
+        Deployment deployment = cluster.deployment(shard);
+        StepRules rules = cluster.protocol().stepRules(deployment);
         boolean shared = cluster.versions().values().stream()
                 .allMatch(version -> rules.equals(version.protocol()
                         .stepRules(new Deployment(
-                                usual.nodes(), usual.regions(), version.settings()))));
+                                deployment.nodes(), deployment.regions(), version.settings()))));
         return shared ? rules : StepRules.NONE;
     }
 

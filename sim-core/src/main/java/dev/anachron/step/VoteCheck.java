@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Checks who may vote for whom, and who may lead. */
+/** Checks elections: one vote per node and term, votes only for up-to-date logs, and no leader without the votes of a quorum. */
 final class VoteCheck implements StepCheck {
     private static final Comparator<Version> UP_TO_DATE =
             Comparator.comparingLong(Version::epoch).thenComparingLong(Version::position);
@@ -75,21 +75,21 @@ final class VoteCheck implements StepCheck {
                 && !candidate(first).equals(vote.candidate())) {
             group.report(
                     StepRule.ONE_VOTE_PER_TERM,
-                    voted(voter, vote) + ", but it had voted for " + candidate(first) + " at "
+                    voteText(voter, vote) + ", but it had voted for " + candidate(first) + " at "
                             + SimTime.moment(first.atNanos()) + voter.crashSince(first.atNanos()),
                     first,
                     noted);
         }
         // A vote that is only repeated may come after entries of the winner.
-        Version theirs = first == null ? election.lastEntries.get(vote.candidate()) : null;
-        if (theirs != null
+        Version candidatesLast = first == null ? election.lastEntries.get(vote.candidate()) : null;
+        if (candidatesLast != null
                 && group.checks(StepRule.ELECTION_RESTRICTION)
-                && UP_TO_DATE.compare(theirs, voter.log.lastEntry()) < 0) {
+                && UP_TO_DATE.compare(candidatesLast, voter.log.lastEntry()) < 0) {
             group.report(
                     StepRule.ELECTION_RESTRICTION,
-                    voted(voter, vote) + ", although its own log ended with "
+                    voteText(voter, vote) + ", although its own log ended with "
                             + voter.log.lastEntry() + " and the candidate's "
-                            + (theirs.position() == 0 ? "was empty" : "with " + theirs),
+                            + (candidatesLast.position() == 0 ? "was empty" : "with " + candidatesLast),
                     election.votes.get(vote.candidate()),
                     noted);
         }
@@ -99,7 +99,7 @@ final class VoteCheck implements StepCheck {
         return vote.fact() instanceof Fact.Voted given ? given.candidate() : vote.node();
     }
 
-    private static String voted(NodeSteps voter, Fact.Voted vote) {
+    private static String voteText(NodeSteps voter, Fact.Voted vote) {
         return voter.id + " voted for " + vote.candidate() + " in " + vote.era() + " "
                 + vote.epoch();
     }
@@ -116,15 +116,15 @@ final class VoteCheck implements StepCheck {
         }
         Fact.Role role = (Fact.Role) leader.fact();
         List<NodeId> grants = election(role.epoch()).grants.getOrDefault(node.id, List.of());
-        String few = group.belowQuorum(
+        String shortfall = group.belowQuorum(
                 node.voters(),
                 group.rules.electionQuorum(),
                 steps -> steps == node || grants.contains(steps.id));
-        if (few != null) {
+        if (shortfall != null) {
             group.report(
                     StepRule.ELECTED_BY_QUORUM,
                     node.id + " began to lead in " + role.era() + " " + role.epoch()
-                            + ", elected by " + few,
+                            + ", elected by " + shortfall,
                     leader);
         }
     }

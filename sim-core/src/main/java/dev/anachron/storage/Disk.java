@@ -13,11 +13,10 @@ import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 
 /**
- * The disk of a node: a list of records in the order of writing. A write is first under way. Then
- * the node learns that it is done, and at once or at the next flush of its {@link Buffer} it is safe. A
- * crash of the process loses writes that are under way, and a buffer in the process; a power cut
- * loses all that are not safe.
- * Faults of the disk may cause other losses, which are counted as their effects.
+ * The simulated disk of a node: a list of records in the order of writing. It decides which records survive a crash or a power cut. A write
+ * is first under way, then done (the node is told), and then safe: at once, or at the next flush of its {@link Buffer}. A crash loses
+ * writes that are under way, and a buffer in the process; a power cut loses all that are not safe. Faults, known by their numbers, can also
+ * tear, lose, roll back or rot records; each such effect is counted.
  *
  * @param <T> the type of records
  */
@@ -48,7 +47,7 @@ public final class Disk<T> {
     private final Buffer buffer;
     private final Predicate<T> writtenThrough;
     private final Toll toll;
-    private final List<T> facts = new ArrayList<>();
+    private final List<T> records = new ArrayList<>();
     /** For each record, when the node learnt that it was saved; never while it is being written. */
     private long[] doneNanos = new long[16];
     /** The damaged records by their index. There are few. */
@@ -59,7 +58,7 @@ public final class Disk<T> {
     /** Whether the power has failed since the process last started. */
     private boolean isOff;
 
-    /** When the buffer began empty. */
+    /** When the buffer was last known to be empty: at the latest start that found it lost. */
     private long emptyNanos;
 
     private final List<Losing> losing = new ArrayList<>();
@@ -97,19 +96,19 @@ public final class Disk<T> {
     }
 
     /** Begins to write a record. */
-    public void write(T fact) {
-        if (facts.size() == doneNanos.length) {
+    public void write(T newRecord) {
+        if (records.size() == doneNanos.length) {
             doneNanos = Arrays.copyOf(doneNanos, 2 * doneNanos.length);
         }
-        doneNanos[facts.size()] = SimTime.NEVER;
-        facts.add(fact);
+        doneNanos[records.size()] = SimTime.NEVER;
+        records.add(newRecord);
         underWay++;
     }
 
     /** Completes all writes, and tells the node. */
     public void done(long nowNanos) {
-        int first = facts.size() - underWay;
-        for (int i = first; i < facts.size(); i++) { // usually one record
+        int first = records.size() - underWay;
+        for (int i = first; i < records.size(); i++) { // usually one record
             doneNanos[i] = nowNanos;
         }
         if (!losing.isEmpty()) {
@@ -119,7 +118,7 @@ public final class Disk<T> {
     }
 
     private void loseFrom(int first) {
-        for (int i = first; i < facts.size(); i++) {
+        for (int i = first; i < records.size(); i++) {
             for (Losing fault : losing) {
                 if (fault.random().chance(fault.share())) {
                     damage(i).lostBy = fault.by();
@@ -128,13 +127,13 @@ public final class Disk<T> {
         }
     }
 
-    private Damage damage(int place) {
-        return damages.computeIfAbsent(place, untouched -> new Damage());
+    private Damage damage(int index) {
+        return damages.computeIfAbsent(index, untouched -> new Damage());
     }
 
     /** The records that a restarted node finds, oldest first. */
     public List<T> saved() {
-        return List.copyOf(facts);
+        return List.copyOf(records);
     }
 
     // Crashes and damage
@@ -157,16 +156,16 @@ public final class Disk<T> {
         }
         isOff = true;
         long safeNanos = safeNanos(nowNanos);
-        boolean halved = !tornBy.isEmpty() && underWay > 1;
-        if (halved) {
-            int first = facts.size() - underWay;
+        boolean isTornMidway = !tornBy.isEmpty() && underWay > 1;
+        if (isTornMidway) {
+            int first = records.size() - underWay;
             Arrays.fill(doneNanos, first, first + underWay / 2, safeNanos);
         }
         int unsafe = removeAfter(safeNanos);
-        if (!tornBy.isEmpty() && (halved || !facts.isEmpty())) {
-            if (!halved) {
-                int last = facts.size() - 1;
-                remove(place -> place == last);
+        if (!tornBy.isEmpty() && (isTornMidway || !records.isEmpty())) {
+            if (!isTornMidway) {
+                int last = records.size() - 1;
+                remove(index -> index == last);
             }
             toll.count(tornBy.getLast(), "writesTorn");
         }
@@ -192,7 +191,7 @@ public final class Disk<T> {
         long flushNanos = Math.max(emptyNanos, (nowNanos - 1) / flushEveryNanos * flushEveryNanos);
         int first = 0;
         while (true) {
-            while (first < facts.size() && doneNanos[first] <= flushNanos) {
+            while (first < records.size() && doneNanos[first] <= flushNanos) {
                 first++;
             }
             long nextNanos = soonerNanos(flushNanos, first);
@@ -206,7 +205,7 @@ public final class Disk<T> {
     /** When the records from this index on cause an early flush; never if they are too few. */
     private long soonerNanos(long flushNanos, int first) {
         return buffer.sooner().stream()
-                .filter(rule -> rule.writes() <= facts.size() - first)
+                .filter(rule -> rule.writes() <= records.size() - first)
                 .mapToLong(rule -> Math.max(
                         SimTime.plus(flushNanos, rule.afterNanos()),
                         doneNanos[first + (int) rule.writes() - 1]))
@@ -226,11 +225,11 @@ public final class Disk<T> {
         isOff = false;
         if (rolledBackBy != NOBODY) {
             int by = rolledBackBy;
-            drop("writesRolledBack", place -> doneNanos[place] > snapshotNanos ? by : NOBODY);
+            drop("writesRolledBack", index -> doneNanos[index] > snapshotNanos ? by : NOBODY);
             rolledBackBy = NOBODY;
         }
-        drop("writesUnreadable", place -> {
-            Damage damage = damages.get(place);
+        drop("writesUnreadable", index -> {
+            Damage damage = damages.get(index);
             return damage == null || damage.detected ? NOBODY : damage.rottenBy;
         });
         int unreadableBy = NOBODY;
@@ -245,27 +244,27 @@ public final class Disk<T> {
 
     /** Removes the records that a flush at this time did not save; returns their number. */
     private int removeAfter(long nanos) {
-        int before = facts.size();
-        remove(place -> doneNanos[place] > nanos && !bypassedBuffer(place));
+        int before = records.size();
+        remove(index -> doneNanos[index] > nanos && !bypassedBuffer(index));
         underWay = 0;
-        return before - facts.size();
+        return before - records.size();
     }
 
-    private boolean bypassedBuffer(int place) {
+    private boolean bypassedBuffer(int index) {
         return buffer.inProcess()
-                && doneNanos[place] != SimTime.NEVER
-                && writtenThrough.test(facts.get(place));
+                && doneNanos[index] != SimTime.NEVER
+                && writtenThrough.test(records.get(index));
     }
 
-    private int lostBy(int place) {
-        Damage damage = damages.get(place);
+    private int lostBy(int index) {
+        Damage damage = damages.get(index);
         return damage == null ? NOBODY : damage.lostBy;
     }
 
     /** Removes the records that a fault destroyed, and counts them. */
-    private void drop(String effect, IntUnaryOperator taker) {
-        remove(place -> {
-            int by = taker.applyAsInt(place);
+    private void drop(String effect, IntUnaryOperator destroyedBy) {
+        remove(index -> {
+            int by = destroyedBy.applyAsInt(index);
             if (by != NOBODY) {
                 toll.count(by, effect);
             }
@@ -274,21 +273,21 @@ public final class Disk<T> {
     }
 
     /** Removes records by their indexes. The damage of the others moves with them. */
-    private void remove(IntPredicate goes) {
+    private void remove(IntPredicate isRemoved) {
         SortedMap<Integer, Damage> moved = new TreeMap<>();
         int kept = 0;
-        for (int place = 0; place < facts.size(); place++) {
-            if (!goes.test(place)) {
-                facts.set(kept, facts.get(place));
-                doneNanos[kept] = doneNanos[place];
-                Damage damage = damages.get(place);
+        for (int index = 0; index < records.size(); index++) {
+            if (!isRemoved.test(index)) {
+                records.set(kept, records.get(index));
+                doneNanos[kept] = doneNanos[index];
+                Damage damage = damages.get(index);
                 if (damage != null) {
                     moved.put(kept, damage);
                 }
                 kept++;
             }
         }
-        facts.subList(kept, facts.size()).clear();
+        records.subList(kept, records.size()).clear();
         damages = moved;
     }
 
@@ -323,10 +322,10 @@ public final class Disk<T> {
      * @param detected whether a node finds this at its start; otherwise the record is just missing
      */
     public void rot(int fault, double share, RandomStream random, boolean detected) {
-        for (int place = 0; place < facts.size(); place++) {
-            if (random.chance(share) && damage(place).rottenBy == NOBODY) {
-                damage(place).rottenBy = fault;
-                damage(place).detected = detected;
+        for (int index = 0; index < records.size(); index++) {
+            if (random.chance(share) && damage(index).rottenBy == NOBODY) {
+                damage(index).rottenBy = fault;
+                damage(index).detected = detected;
             }
         }
     }

@@ -15,22 +15,22 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state at the end of a run, as far as no event shows it.
+ * What the engine knows at the end of a run that no event of the trace shows. Checkers and reports read it beside the events.
  *
  * @param onDisks the data on the disks of nodes that were down at the end: for each of these nodes
  *     a restart, and the facts that it would note if it started then
  * @param liars the nodes that were traitors at some time, whose data does not count
  * @param finalState what the nodes of all shards hold together; null if their protocol does not say
  * @param underWay by their ids, the disturbed messages that no receiver has taken up
- * @param exceptions those that crashed nodes, in the order of time
+ * @param exceptions the exceptions that crashed nodes, in the order of time
  * @param localMessages the number of messages of nodes that did not use the network
  * @param endNanos when the run ended, which may be long after its last event; 0 if unknown
- * @param storm the storm in which the run ended; null for none
- * @param steps of all shards together
- * @param load of all shards together
+ * @param storm the flood of messages or timers in which the run ended; null for none
+ * @param steps the results of the checks after each step, of all shards together
+ * @param load the counts of requests, work and messages, of all shards together
  * @param wallClockReaders the parties that ever read their wall clock
  * @param idleFaults the numbers of the faults that had no effect
- * @param prefixHashes in the order of time
+ * @param prefixHashes the run's hash up to some of its events, in the order of time
  * @param crashesLoseWrites whether nodes kept the writes that were not flushed in their processes
  * @param longestTimeoutNanos the longest time that a node waits before it tries again; 0 if unknown
  */

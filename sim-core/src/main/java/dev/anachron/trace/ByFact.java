@@ -11,23 +11,23 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ByFact<T> {
     private Class<?>[] kinds = {};
-    private Object[] things = {};
+    private Object[] items = {};
 
     /** The item for the kind of this fact; created if there is none yet. */
     @SuppressWarnings("unchecked") // each kind is stored with its own item
-    public T of(Fact fact, Function<Fact, T> fresh) {
+    public T of(Fact fact, Function<Fact, T> create) {
         Class<?> kind = fact.getClass();
         for (int i = 0; i < kinds.length; i++) {
             if (kinds[i] == kind) {
-                return (T) things[i];
+                return (T) items[i];
             }
         }
-        T thing = fresh.apply(fact);
+        T item = create.apply(fact);
         kinds = Arrays.copyOf(kinds, kinds.length + 1);
-        things = Arrays.copyOf(things, kinds.length);
+        items = Arrays.copyOf(items, kinds.length);
         kinds[kinds.length - 1] = kind;
-        things[kinds.length - 1] = thing;
-        return thing;
+        items[kinds.length - 1] = item;
+        return item;
     }
 
     /** The item for a kind; null if there is none. */
@@ -35,6 +35,6 @@ public final class ByFact<T> {
     @SuppressWarnings("unchecked") // as above
     T find(Class<? extends Fact> kind) {
         int at = Arrays.asList(kinds).indexOf(kind);
-        return at < 0 ? null : (T) things[at];
+        return at < 0 ? null : (T) items[at];
     }
 }

@@ -35,11 +35,11 @@ public final class ByPosition<T> {
      * there.
      */
     public @Nullable T putIfAbsent(long position, T item) {
-        T there = get(position);
-        if (there == null) {
+        T existing = get(position);
+        if (existing == null) {
             put(position, item);
         }
-        return there;
+        return existing;
     }
 
     /** A view of the items from one position up to another, without the latter. There must be no gap. */

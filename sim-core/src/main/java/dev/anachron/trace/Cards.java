@@ -16,22 +16,22 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Some fields of the nodes' cards over time. A field that was removed stays, without a value. */
+/** Looks up chosen fields of the nodes' states (their "cards"), such as the term, at any moment. A removed field stays, without a value. */
 public final class Cards {
     private final Map<NodeId, NavigableMap<Long, List<Change>>> cards = new TreeMap<>();
 
     public Cards(States states, long untilNanos, Predicate<Change> wanted) {
-        Map<NodeId, Map<String, Change>> now = new LinkedHashMap<>();
+        Map<NodeId, Map<String, Change>> fieldsByNode = new LinkedHashMap<>();
         for (Change change : states.changes()) {
             if (change.atNanos() > untilNanos) {
                 break;
             } else if (change.value() == null
-                    ? now.getOrDefault(change.node(), new TreeMap<>()).containsKey(change.field())
+                    ? fieldsByNode.getOrDefault(change.node(), new TreeMap<>()).containsKey(change.field())
                     : wanted.test(change)) {
-                Map<String, Change> own = now.computeIfAbsent(change.node(), _ -> new TreeMap<>());
-                own.put(change.field(), change);
+                Map<String, Change> fields = fieldsByNode.computeIfAbsent(change.node(), _ -> new TreeMap<>());
+                fields.put(change.field(), change);
                 cards.computeIfAbsent(change.node(), _ -> new TreeMap<>())
-                        .put(change.atNanos(), List.copyOf(own.values()));
+                        .put(change.atNanos(), List.copyOf(fields.values()));
             }
         }
     }

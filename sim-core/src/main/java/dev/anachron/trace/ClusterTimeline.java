@@ -27,8 +27,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The role, liveness, log and versions of each node over time. Roles, stops and faults are few, and are kept as spans.
- * Logs and versions change with every write, so they are {@linkplain #replay replayed}.
+ * Answers from a trace what each node was at a moment: its role, whether it was stopped (down or paused), its log and its versions. Roles,
+ * stops and faults are few, and are kept as spans. Logs and versions change with every write, so they are {@linkplain #replay replayed}.
  */
 public final class ClusterTimeline {
     private final Trace trace;

@@ -23,9 +23,12 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Divides the time up to an event by walking back along its causes. The parts add up exactly, for any protocol. */
+/**
+ * Tells where the time of an operation went (network, queue, disk and so on), by walking back from its end along the causes in the trace.
+ * The parts add up exactly, for any protocol.
+ */
 public final class CriticalPaths {
-    /** Of each node; older flushes count as work or as an ordinary queue. */
+    /** The flushes remembered per node; older ones count as work or as an ordinary queue. */
     private static final int FLUSHES_AT_MOST = 100_000;
 
     /** What the time went to. */
@@ -51,7 +54,7 @@ public final class CriticalPaths {
      */
     public record Part(Kind kind, List<NodeId> parties, List<String> names, long nanos) {}
 
-    /** @param totalNanos with all earlier flushes of its node */
+    /** @param totalNanos the duration of this flush and all earlier ones of its node */
     private record Flush(long nanos, long totalNanos) {}
 
     private static final class Handler {
@@ -65,7 +68,7 @@ public final class CriticalPaths {
     /** By the number of its input. */
     private final RecentValues<Handler> handlers = new RecentValues<>(CausalGraph.REMEMBERED);
 
-    /** By node and by their ends. */
+    /** Each node's flushes, by the time at which they ended. */
     private final Map<NodeId, NavigableMap<Long, Flush>> flushes = new LinkedHashMap<>();
 
     /** By client and node, the first delivery of the client's latest request. */
@@ -84,16 +87,16 @@ public final class CriticalPaths {
             Map<Integer, Long> invokedNanos,
             BiConsumer<Integer, List<Part>> found) {
         CriticalPaths paths = new CriticalPaths(timeline);
-        int left = invokedNanos.size();
+        int remaining = invokedNanos.size();
         for (Iterator<TraceEvent> events = trace.events().iterator();
-                left > 0 && events.hasNext(); ) {
+                remaining > 0 && events.hasNext(); ) {
             TraceEvent event = events.next();
             paths.take(event);
             if (event instanceof Completed end && invokedNanos.containsKey(end.operation())) {
                 found.accept(
                         end.operation(),
                         paths.before(end, invokedNanos.getOrDefault(end.operation(), 0L)));
-                left--;
+                remaining--;
             }
         }
     }
@@ -104,15 +107,15 @@ public final class CriticalPaths {
 
         if (event instanceof Saved saved && saved.flushNanos() > 0) {
             latestFlush = new Interval(saved.atNanos() - saved.flushNanos(), saved.atNanos());
-            NavigableMap<Long, Flush> own =
+            NavigableMap<Long, Flush> nodeFlushes =
                     flushes.computeIfAbsent(saved.node(), _ -> new TreeMap<>());
-            own.putIfAbsent(
+            nodeFlushes.putIfAbsent(
                     saved.atNanos(),
                     new Flush(
                             saved.flushNanos(),
                             flushedNanos(saved.node(), SimTime.NEVER) + saved.flushNanos()));
-            if (own.size() > FLUSHES_AT_MOST) {
-                own.pollFirstEntry();
+            if (nodeFlushes.size() > FLUSHES_AT_MOST) {
+                nodeFlushes.pollFirstEntry();
             }
         }
         if (event instanceof Delivered delivered
@@ -153,23 +156,24 @@ public final class CriticalPaths {
 
     /** All the time for which a node has waited for its disk up to a moment. */
     private long flushedNanos(NodeId node, long atNanos) {
-        NavigableMap<Long, Flush> own = flushes.get(node);
-        if (own == null || own.isEmpty()) {
+        NavigableMap<Long, Flush> nodeFlushes = flushes.get(node);
+        if (nodeFlushes == null || nodeFlushes.isEmpty()) {
             return 0;
         }
-        Map.Entry<Long, Flush> next = own.higherEntry(atNanos);
+        Map.Entry<Long, Flush> next = nodeFlushes.higherEntry(atNanos);
         return next == null
-                ? own.lastEntry().getValue().totalNanos
+                ? nodeFlushes.lastEntry().getValue().totalNanos
                 : next.getValue().totalNanos
                         - Math.min(next.getValue().nanos, next.getKey() - atNanos);
     }
 
     private boolean isFlushing(NodeId node, long atNanos) {
-        NavigableMap<Long, Flush> own = flushes.get(node);
-        Map.Entry<Long, Flush> next = own == null ? null : own.higherEntry(atNanos);
+        NavigableMap<Long, Flush> nodeFlushes = flushes.get(node);
+        Map.Entry<Long, Flush> next = nodeFlushes == null ? null : nodeFlushes.higherEntry(atNanos);
         return next != null && next.getKey() - next.getValue().nanos < atNanos;
     }
 
+    /** Moves {@code nowNanos} back from an event to {@code sinceNanos}, and adds each stretch of time to its part. */
     private final class Walk {
         private final Map<List<Object>, Part> parts = new LinkedHashMap<>();
         private final long sinceNanos;

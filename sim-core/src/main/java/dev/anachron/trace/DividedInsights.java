@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 
-/** The insights of a run in memory, divided by shard in one pass. */
+/** The {@link Insight}s of a run (facts of nodes, and changes of processes, clocks and faults), divided by shard in one pass. */
 final class DividedInsights {
     private final Shards shards;
     private final Map<String, Series.Builder<Insight>> byShard = new LinkedHashMap<>();
@@ -20,7 +20,7 @@ final class DividedInsights {
         for (Insight insight : insights) {
             Shard home = insight.home(shards);
             if (home == null) {
-                byShard.values().forEach(of -> of.add(insight));
+                byShard.values().forEach(shardInsights -> shardInsights.add(insight));
             } else {
                 Objects.requireNonNull(byShard.get(home.name())).add(insight);
             }

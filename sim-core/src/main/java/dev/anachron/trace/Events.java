@@ -27,7 +27,7 @@ public interface Events extends Iterable<TraceEvent> {
         return false;
     }
 
-    /** The insights among them, in order. */
+    /** The insights, in order: the facts of nodes, and the changes of processes, clocks and faults. */
     default Iterable<Insight> insights() {
         return () -> of(Insight.class).iterator();
     }

@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Events in memory. Every checker reads the insights, which are a fifth of the events, and most
- * checkers only a few kinds of facts. These are collected separately as they arrive. Finding them
- * later takes more time, because they are no longer in the processor's caches.
+ * A run's events in memory, indexed by kind. Every checker reads the insights (facts of nodes, and changes of processes, clocks and
+ * faults), which are a fifth of the events, and most checkers only a few kinds of facts. These are collected separately as they arrive.
+ * Finding them later takes more time, because they are no longer in the processor's caches.
  */
 final class EventsInMemory implements Events {
     /** All events in order. As long as there are only insights, these are in no other list. */
@@ -100,10 +100,10 @@ final class EventsInMemory implements Events {
         if (kind == Sent.class) {
             return (Stream<E>) sent.series().stream();
         }
-        return among(kind).stream().filter(kind::isInstance).map(kind::cast);
+        return candidatesFor(kind).stream().filter(kind::isInstance).map(kind::cast);
     }
 
-    private List<? extends TraceEvent> among(Class<? extends TraceEvent> kind) {
+    private List<? extends TraceEvent> candidatesFor(Class<? extends TraceEvent> kind) {
         if (!Insight.includes(kind)) {
             return all();
         }
@@ -112,8 +112,8 @@ final class EventsInMemory implements Events {
 
     @Override
     public Iterable<Noted> noted(Class<? extends Fact> kind) {
-        Series.Builder<Noted> of = byFact.find(kind);
-        return of == null ? List.of() : of.series();
+        Series.Builder<Noted> ofKind = byFact.find(kind);
+        return ofKind == null ? List.of() : ofKind.series();
     }
 
     @Override

@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the first fact of each node that contradicts its earlier ones. From then on its log is unknown. */
+/**
+ * Finds the first fact of each node that contradicts its earlier ones. For example, a node applies an entry that it never appended. That is
+ * a mistake in how the protocol notes facts, and from then on the node's log is unknown.
+ */
 public final class FactContradictions {
     /** The name under which {@code expect} demands that there is none. */
     public static final String PROMISE = "consistent-facts";
@@ -30,7 +33,7 @@ public final class FactContradictions {
 
     private final Map<NodeId, BrokenRule> found = new LinkedHashMap<>();
 
-    /** A snapshot may still follow, and account for the start of the log. */
+    /** By node, a recovery that is checked only at its next fact, since a snapshot may still follow and account for the start of the log. */
     private final Map<NodeId, Noted> recovering = new LinkedHashMap<>();
 
     /** The nodes that have ever noted what they recovered. */
@@ -39,7 +42,7 @@ public final class FactContradictions {
     /** The epoch in which each node starts with an empty disk. */
     private final Map<NodeId, Long> firstEpochs = new LinkedHashMap<>();
 
-    /** Protocols without a log apply entries, too. */
+    /** Whether any node has appended an entry. Protocols without a log apply entries, too, and are not checked. */
     private boolean hasLogs;
 
     /** Takes a fact, with the state of its node before it. */
@@ -93,11 +96,11 @@ public final class FactContradictions {
     }
 
     private void checkAppend(Noted noted, Version entry, LogState log) {
-        Fact.Append there = log.entry(entry.position());
+        Fact.Append existing = log.entry(entry.position());
         if (entry.position() < 1) {
             add(noted, "Append(" + entry + ")", "the next position was " + (log.lastIndex() + 1));
-        } else if (there != null
-                && !there.entry().equals(entry)
+        } else if (existing != null
+                && !existing.entry().equals(entry)
                 && log.lastIndex() > entry.position()) {
             add(
                     noted,
@@ -110,13 +113,13 @@ public final class FactContradictions {
     }
 
     private void checkApply(Noted noted, Version entry, LogState log) {
-        Fact.Append there = log.entry(entry.position());
+        Fact.Append existing = log.entry(entry.position());
         if (entry.position() > log.base().position()
-                && (there == null || !there.entry().equals(entry))) {
+                && (existing == null || !existing.entry().equals(entry))) {
             add(
                     noted,
                     "Apply(" + entry + ")",
-                    "its log had " + (there == null ? "no entry" : there.entry()) + " there");
+                    "its log had " + (existing == null ? "no entry" : existing.entry()) + " there");
         } else if (entry.position() > 1 && log.lastInState() == 0 && !log.disk().isEmpty()) {
             add(
                     noted,

@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events of a run of which only insights were kept, a fifth of them. Most checkers read no
- * others. For those that do, the run is repeated.
+ * The events of a run that kept only its insights (facts of nodes, and changes of processes, clocks and faults), a fifth of all events.
+ * Most checkers read no others. When one does, this class repeats the run to get all events.
  */
 public final class InsightEvents implements Events {
     private final Events insights;
@@ -21,8 +21,8 @@ public final class InsightEvents implements Events {
     private final long endNanos;
     private final int longestQueue;
     private final @Nullable Events aboutLeaders;
-    private final Supplier<Events> again;
-    private @Nullable Events whole;
+    private final Supplier<Events> rerun;
+    private @Nullable Events allEvents;
 
     /**
      * The events of a finished run.
@@ -33,7 +33,7 @@ public final class InsightEvents implements Events {
      * @param endNanos the time of the last event
      * @param longestQueue the most requests that a node had not taken up yet
      * @param aboutLeaders see {@link #aboutLeaders}; null if they were not picked
-     * @param again repeats the run and returns all its events
+     * @param rerun repeats the run and returns all its events
      */
     public InsightEvents(
             Events insights,
@@ -42,26 +42,26 @@ public final class InsightEvents implements Events {
             long endNanos,
             int longestQueue,
             @Nullable Events aboutLeaders,
-            Supplier<Events> again) {
+            Supplier<Events> rerun) {
         this.aboutLeaders = aboutLeaders;
         this.insights = insights;
         this.withCalls = withCalls;
         this.sent = sent;
         this.endNanos = endNanos;
         this.longestQueue = longestQueue;
-        this.again = again;
+        this.rerun = rerun;
     }
 
     /** Whether the run had to be repeated for other events. */
     public boolean wasTooLittle() {
-        return whole != null;
+        return allEvents != null;
     }
 
-    private Events whole() {
-        if (whole == null) {
-            whole = again.get();
+    private Events allEvents() {
+        if (allEvents == null) {
+            allEvents = rerun.get();
         }
-        return whole;
+        return allEvents;
     }
 
     @Override
@@ -106,22 +106,22 @@ public final class InsightEvents implements Events {
 
     @Override
     public <E extends TraceEvent> Stream<E> of(Class<E> kind) {
-        return (Insight.includes(kind) ? insights : whole()).of(kind);
+        return (Insight.includes(kind) ? insights : allEvents()).of(kind);
     }
 
     @Override
     public Iterator<TraceEvent> iterator() {
-        return whole().iterator();
+        return allEvents().iterator();
     }
 
     @Override
     public long size() {
-        return whole().size();
+        return allEvents().size();
     }
 
     @Override
     public Iterable<TraceEvent> insightsAndCalls() {
-        return withCalls ? insights : whole();
+        return withCalls ? insights : allEvents();
     }
 
     @Override

@@ -4,7 +4,7 @@ import java.util.AbstractCollection;
 import java.util.Iterator;
 import java.util.Spliterator;
 
-/** What can only be gone through from the beginning, as a collection, so that it has streams. */
+/** Wraps an {@link Iterable} as a collection, so that it has streams. Its size is found by counting. */
 final class IterableCollection<T> extends AbstractCollection<T> {
     private final Iterable<T> all;
 

@@ -63,21 +63,21 @@ public final class LeaderEvents {
     }
 
     public void sent(long atNanos, long id, NodeId from, NodeId to, Message message) {
-        Announcement own = announcing.isEmpty() ? null : announcing.get(from);
-        if (own != null && own.type == null) {
-            own.type = message.type();
-            own.firstId = id;
-            own.informed.add(from);
+        Announcement announcement = announcing.isEmpty() ? null : announcing.get(from);
+        if (announcement != null && announcement.type == null) {
+            announcement.type = message.type();
+            announcement.firstId = id;
+            announcement.informed.add(from);
             events.add(new Sent(atNanos, id, from, to, message));
         }
     }
 
     public void delivered(long atNanos, long id, NodeId from, NodeId to, Message message) {
-        Announcement own = announcing.isEmpty() ? null : announcing.get(from);
-        if (own != null && id >= own.firstId && message.type().equals(own.type)) {
+        Announcement announcement = announcing.isEmpty() ? null : announcing.get(from);
+        if (announcement != null && id >= announcement.firstId && message.type().equals(announcement.type)) {
             events.add(new Delivered(atNanos, atNanos, id, from, to, message));
-            own.informed.add(to);
-            if (states.withRole().allMatch(own.informed::contains)) {
+            announcement.informed.add(to);
+            if (states.withRole().allMatch(announcement.informed::contains)) {
                 announcing.remove(from);
             }
         }

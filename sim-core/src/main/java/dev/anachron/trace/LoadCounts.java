@@ -58,7 +58,7 @@ public record LoadCounts(
     public static final int SLICES = 8;
 
     /**
-     * @param workload the time in which it sends at its own pace; without length if it has no such workload
+     * @param workload the time in which this client sends at its own pace; without length if it has no such workload
      * @param blind whether that workload draws its requests regardless of the answers
      */
     public record Client(long timeoutNanos, Interval workload, boolean blind) {

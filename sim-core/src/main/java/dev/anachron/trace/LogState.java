@@ -5,7 +5,7 @@ import dev.anachron.spi.Fact;
 
 import org.jspecify.annotations.Nullable;
 
-/** The role and the log of one node, from the facts that it has noted so far. */
+/** Rebuilds the role, log, commit index and applied state of one node from the facts that it has noted so far, also across crashes. */
 public class LogState {
     private final boolean logsAccepted;
 

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Restores the facts that a trace {@linkplain Noted#omitted omits} when a node goes through its log again. Only a reader
- * that follows a node's state needs them: each was in the trace before.
+ * Restores the facts that a trace {@linkplain Noted#omitted omits} when a node goes through its log again. That happens after a restart,
+ * when the node applies the same entries once more. Only a reader that follows a node's state needs them.
  */
 public final class OmittedFacts {
     /** A greater jump is no position in a log, and would only fill the memory. */
@@ -37,12 +37,12 @@ public final class OmittedFacts {
         if (position <= 0) {
             return List.of();
         }
-        ByPosition<Fact> own = (noted.fact() instanceof Fact.Apply ? applied : chosen)
+        ByPosition<Fact> nodeFacts = (noted.fact() instanceof Fact.Apply ? applied : chosen)
                 .computeIfAbsent(noted.node(), _ -> new ByPosition<>());
-        if (isRemembered(position, own.last())) {
-            own.put(position, noted.fact());
+        if (isRemembered(position, nodeFacts.last())) {
+            nodeFacts.put(position, noted.fact());
         }
-        return noted.omitted() == 0 ? List.of() : own.between(position - noted.omitted(), position);
+        return noted.omitted() == 0 ? List.of() : nodeFacts.between(position - noted.omitted(), position);
     }
 
     /** The event that the trace would have for a fact that was omitted before this one. */

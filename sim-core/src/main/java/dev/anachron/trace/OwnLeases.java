@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** When nodes had a lease of their own, and when their own clocks showed that it had expired. */
+/** Computes from a run when each node held a lease, and when its own clock showed that the lease had expired. */
 public final class OwnLeases {
     private OwnLeases() {}
 
@@ -18,7 +18,7 @@ public final class OwnLeases {
         EXPIRED
     }
 
-    /** For each node that had one, by the moment from which it stood so. Empty if the nodes were not watched in this time. */
+    /** For each node that had a lease, its standing from each moment on. Empty if the nodes' states were not recorded in this time. */
     public static Map<NodeId, NavigableMap<Long, Standing>> of(
             States states, Trace trace, Interval time) {
         Map<NodeId, NavigableMap<Long, Standing>> all = new TreeMap<>();
@@ -36,16 +36,16 @@ public final class OwnLeases {
                 break;
             } else if (lease == null ? leased.name().equals(names.get(node)) : !lease.backing()) {
                 names.put(node, leased.name());
-                NavigableMap<Long, Standing> own = all.computeIfAbsent(node, _ -> new TreeMap<>());
-                // The end that was foreseen does not come.
-                if (own.higherKey(nanos) != null) {
-                    own.remove(own.lastKey());
+                NavigableMap<Long, Standing> standings = all.computeIfAbsent(node, _ -> new TreeMap<>());
+                // The lease was extended or ended early, so its earlier expiry is void.
+                if (standings.higherKey(nanos) != null) {
+                    standings.remove(standings.lastKey());
                 }
-                own.put(nanos, lease == null ? Standing.NONE : Standing.VALID);
+                standings.put(nanos, lease == null ? Standing.NONE : Standing.VALID);
                 if (lease != null) {
                     long end =
                             clocks.whenShows(node, lease.byWallClock(), lease.untilNanos(), nanos);
-                    own.put(end, Standing.EXPIRED);
+                    standings.put(end, Standing.EXPIRED);
                 }
             }
         }

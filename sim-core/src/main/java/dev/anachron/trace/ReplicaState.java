@@ -60,11 +60,11 @@ public final class ReplicaState extends LogState {
         NavigableSet<Version> held = versions.get(key);
         Version next = wanted.isEmpty() ? null : wanted.first();
         while (held != null && next != null) {
-            Version own = held.ceiling(next);
-            if (next.equals(own)) {
+            Version ownVersion = held.ceiling(next);
+            if (next.equals(ownVersion)) {
                 return true;
             }
-            next = own == null ? null : wanted.ceiling(own);
+            next = ownVersion == null ? null : wanted.ceiling(ownVersion);
         }
         return false;
     }

@@ -86,13 +86,13 @@ public record Trace(
      */
     public Trace of(Shard shard) {
         Shards alone = Shards.undivided(shard.nodes());
-        Aftermath near = aftermath.of(party -> !shards.isElsewhere(party, shard));
+        Aftermath shardAftermath = aftermath.of(party -> !shards.isElsewhere(party, shard));
         return new Trace(
                 new ShardEvents(events, shards, shard),
                 hash,
                 alone,
                 visibility,
-                near,
+                shardAftermath,
                 reasons.stream()
                         .filter(reason -> !shards.isElsewhere(reason.node(), shard))
                         .toList(),

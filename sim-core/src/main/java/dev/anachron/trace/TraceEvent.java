@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** One event. The set of kinds is closed, so that readers of a trace know all of them. */
+/** One event of a run's trace, such as a message sent, a timer fired or a crash. The set of kinds is closed, so that readers know all of them. */
 public sealed interface TraceEvent {
     /** In place of the number of an input, for the start of a process and for events outside of handlers. */
     int NO_INPUT = 0;
@@ -515,11 +515,11 @@ public sealed interface TraceEvent {
             String claim = uncertaintyNanos == 0
                     ? ""
                     : " (claims to be at most " + SimTime.span(uncertaintyNanos) + " off)";
-            String own = monotonic.text(atNanos);
-            String shown = wall.text(atNanos);
-            return own.equals(shown)
-                    ? "clocks: " + own + claim
-                    : "wall clock: " + shown + claim + "; monotonic clock: " + own;
+            String monotonicText = monotonic.text(atNanos);
+            String wallText = wall.text(atNanos);
+            return monotonicText.equals(wallText)
+                    ? "clocks: " + monotonicText + claim
+                    : "wall clock: " + wallText + claim + "; monotonic clock: " + monotonicText;
         }
     }
 

@@ -8,10 +8,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The time until writes are visible: t-visibility (Bailis and others, "Probabilistically bounded
- * staleness for practical partial quorums", 2012, section 4). For each pair of a write and a read,
- * it has the time after the acknowledgement of the write from which on the read would have returned
- * it.
+ * Computes, from measured trials, how long after a write reads return it: t-visibility (Bailis and others, "Probabilistically bounded
+ * staleness for practical partial quorums", 2012, section 4). For each pair of a write and a read, it has the time after the
+ * acknowledgement of the write from which on the read would have returned it.
  */
 public final class Visibility {
     /** For a run without measurements. */
@@ -148,14 +147,14 @@ public final class Visibility {
 
     private long sweep(long fromNanos, long step, double staleAtMost, RandomStream random) {
         long nanos = fromNanos;
-        while (stale(freshAt(nanos), random) > staleAtMost) {
+        while (drawStaleCount(freshAt(nanos), random) > staleAtMost) {
             nanos += step;
         }
         return nanos;
     }
 
     /** A random number of stale trials in one step, drawn by the gaps between them. */
-    private static int stale(double fresh, RandomStream random) {
+    private static int drawStaleCount(double fresh, RandomStream random) {
         if (fresh >= 1) {
             return 0;
         }

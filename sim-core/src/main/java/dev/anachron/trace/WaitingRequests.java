@@ -13,13 +13,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How many requests of clients a node has not taken up yet. They wait for it, or are on their way:
- * the trace does not say when a message arrives that is never taken up.
+ * Counts for each node the requests of clients that it has not handled yet, and finds the longest such queue. Requests on their way count,
+ * too: the trace does not say when a message arrives that is never handled.
  */
 public final class WaitingRequests {
     private final Reader reader;
     private final Map<NodeId, Queue> queues = new LinkedHashMap<>();
-    /** The numbers of requests, which ascend, and the queue of each; null if it has left. */
+    /** The message ids of requests, ascending, and at the same index each one's queue; null once the request has left it. */
     private long[] ids = new long[16];
 
     private @Nullable Queue[] waitsIn = new Queue[16];

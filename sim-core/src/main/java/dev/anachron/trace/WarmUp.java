@@ -33,7 +33,7 @@ public record WarmUp(
             false,
             Collections.emptyMap());
 
-    /** A shard commits nothing before its first leader, so no such read is stale. A transaction may need every shard. */
+    /** Whether a request was sent before its shard had a first leader; for a transaction, before every shard had one. */
     public boolean isEarly(Command command, long sentNanos) {
         if (leaderNanos.isEmpty()) {
             return false;

@@ -22,10 +22,10 @@ import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures how long the messages of some clients' writes and reads take. These are the four parts
- * of WARS (Bailis and others, "Probabilistically bounded staleness for practical partial quorums",
- * 2012, section 4.1), for every replica: W and A of a write, R and S of a read. It works with any
- * protocol: a message that a node sends while it handles another one counts as caused by it.
+ * Measures how long the messages of some clients' writes and reads take, and computes from that the {@link Visibility} of writes. A trial
+ * is one write and the read after it. The times are the four parts of WARS (Bailis and others, "Probabilistically bounded staleness for
+ * practical partial quorums", 2012, section 4.1), for every replica: a write's way there (W) and back (A), and a read's way there (R) and
+ * back (S). It works with any protocol: a message that a node sends while it handles another one counts as caused by it.
  */
 public final class WarsLatencies implements TraceSink {
     /**
@@ -34,17 +34,17 @@ public final class WarsLatencies implements TraceSink {
      */
     private static final int READS_FOR_A_WRITE = 5;
 
-    /** No node holds back the effects of this many handlers. */
+    /** How many inputs are remembered. No node delays the effects of more handlers than this. */
     private static final int RECENT_INPUTS = 10_000;
 
     private final Set<NodeId> clients;
     private final int trials;
     /** The current operation of each client, which has at most one. */
-    private final Map<NodeId, Call> asked = new LinkedHashMap<>();
+    private final Map<NodeId, Call> openCalls = new LinkedHashMap<>();
 
-    private final Map<NodeId, Call> written = new LinkedHashMap<>();
+    private final Map<NodeId, Call> lastWrites = new LinkedHashMap<>();
     /** The messages of these operations that nodes handled recently, by the number of the input. */
-    private final Map<Integer, Leg> work = new LinkedHashMap<>();
+    private final Map<Integer, Leg> legsByInput = new LinkedHashMap<>();
 
     private final Map<Long, Leg> underWay = new LinkedHashMap<>();
     private final List<Pair> pairs = new ArrayList<>();
@@ -62,6 +62,7 @@ public final class WarsLatencies implements TraceSink {
         }
     }
 
+    /** The times of one request: at its coordinator, and at each replica. */
     private static final class Asked {
         final NodeId coordinator;
         final long startNanos;
@@ -165,14 +166,14 @@ public final class WarsLatencies implements TraceSink {
         if (clients.contains(node)) {
             answered = pairs.size();
         }
-        if (work.size() > RECENT_INPUTS) {
-            work.remove(work.keySet().iterator().next());
+        if (legsByInput.size() > RECENT_INPUTS) {
+            legsByInput.remove(legsByInput.keySet().iterator().next());
         }
         if (delivered.message() instanceof Request request && clients.contains(request.client())) {
             requests++;
-            Asked fresh = new Asked(node, delivered.atNanos());
-            asked.put(request.client(), new Call(request, fresh));
-            work.put(delivered.number(), new Leg(fresh, null));
+            Asked newTimes = new Asked(node, delivered.atNanos());
+            openCalls.put(request.client(), new Call(request, newTimes));
+            legsByInput.put(delivered.number(), new Leg(newTimes, null));
             return;
         }
         Leg leg = underWay.remove(delivered.id());
@@ -183,12 +184,12 @@ public final class WarsLatencies implements TraceSink {
         } else if (leg != null) {
             Arrival arrival = new Arrival(delivered);
             leg.of().add(arrival);
-            work.put(delivered.number(), new Leg(leg.of(), arrival));
+            legsByInput.put(delivered.number(), new Leg(leg.of(), arrival));
         }
     }
 
     private void sent(Sent sent) {
-        Leg cause = work.get(sent.cause());
+        Leg cause = legsByInput.get(sent.cause());
         if (clients.contains(sent.to())) {
             if (sent.message() instanceof Response.Done done) {
                 done(sent.to(), done, sent.atNanos());
@@ -203,17 +204,17 @@ public final class WarsLatencies implements TraceSink {
     }
 
     private void done(NodeId client, Response.Done done, long atNanos) {
-        Call ended = asked.get(client);
+        Call ended = openCalls.get(client);
         if (ended == null || ended.request.serial() != done.serial()) {
             return;
         }
-        asked.remove(client);
+        openCalls.remove(client);
         ended.times.doneNanos = atNanos;
         if (!ended.request.command().readsOnly()) {
-            written.put(client, ended);
+            lastWrites.put(client, ended);
             return;
         }
-        Call write = written.remove(client);
+        Call write = lastWrites.remove(client);
         if (write != null) {
             String key = ended.request.command().key();
             pairs.add(new Pair(write.times, ended.times, write.isWriteOf(key, done.value())));
@@ -228,24 +229,24 @@ public final class WarsLatencies implements TraceSink {
      */
     public Visibility visibility(long stepNanos, long endNanos) {
         pairs.forEach(WarsLatencies::findWaits);
-        List<Trial> seen = pairs.stream()
+        List<Trial> measured = pairs.stream()
                 .map(pair -> new Trial(
                         pair.read().startNanos - pair.write().doneNanos,
                         freshFrom(pair.write(), pair.read()),
                         pair.fresh()))
                 .toList();
-        int each = Math.min(READS_FOR_A_WRITE, pairs.size());
-        long[] freshFrom = new long[pairs.size() * each];
+        int readsPerWrite = Math.min(READS_FOR_A_WRITE, pairs.size());
+        long[] freshFrom = new long[pairs.size() * readsPerWrite];
         for (int i = 0; i < freshFrom.length; i++) {
-            Asked write = pairs.get(i / each).write();
+            Asked write = pairs.get(i / readsPerWrite).write();
             freshFrom[i] = freshFrom(
-                    write, pairs.get((i / each + i % each) % pairs.size()).read());
+                    write, pairs.get((i / readsPerWrite + i % readsPerWrite) % pairs.size()).read());
         }
         return new Visibility(
                 freshFrom,
                 pairs.stream().mapToLong(pair -> pair.write().nanos()).toArray(),
                 pairs.stream().mapToLong(pair -> pair.read().nanos()).toArray(),
-                seen,
+                measured,
                 stepNanos,
                 endNanos);
     }
@@ -288,7 +289,7 @@ public final class WarsLatencies implements TraceSink {
      */
     private static long outvotedUntil(
             Asked read, Arrival get, long savedNanos, long[] hasWriteFrom) {
-        long[] until = new long[hasWriteFrom.length];
+        long[] outvotingDelays = new long[hasWriteFrom.length];
         int count = 0;
         for (int i = 0; i < hasWriteFrom.length; i++) {
             Arrival other = read.arrivals[i];
@@ -296,14 +297,14 @@ public final class WarsLatencies implements TraceSink {
                 long slowerNanos =
                         other.backNanos - other.waitedNanos - (get.backNanos - get.waitedNanos);
                 boolean faster = slowerNanos < 0 || (slowerNanos == 0 && other.order < get.order);
-                until[count++] = Math.min(
+                outvotingDelays[count++] = Math.min(
                         hasWriteFrom[i], faster ? SimTime.NEVER : savedNanos - slowerNanos);
             }
         }
-        Arrays.sort(until, 0, count);
+        Arrays.sort(outvotingDelays, 0, count);
         return count < read.quorum
                 ? Long.MIN_VALUE
-                : read.quorum == 0 ? SimTime.NEVER : until[count - read.quorum];
+                : read.quorum == 0 ? SimTime.NEVER : outvotingDelays[count - read.quorum];
     }
 
     private static void findWaits(Pair pair) {

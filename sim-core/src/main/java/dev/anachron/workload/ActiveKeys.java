@@ -20,7 +20,7 @@ public final class ActiveKeys {
         this.writesPerKey = writesPerKey;
     }
 
-    /** The number of the key that has this place now. */
+    /** The number of the key now in use at a place from 0 to count - 1. With 3 keys, place 0 has key 0, then key 3, then key 6. */
     public long at(long place) {
         return writesPerKey == 0
                 ? place

@@ -22,7 +22,7 @@ public interface Recipe extends Workload {
      */
     void reconnected(RecipeContext context);
 
-    /** A question or change was answered, as of this state. */
+    /** A read or change was answered; {@code changed} is the version of the last change of what it was about. */
     void answered(ZnodeRequest asked, Value answer, Version changed, RecipeContext context);
 
     /** A node that the client watches has changed. */

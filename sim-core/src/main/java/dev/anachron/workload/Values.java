@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Values that a reader can follow. All clients of a run share them, so that each is used once. */
+/** Hands out values that are easy to follow in a report: 1, 2, 3 or milk, eggs, bread. All clients of a run share one, so each value is used once. */
 public final class Values {
     private static final List<String> GROCERIES = List.of(
             "milk", "eggs", "bread", "tea", "rice", "jam", "salt", "figs", "ham", "oil", "nuts",

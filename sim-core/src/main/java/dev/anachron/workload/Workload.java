@@ -11,10 +11,7 @@ import dev.anachron.spi.Settings;
 
 import java.util.List;
 
-/**
- * The operations of one client, one after the other. Each client of each run has an object of its
- * own.
- */
+/** Generates the operations of one client, one after the other. Each client of each run has an object of its own. */
 public interface Workload {
     /** The setting for {@link #untilNanos}. */
     Setting UNTIL = Setting.duration(

@@ -5,7 +5,7 @@ import dev.anachron.spi.Outbox;
 
 import java.util.List;
 
-/** An outbox that knows what gossiped heartbeats would tell its node. None is sent, so a run of many days stays quick. */
+/** An outbox that tells a node which peers are silent, as gossiped heartbeats would. No heartbeat is sent, so a run of many days stays quick. */
 public interface Heartbeats {
     /**
      * A node whose heartbeats do not arrive, neither directly nor through other nodes.

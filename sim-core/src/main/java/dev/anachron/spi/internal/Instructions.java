@@ -3,7 +3,7 @@ package dev.anachron.spi.internal;
 import dev.anachron.base.NodeId;
 import dev.anachron.spi.Outbox;
 
-/** An outbox that tells the report of a fault when a leader gives up the fault's instruction. */
+/** An outbox through which a leader reports that it gave up a change of members. The failure counts as an effect of the fault that asked for the change. */
 public interface Instructions {
     /** Why a change of members did not happen. */
     enum Failure {

@@ -1,4 +1,4 @@
 package dev.anachron.spi.internal;
 
-/** Marks a record of a node's configuration. It has a file of its own, so it bypasses a buffer in the process. */
+/** Marks a disk record that bypasses a write buffer in the process, as a node's configuration does, which has its own file. */
 public interface WrittenThrough {}

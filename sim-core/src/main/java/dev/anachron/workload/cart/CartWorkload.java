@@ -44,12 +44,12 @@ public final class CartWorkload implements Workload {
     /** The cart's name. */
     public static final String KEY = "cart";
 
-    private static final long CLIENTS = 100;
+    private static final long ITEM_STRIDE = 100;
 
     private final double readShare;
     private final double removalShare;
     private final int client;
-    private final Deque<Value> mine = new ArrayDeque<>();
+    private final Deque<Value> ownItems = new ArrayDeque<>();
     private final boolean groceries;
     private final long untilNanos;
     private Values values = new Values();
@@ -68,12 +68,12 @@ public final class CartWorkload implements Workload {
         if (random.chance(readShare)) {
             return new Command.Read(KEY);
         }
-        if (random.chance(removalShare) && !mine.isEmpty()) {
-            return new Command.Remove(KEY, mine.remove());
+        if (random.chance(removalShare) && !ownItems.isEmpty()) {
+            return new Command.Remove(KEY, ownItems.remove());
         }
         count++;
-        Value item = groceries ? values.nextGrocery() : Value.of(count * CLIENTS + client);
-        mine.add(item);
+        Value item = groceries ? values.nextGrocery() : Value.of(count * ITEM_STRIDE + client);
+        ownItems.add(item);
         return new Command.Insert(KEY, item);
     }
 

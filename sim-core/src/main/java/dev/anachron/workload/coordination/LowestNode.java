@@ -23,9 +23,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Leader election and a lock queue by the lowest node, as the recipes page of ZooKeeper has them. (1) Create a numbered
- * node that lives as long as the session. (2) List the nodes. (3) The owner of the lowest one leads, or has the lock. (4)
- * All others watch the next lower node, (5) and go to 2 when it is gone. A lock is given back by deleting the node.
+ * A client that takes part in a leader election or queues for a lock, by ZooKeeper's recipe; a node here is a znode in ZooKeeper's tree.
+ * (1) Create a numbered node that lives as long as the session. (2) List the nodes. (3) The owner of the lowest one leads, or has the lock.
+ * (4) All others watch the next lower node, (5) and go to 2 when it is gone. A lock is given back by deleting the node.
  */
 public final class LowestNode implements Recipe {
     private static final Setting BUGS = Setting.names(
@@ -155,19 +155,19 @@ public final class LowestNode implements Recipe {
     @Override
     public void answered(ZnodeRequest asked, Value answer, Version changed, RecipeContext context) {
         if (phase == Phase.CREATING || phase == Phase.WAITING) {
-            queued(asked, answer, changed, context);
+            onQueueAnswer(asked, answer, changed, context);
         } else if (phase == Phase.RELEASING && asked.verb() == Verb.DELETE) {
             released(context);
         }
     }
 
-    private void queued(ZnodeRequest asked, Value answer, Version changed, RecipeContext context) {
+    private void onQueueAnswer(ZnodeRequest asked, Value answer, Version changed, RecipeContext context) {
         if (asked.verb() == Verb.CREATE_NUMBERED && answer instanceof Value.Word name) {
             ownNode = name.word();
             token = changed.position();
             list(context);
         } else if (asked.verb() == Verb.CHILDREN) {
-            listed(Value.items(answer).stream().map(Value::text).toList(), context);
+            onListing(Value.items(answer).stream().map(Value::text).toList(), context);
         } else if (asked.verb() == Verb.EXISTS && asked.key().equals(path(ownNode))) {
             token = changed.position();
             hold(context);
@@ -191,7 +191,7 @@ public final class LowestNode implements Recipe {
         return bugs.contains(Bug.CREATE_AGAIN) || bugs.contains(Bug.FORGET_RELEASE);
     }
 
-    private void listed(List<String> names, RecipeContext context) {
+    private void onListing(List<String> names, RecipeContext context) {
         List<String> byNumber =
                 names.stream().sorted(Comparator.comparingLong(Znodes::number)).toList();
         if (ownNode.isEmpty()) {
@@ -202,11 +202,11 @@ public final class LowestNode implements Recipe {
         }
         // A request that was given up may have created a node after all, for which its owner would
         // wait for ever.
-        Optional<String> second = byNumber.stream()
+        Optional<String> duplicate = byNumber.stream()
                 .filter(name -> isOwn(name, context) && !name.equals(ownNode))
                 .findFirst();
-        if (second.isPresent() && !leavesNodes()) {
-            context.ask(Verb.DELETE, path(second.get()), false);
+        if (duplicate.isPresent() && !leavesNodes()) {
+            context.ask(Verb.DELETE, path(duplicate.get()), false);
             list(context);
             return;
         }

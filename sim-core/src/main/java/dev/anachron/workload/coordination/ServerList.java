@@ -69,7 +69,7 @@ public final class ServerList implements Recipe {
 
     // The list
 
-    /** A session that ended before the client was connected has stopped the clock of its calls. */
+    /** Also restarts the timer for calls, which stops if a session ends before the client is connected. */
     @Override
     public void joined(RecipeContext context) {
         read(true, context);
@@ -138,7 +138,7 @@ public final class ServerList implements Recipe {
         }
     }
 
-    /** The pause, or the call, goes on. */
+    /** The lost connection has stopped the timer, so it is set again. */
     @Override
     public void suspended(RecipeContext context) {
         context.work(patienceNanos);

@@ -42,7 +42,7 @@ public final class WatchedValue implements Recipe {
     private Value value = Value.NIL;
     private Version version = Version.NONE;
     /** Whether the client has read the value at least once. */
-    private boolean known;
+    private boolean hasValue;
 
     private WatchedValue(Settings settings) {
         this.everyNanos = settings.duration("every");
@@ -59,7 +59,7 @@ public final class WatchedValue implements Recipe {
     @Override
     public void joined(RecipeContext context) {
         read(true, context);
-        goOn(context);
+        restartTimer(context);
     }
 
     /** The value may have been asked for and not answered. */
@@ -86,17 +86,17 @@ public final class WatchedValue implements Recipe {
 
     @Override
     public void answered(ZnodeRequest asked, Value answer, Version changed, RecipeContext context) {
-        boolean counts = known && bugs.contains(WatchBug.COUNT_EVENTS);
+        boolean countsEvents = hasValue && bugs.contains(WatchBug.COUNT_EVENTS);
         boolean onlyToWatch = asked.watch() && bugs.contains(WatchBug.READ_THEN_WATCH);
-        if (!counts && !onlyToWatch) {
+        if (!countsEvents && !onlyToWatch) {
             value = answer;
             version = changed;
         }
         if (asked.watch()) {
             context.waits(to -> to.word("a change of /" + CONFIG + ", which it watched"));
         }
-        if (!known) {
-            known = true;
+        if (!hasValue) {
+            hasValue = true;
             context.work(everyNanos);
         }
     }
@@ -112,17 +112,17 @@ public final class WatchedValue implements Recipe {
 
     @Override
     public void suspended(RecipeContext context) {
-        goOn(context);
+        restartTimer(context);
     }
 
     @Override
     public void ended(RecipeContext context) {
-        goOn(context);
+        restartTimer(context);
     }
 
     /** The end of a connection has stopped the timer. An old value is better than none, if there is one. */
-    private void goOn(RecipeContext context) {
-        if (known) {
+    private void restartTimer(RecipeContext context) {
+        if (hasValue) {
             context.work(everyNanos);
         }
     }

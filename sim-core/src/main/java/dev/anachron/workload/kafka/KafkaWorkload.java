@@ -37,21 +37,21 @@ public final class KafkaWorkload implements Workload {
             (settings, client) -> new KafkaWorkload(settings));
 
     /** The share of operations that assign the logs in use, as in jepsen.tests.kafka. */
-    private static final double ASSIGNS = 1.0 / 64;
+    private static final double ASSIGN_SHARE = 1.0 / 64;
 
     /** The share of assignments before which the client has crashed, and so has lost its offsets. */
-    private static final double CRASHES = 0.1;
+    private static final double CRASH_SHARE = 0.1;
 
-    private final long keys;
+    private final long keyCount;
     private final long writesPerKey;
-    private final double reads;
+    private final double pollShare;
     private Values values = new Values();
     private SortedMap<String, Long> offsets = new TreeMap<>();
 
     private KafkaWorkload(Settings settings) {
-        this.keys = Math.max(1, settings.number("keys"));
+        this.keyCount = Math.max(1, settings.number("keys"));
         this.writesPerKey = settings.number(ActiveKeys.WRITES_PER_KEY.name());
-        this.reads = settings.share("reads");
+        this.pollShare = settings.share("reads");
     }
 
     @Override
@@ -61,20 +61,20 @@ public final class KafkaWorkload implements Workload {
 
     @Override
     public Command next(RandomStream random) {
-        ActiveKeys active = values.keys(keys, writesPerKey);
-        long place = random.nextLong(keys);
-        if (!random.chance(reads)) {
+        ActiveKeys active = values.keys(keyCount, writesPerKey);
+        long place = random.nextLong(keyCount);
+        if (!random.chance(pollShare)) {
             String key = RegisterWorkload.keyName(active.at(place));
             active.write(place);
             return new LogRequest.Send(key, Value.of(values.nextNumber()));
         }
-        if (!random.chance(ASSIGNS / reads) && !offsets.isEmpty()) {
+        if (!random.chance(ASSIGN_SHARE / pollShare) && !offsets.isEmpty()) {
             return new LogRequest.Poll(offsets);
         }
-        if (random.chance(CRASHES)) {
+        if (random.chance(CRASH_SHARE)) {
             offsets = new TreeMap<>();
         }
-        return new LogRequest.ListOffsets(LongStream.range(0, keys)
+        return new LogRequest.ListOffsets(LongStream.range(0, keyCount)
                 .mapToObj(index -> RegisterWorkload.keyName(active.at(index)))
                 .toList());
     }

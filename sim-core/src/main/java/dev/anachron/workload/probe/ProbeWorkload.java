@@ -12,8 +12,8 @@ import dev.anachron.workload.WorkloadKind;
 import java.util.List;
 
 /**
- * Trials, one after the other: write a register, wait, read it. The registers are used alternately,
- * so that a write has arrived everywhere long before the next one to the same register.
+ * A client that measures how soon writes become visible. It runs trials, one after the other: write a register, wait, read it. The
+ * registers are used alternately, so that a write has arrived everywhere long before the next one to the same register.
  */
 public final class ProbeWorkload implements Workload {
     public static final String NAME = "probe";
@@ -54,7 +54,7 @@ public final class ProbeWorkload implements Workload {
             ProbeWorkload::new);
 
     private static final int REGISTERS = 1000;
-    private static final long CLIENTS = 100;
+    private static final long VALUE_STRIDE = 100;
 
     private final Settings.Range after;
     private final int client;
@@ -70,7 +70,7 @@ public final class ProbeWorkload implements Workload {
     public Command next(RandomStream random) {
         trials++;
         waitNanos = random.between(after.lowNanos(), after.highNanos());
-        return new Command.Write(key(), trials * CLIENTS + client);
+        return new Command.Write(key(), trials * VALUE_STRIDE + client);
     }
 
     @Override

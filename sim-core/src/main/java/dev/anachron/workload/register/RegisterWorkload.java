@@ -71,12 +71,12 @@ public final class RegisterWorkload implements Workload {
     private final double readShare;
     private final double deleteShare;
     private final double casShare;
-    private final Map<String, Value> seen = new LinkedHashMap<>();
+    private final Map<String, Value> lastSeen = new LinkedHashMap<>();
     private final int client;
     private final boolean counted;
     private final long untilNanos;
     private Values values = new Values();
-    private long written;
+    private long writeCount;
 
     private RegisterWorkload(Settings settings, int client) {
         this.keys = settings.number("keys");
@@ -101,10 +101,10 @@ public final class RegisterWorkload implements Workload {
         if (deleteShare > 0 && random.chance(deleteShare)) {
             return new Command.Delete(key);
         }
-        written++;
-        Value value = Value.of(counted ? values.nextNumber() : unique());
+        writeCount++;
+        Value value = Value.of(counted ? values.nextNumber() : uniqueValue());
         return casShare > 0 && random.chance(casShare)
-                ? new Command.CompareAndSet(key, seen.getOrDefault(key, Value.of(0)), value)
+                ? new Command.CompareAndSet(key, lastSeen.getOrDefault(key, Value.of(0)), value)
                 : new Command.Write(key, value);
     }
 
@@ -112,10 +112,10 @@ public final class RegisterWorkload implements Workload {
     public ClientStep after(Answer answer) {
         if (casShare > 0 && answer.ok()) {
             Command command = answer.command();
-            Value before = seen.getOrDefault(command.key(), Value.NIL);
+            Value before = lastSeen.getOrDefault(command.key(), Value.NIL);
             if ((command.readsOnly() ? answer.value() : command.appliedTo(before))
                     instanceof Value.Int now) {
-                seen.put(command.key(), now);
+                lastSeen.put(command.key(), now);
             }
         }
         return ClientStep.REST;
@@ -148,10 +148,10 @@ public final class RegisterWorkload implements Workload {
      * A unique value. Its last two digits are the client's number. Clients after the 99th share 00
      * and use the next six digits.
      */
-    private long unique() {
+    private long uniqueValue() {
         return client < READABLE_CLIENTS
-                ? written * READABLE_CLIENTS + client
-                : (written * CLIENTS_AT_MOST + client) * READABLE_CLIENTS;
+                ? writeCount * READABLE_CLIENTS + client
+                : (writeCount * CLIENTS_AT_MOST + client) * READABLE_CLIENTS;
     }
 
     private static Command.Read read(long index) {

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.function.BiFunction;
 
 /**
- * Reads lists and appends to them, several in one transaction. Every item is unique, so a list
- * shows the order of its writers (Kingsbury and Alvaro, "Elle", 2020).
+ * Reads lists and appends to them, several in one transaction. Every item is unique, so a list shows the order of its writers (Kingsbury
+ * and Alvaro, "Elle", 2020). The kind {@link #RW_REGISTER} overwrites registers instead.
  */
 public final class ListAppendWorkload extends TransactionWorkload {
     private static final Setting STATEMENTS =
@@ -46,16 +46,16 @@ public final class ListAppendWorkload extends TransactionWorkload {
             false,
             (settings, client) -> new ListAppendWorkload(settings, client, Statement.Write::new));
 
-    private static final long CLIENTS = 100;
+    private static final long VALUE_STRIDE = 100;
 
     private final long keys;
-    private final long most;
+    private final long maxStatements;
     private final double reads;
     private final int client;
     private final long writesPerKey;
     private final BiFunction<String, Long, Statement> change;
     private Values values = new Values();
-    private long written;
+    private long writeCount;
 
     private ListAppendWorkload(
             Settings settings, int client, BiFunction<String, Long, Statement> change) {
@@ -63,7 +63,7 @@ public final class ListAppendWorkload extends TransactionWorkload {
         String limit = ActiveKeys.WRITES_PER_KEY.name();
         this.writesPerKey = settings.number(limit, 0);
         this.keys = Math.max(1, settings.number("keys"));
-        this.most = Math.max(1, settings.number("statements"));
+        this.maxStatements = Math.max(1, settings.number("statements"));
         this.reads = settings.share("reads");
         this.client = client;
     }
@@ -77,16 +77,16 @@ public final class ListAppendWorkload extends TransactionWorkload {
     List<Statement> statements(RandomStream random) {
         ActiveKeys active = values.keys(keys, writesPerKey);
         List<Statement> statements = new ArrayList<>();
-        long count = random.between(1, most);
+        long count = random.between(1, maxStatements);
         for (long i = 0; i < count; i++) {
             long place = random.nextLong(keys);
             String key = RegisterWorkload.keyName(active.at(place));
             if (random.chance(reads)) {
                 statements.add(new Statement.Read(key));
             } else {
-                written++;
+                writeCount++;
                 active.write(place);
-                statements.add(change.apply(key, written * CLIENTS + client));
+                statements.add(change.apply(key, writeCount * VALUE_STRIDE + client));
             }
         }
         return statements;

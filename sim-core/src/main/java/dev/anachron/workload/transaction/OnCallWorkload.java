@@ -29,7 +29,7 @@ public final class OnCallWorkload extends TransactionWorkload {
     private final long doctors;
     private final long needed;
     private final String self;
-    private boolean leaves;
+    private boolean goesOffCall;
 
     private OnCallWorkload(Settings settings, int client) {
         this.doctors = Math.max(1, settings.number("doctors"));
@@ -39,8 +39,8 @@ public final class OnCallWorkload extends TransactionWorkload {
 
     @Override
     List<Statement> statements(RandomStream random) {
-        leaves = !leaves;
-        if (!leaves) {
+        goesOffCall = !goesOffCall;
+        if (!goesOffCall) {
             return List.of(new Statement.Write(self, 1));
         }
         List<Statement> statements = new ArrayList<>();

@@ -35,7 +35,7 @@ public final class UsernameWorkload implements Workload {
             false,
             UsernameWorkload::new);
 
-    private static final long CLIENTS = 100;
+    private static final long VALUE_STRIDE = 100;
 
     private final boolean conditional;
     private final long workNanos;
@@ -69,7 +69,7 @@ public final class UsernameWorkload implements Workload {
     public Command next(RandomStream random) {
         String name = RegisterWorkload.keyName(count);
         count++;
-        return conditional ? new Command.PutIfAbsent(name, mark()) : new Command.Read(name);
+        return conditional ? new Command.PutIfAbsent(name, ownerValue()) : new Command.Read(name);
     }
 
     @Override
@@ -79,13 +79,13 @@ public final class UsernameWorkload implements Workload {
                 || !answer.value().equals(Value.NIL)) {
             return ClientStep.REST;
         }
-        ClientStep.Ask write = new ClientStep.Ask(new Command.Write(read.key(), mark()));
+        ClientStep.Ask write = new ClientStep.Ask(new Command.Write(read.key(), ownerValue()));
         return workNanos == 0 ? write : new ClientStep.Busy(workNanos, _ -> write);
     }
 
-    /** A number for the client and its attempt. */
-    private long mark() {
-        return count * CLIENTS + client;
+    /** The value that claims a name: 302 is the third attempt of client 2. */
+    private long ownerValue() {
+        return count * VALUE_STRIDE + client;
     }
 
     @Override
