@@ -19,8 +19,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is certain about an answer that does not tell all changes that it saw. Only under monotonic
- * writes does it include a client's earlier changes with a later one.
+ * Works out, for {@link Propagation}, which changes an ambiguous answer certainly includes, and
+ * which it certainly lacks. An answer is ambiguous if several sets of changes could give it, like
+ * the sum of a counter. A slot holds the changes of one object by one chain (see {@link Writers}).
  *
  * <ul>
  *   <li>A value or an item that only one client left proves the first change that left it.
@@ -31,13 +32,14 @@ import org.jspecify.annotations.Nullable;
 final class AmbiguousAnswers {
     private static final int[] NOTHING = {};
 
-    private final Dependencies on;
+    private final Dependencies deps;
     private final Writers writers;
     private final Kind[] kinds;
-    private final boolean prefixes;
+    /** Whether a change brings its client's earlier changes with it, as under monotonic writes. */
+    private final boolean includesEarlier;
 
     /** By object and value or item, the changes that left it. */
-    private final Map<List<Object>, List<Integer>> leaving = new LinkedHashMap<>();
+    private final Map<List<Object>, List<Integer>> producers = new LinkedHashMap<>();
 
     /** The pairs of an object and an item that some client removes. */
     private final Set<List<Object>> removed = new LinkedHashSet<>();
@@ -45,12 +47,12 @@ final class AmbiguousAnswers {
     private final boolean[] dequeued;
 
     /** By addition, the sum of its chain's additions to the object, up to and including it. */
-    private final long[] sums;
+    private final long[] prefixSums;
 
     private final long[] totals;
 
     /** By slot, the greatest common divisor of its additions. */
-    private final long[] units;
+    private final long[] divisors;
 
     /** By change, its slot. */
     private final int[] slots;
@@ -66,14 +68,14 @@ final class AmbiguousAnswers {
 
     /** Examines dependencies that include all changes of unknown outcome. */
     AmbiguousAnswers(Dependencies whole, PredecessorRule rule) {
-        this.prefixes = rule == PredecessorRule.EARLIER_CHANGES;
-        this.on = whole;
+        this.includesEarlier = rule == PredecessorRule.EARLIER_CHANGES;
+        this.deps = whole;
         this.writers = whole.writers();
         this.kinds = new Kind[whole.objects()];
         this.dequeued = new boolean[whole.objects()];
-        this.sums = new long[whole.size()];
+        this.prefixSums = new long[whole.size()];
         this.totals = new long[whole.objects()];
-        this.units = new long[writers.slots()];
+        this.divisors = new long[writers.slots()];
         this.slots = new int[whole.size()];
         for (int object = 0; object < kinds.length; object++) {
             kinds[object] = kind(whole.kind(object));
@@ -87,13 +89,13 @@ final class AmbiguousAnswers {
         long sum = 0;
         int[] changes = writers.changes(slot);
         for (int change : changes) {
-            Operation operation = on.operation(change);
+            Operation operation = deps.operation(change);
             slots[change] = slot;
-            Value left = kinds[object] == Kind.REGISTER
+            Value produced = kinds[object] == Kind.REGISTER
                     ? Effect.of(operation)
                     : Operations.addedItem(operation.command());
-            if (left != null) {
-                leaving.computeIfAbsent(List.of(object, left), _ -> new ArrayList<>(1))
+            if (produced != null) {
+                producers.computeIfAbsent(List.of(object, produced), _ -> new ArrayList<>(1))
                         .add(change);
             } else if (operation.command() instanceof Command.Remove remove) {
                 removed.add(List.of(object, remove.item()));
@@ -101,16 +103,16 @@ final class AmbiguousAnswers {
                 // Greater numbers could make the sums overflow.
                 kinds[object] = add.delta() > Integer.MAX_VALUE ? Kind.OTHER : kinds[object];
                 sum += add.delta();
-                units[slot] = divisor(units[slot], add.delta());
+                divisors[slot] = gcd(divisors[slot], add.delta());
             }
             dequeued[object] |= operation.command() instanceof Command.Dequeue;
-            sums[change] = sum;
+            prefixSums[change] = sum;
         }
         totals[object] += sum;
     }
 
-    private static long divisor(long left, long right) {
-        return right == 0 ? left : divisor(right, left % right);
+    private static long gcd(long produced, long right) {
+        return right == 0 ? produced : gcd(right, produced % right);
     }
 
     private static Kind kind(ObjectKind kind) {
@@ -129,37 +131,37 @@ final class AmbiguousAnswers {
         return work;
     }
 
-    private List<Integer> leaving(int object, Value value) {
-        return leaving.getOrDefault(List.of(object, value), List.of());
+    private List<Integer> producersOf(int object, Value value) {
+        return producers.getOrDefault(List.of(object, value), List.of());
     }
 
     /** The values of a register, or the items of a collection, that an operation found. */
-    private List<Value> found(int index) {
-        Operation operation = on.operation(index);
+    private List<Value> valuesFound(int index) {
+        Operation operation = deps.operation(index);
         Value value = Objects.requireNonNullElse(Effect.expected(operation), operation.value());
         if (value instanceof Value.Siblings siblings) {
             return siblings.values().stream().map(Effect::found).toList();
         }
-        return kinds[on.object(index)] == Kind.COLLECTION && operation.isRead()
+        return kinds[deps.object(index)] == Kind.COLLECTION && operation.isRead()
                 ? Value.items(value)
                 : List.of(Effect.found(value));
     }
 
     /** The changes that an operation certainly saw. */
     int[] saw(int index) {
-        int object = on.object(index);
+        int object = deps.object(index);
         return switch (kinds[object]) {
             case REGISTER, COLLECTION ->
-                found(index).stream()
+                valuesFound(index).stream()
                         .filter(value -> !value.equals(Value.NIL))
-                        .map(value -> leaving(object, value))
+                        .map(value -> producersOf(object, value))
                         .filter(all ->
                                 !all.isEmpty() && slots[all.getFirst()] == slots[all.getLast()])
                         .mapToInt(all -> all.getFirst())
                         .filter(change -> change != index)
                         .toArray();
             case COUNTER ->
-                on.operation(index).value() instanceof Value.Int sum
+                deps.operation(index).value() instanceof Value.Int sum
                                 && sum.number() <= totals[object]
                         ? additions(object, totals[object] - sum.number())
                         : NOTHING;
@@ -167,28 +169,28 @@ final class AmbiguousAnswers {
         };
     }
 
-    /** Of each chain, the last addition without which more than this much would be missing. */
+    /** Of each chain, the last addition that a sum must include if it is only {@code missing} below the total. */
     private int[] additions(int object, long missing) {
         IntList found = new IntList();
         for (int slot = writers.begin(object); slot < writers.end(object); slot++) {
             int[] ofChain = writers.changes(slot);
-            long least = sums[ofChain[ofChain.length - 1]] - missing;
+            long least = prefixSums[ofChain[ofChain.length - 1]] - missing;
             if (least > 0) {
                 found.add(ofChain[
-                        BinarySearch.first(0, ofChain.length - 1, i -> sums[ofChain[i]] >= least)]);
+                        BinarySearch.first(0, ofChain.length - 1, i -> prefixSums[ofChain[i]] >= least)]);
             }
         }
         return found.toArray();
     }
 
-    /** What a read lacks of the changes that are due; null if it may include them all. */
+    /** What a read lacks of the {@code due} changes, which it must include; null if it may include them all. */
     @Nullable
     Lack lack(int read, int[] due) {
-        if (on.operation(read).value() instanceof Value.Siblings
-                && kinds[on.object(read)] != Kind.REGISTER) {
+        if (deps.operation(read).value() instanceof Value.Siblings
+                && kinds[deps.object(read)] != Kind.REGISTER) {
             return null; // each sibling may have another part
         }
-        return switch (kinds[on.object(read)]) {
+        return switch (kinds[deps.object(read)]) {
             case REGISTER -> overwritten(read, due);
             case COUNTER -> tooSmall(read, due);
             case COLLECTION -> wrongItem(read, due);
@@ -200,12 +202,12 @@ final class AmbiguousAnswers {
     private @Nullable Lack overwritten(int read, int[] due) {
         IntList older = new IntList();
         IntList newer = new IntList();
-        for (Value value : found(read)) {
-            List<Integer> all = leaving(on.object(read), value);
+        for (Value value : valuesFound(read)) {
+            List<Integer> all = producersOf(deps.object(read), value);
             for (int at = all.size() - 1; at >= 0; at--) {
                 int change = all.get(at);
                 int next = Arrays.stream(due)
-                        .filter(candidate -> on.madeBefore(change, candidate))
+                        .filter(candidate -> deps.madeBefore(change, candidate))
                         .findFirst()
                         .orElse(Dependencies.NONE);
                 work += due.length;
@@ -221,10 +223,10 @@ final class AmbiguousAnswers {
     }
 
     private @Nullable Lack tooSmall(int read, int[] due) {
-        long returned = Operations.sum(on.operation(read));
+        long returned = Operations.sum(deps.operation(read));
         long least = 0;
         for (int at = 0; at < due.length; at++) {
-            least += proven(due[at]);
+            least += leastSumWith(due[at]);
             if (least > returned) {
                 int[] lacking = Arrays.copyOf(due, at + 1);
                 return new Lack(
@@ -234,13 +236,13 @@ final class AmbiguousAnswers {
         return null;
     }
 
-    /** A sum that proves an addition has more of its chain than the earlier ones give. */
-    private long proven(int addition) {
-        return prefixes
-                ? sums[addition]
-                : sums[addition]
-                        - Operations.delta(on.operation(addition))
-                        + units[slots[addition]];
+    /** The least that an addition's chain contributes to a sum that is known to include this addition. */
+    private long leastSumWith(int addition) {
+        return includesEarlier
+                ? prefixSums[addition]
+                : prefixSums[addition]
+                        - Operations.delta(deps.operation(addition))
+                        + divisors[slots[addition]];
     }
 
     /**
@@ -250,11 +252,11 @@ final class AmbiguousAnswers {
      */
     @Nullable
     Lack lessThanRead(int read, int[] due, IntUnaryOperator through) {
-        for (int change : kinds[on.object(read)] == Kind.COUNTER ? due : NOTHING) {
+        for (int change : kinds[deps.object(read)] == Kind.COUNTER ? due : NOTHING) {
             int earlier = through.applyAsInt(change);
             if (earlier >= 0
-                    && !(on.operation(read).value() instanceof Value.Siblings)
-                    && Operations.sum(on.operation(earlier)) > Operations.sum(on.operation(read))) {
+                    && !(deps.operation(read).value() instanceof Value.Siblings)
+                    && Operations.sum(deps.operation(earlier)) > Operations.sum(deps.operation(read))) {
                 return new Lack(new int[] {change}, new int[] {earlier});
             }
         }
@@ -269,12 +271,12 @@ final class AmbiguousAnswers {
 
     /** What a read lacks if it misses an item that no client removes, or shows one that was removed for good. */
     private @Nullable Lack wrongItem(int read, int[] due) {
-        int object = on.object(read);
-        Set<Value> shown = new LinkedHashSet<>(found(read));
+        int object = deps.object(read);
+        Set<Value> shown = new LinkedHashSet<>(valuesFound(read));
         for (int last : due) {
-            for (int change : prefixes ? upTo(last).toArray() : new int[] {last}) {
+            for (int change : includesEarlier ? upTo(last).toArray() : new int[] {last}) {
                 work++;
-                Command command = on.operation(change).command();
+                Command command = deps.operation(change).command();
                 Value item = Operations.addedItem(command);
                 if (item != null
                         && !shown.contains(item)
@@ -283,8 +285,8 @@ final class AmbiguousAnswers {
                     return new Lack(new int[] {last}, new int[] {change});
                 }
                 if (command instanceof Command.Remove remove && shown.contains(remove.item())) {
-                    List<Integer> inserted = leaving(object, remove.item());
-                    if (inserted.stream().allMatch(insertion -> on.madeBefore(insertion, change))) {
+                    List<Integer> inserted = producersOf(object, remove.item());
+                    if (inserted.stream().allMatch(insertion -> deps.madeBefore(insertion, change))) {
                         return new Lack(
                                 new int[] {last},
                                 IntStream.concat(

@@ -26,50 +26,50 @@ public final class AmbiguousReads {
     public static final long STEPS = 200_000;
 
     /** Longer histories are not searched. */
-    private static final int OPERATIONS = 20_000;
+    private static final int MAX_OPERATIONS = 20_000;
 
     /** The work for the views of all sessions together, of which there may be hundreds. */
     private static final long VIEWS_WORK = 300_000_000;
 
     /** The dependencies after a plausible choice of the change that each ambiguous read of a register saw. */
     private static final Dependencies.Derivation<Optional<Dependencies>> CHOICE =
-            on -> Optional.ofNullable(byViews(on.whole()))
-                    .map(seen -> Dependencies.choosing(on.history(), seen));
+            deps -> Optional.ofNullable(byViews(deps.whole()))
+                    .map(seen -> Dependencies.choosing(deps.history(), seen));
 
     private AmbiguousReads() {}
 
     /**
      * Tries to settle an open verdict.
      *
-     * @param first the verdict on what is certain, whichever changes were seen
-     * @param doubt what is not certain, as a sentence; null if {@code first} is final
+     * @param initial the verdict on what is certain, whichever changes were seen
+     * @param doubt what is not certain, as a sentence; null if {@code initial} is final
      * @param goals the serializations that the model demands, if it does not depend on which change
      *     was seen
      */
     public static Verdict settle(
-            Dependencies on,
-            Verdict first,
+            Dependencies deps,
+            Verdict initial,
             @Nullable String doubt,
             Function<Dependencies, List<Serialization>> goals) {
-        return settle(on, first, doubt, goals, STEPS);
+        return settle(deps, initial, doubt, goals, STEPS);
     }
 
     /** Tries to settle an open verdict with at most {@code steps} steps for each serialization. */
     public static Verdict settle(
-            Dependencies on,
-            Verdict first,
+            Dependencies deps,
+            Verdict initial,
             @Nullable String doubt,
             Function<Dependencies, List<Serialization>> goals,
             long steps) {
         return settleBy(
-                on, first, doubt, () -> new Serializations(steps).all(goals.apply(on.whole())));
+                deps, initial, doubt, () -> new Serializations(steps).all(goals.apply(deps.whole())));
     }
 
-    /** Tries to settle an open verdict by a search, if the history allows one. */
+    /** Tries to settle an undecided verdict by a search, unless the history is too long or versions are known. */
     static Verdict settleBy(
-            Dependencies on, Verdict first, @Nullable String doubt, Supplier<Verdict> search) {
-        Verdict found = isWorthSearching(on, first, doubt) ? search.get() : first;
-        return found.status() == Status.UNKNOWN ? first : found;
+            Dependencies deps, Verdict initial, @Nullable String doubt, Supplier<Verdict> search) {
+        Verdict found = isWorthSearching(deps, initial, doubt) ? search.get() : initial;
+        return found.status() == Status.UNKNOWN ? initial : found;
     }
 
     /**
@@ -79,40 +79,37 @@ public final class AmbiguousReads {
      *     saw before
      */
     public static Verdict choose(
-            Dependencies on,
-            Verdict first,
+            Dependencies deps,
+            Verdict initial,
             Function<Dependencies, Verdict> decide,
             boolean lasting) {
-        if (first.status() == Status.UNKNOWN
-                && on.size() <= OPERATIONS
-                && SeenSums.found(on.whole(), lasting)) {
+        if (initial.status() == Status.UNKNOWN
+                && deps.size() <= MAX_OPERATIONS
+                && SeenSums.found(deps.whole(), lasting)) {
             return Verdict.valid(
                     "For every read, there are changes with the sum that it returned.");
         }
-        if (!isWorthSearching(on, first, on.knowledge().doubt())
-                || on.knowledge().opaque()) {
-            return first;
+        if (!isWorthSearching(deps, initial, deps.knowledge().doubt())
+                || deps.knowledge().opaque()) {
+            return initial;
         }
-        return on.shared(CHOICE)
+        return deps.shared(CHOICE)
                 .filter(chosen -> Reads.thinAir(chosen) == null)
                 .map(decide)
                 .filter(verdict -> verdict.status() == Status.VALID)
-                .orElse(first);
+                .orElse(initial);
     }
 
     private static boolean isWorthSearching(
-            Dependencies on, Verdict first, @Nullable String doubt) {
-        return first.status() == Status.UNKNOWN
+            Dependencies deps, Verdict initial, @Nullable String doubt) {
+        return initial.status() == Status.UNKNOWN
                 && doubt != null
-                && !on.knowledge().byStore()
-                && on.knowledge().severalValues() < 0
-                && on.size() <= OPERATIONS;
+                && !deps.knowledge().byStore()
+                && deps.knowledge().severalValues() < 0
+                && deps.size() <= MAX_OPERATIONS;
     }
 
-    /**
-     * Which change each operation saw, by their numbers in the history, according to one view of
-     * each session. Null if some session has none.
-     */
+    /** Maps the id of each operation to that of the change it saw, in one serialization per session. Null if a session has none. */
     private static @Nullable Map<Integer, Integer> byViews(Dependencies whole) {
         Map<Integer, Integer> seen = new LinkedHashMap<>();
         long workLeft = VIEWS_WORK;
@@ -133,15 +130,15 @@ public final class AmbiguousReads {
         int[] last = new int[whole.objects()];
         Arrays.fill(last, Source.INITIAL);
         for (int at = 0; at < path.size(); at++) {
-            int now = path.get(at);
-            int from = last[whole.object(now)];
-            if (goal.judges(now)) {
+            int operation = path.get(at);
+            int from = last[whole.object(operation)];
+            if (goal.judges(operation)) {
                 seen.put(
-                        whole.operation(now).id(),
+                        whole.operation(operation).id(),
                         from < 0 ? from : whole.operation(from).id());
             }
-            if (whole.isChange(now)) {
-                last[whole.object(now)] = now;
+            if (whole.isChange(operation)) {
+                last[whole.object(operation)] = operation;
             }
         }
     }

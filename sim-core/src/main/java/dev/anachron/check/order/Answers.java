@@ -13,19 +13,19 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Which changes an answer certainly includes, and which it certainly lacks. */
+/** Tells {@link Propagation} which changes the answer of a read certainly includes, and which it certainly lacks. */
 final class Answers {
-    /** The answers without the ambiguous ones. Two guarantees share them. */
-    static final Dependencies.Derivation<Answers> CERTAIN = on -> new Answers(on, null);
+    /** An instance that ignores ambiguous answers. Monotonic writes and writes follow reads share it. */
+    static final Dependencies.Derivation<Answers> CERTAIN = deps -> new Answers(deps, null);
 
     private static final int[] NOTHING = {};
 
-    private final Dependencies on;
+    private final Dependencies deps;
     private final @Nullable AmbiguousAnswers ambiguous;
-    private final int[][] included;
-    private final int[][] saw;
+    private final int[][] appliedBefore;
+    private final int[][] newlySeen;
 
-    /** By change, one more than the last read that was marked and shows it. */
+    /** By change, 1 + the number of the last read that {@link #lack} examined and that shows it; 0 for none. */
     private final int[] shownBy;
 
     /** By operation, whether only one change can have left its value; null until that is asked. */
@@ -39,34 +39,34 @@ final class Answers {
      *
      * @param ambiguous examines those that do not tell which changes they saw; null to ignore them
      */
-    Answers(Dependencies on, @Nullable AmbiguousAnswers ambiguous) {
-        this.on = on;
+    Answers(Dependencies deps, @Nullable AmbiguousAnswers ambiguous) {
+        this.deps = deps;
         this.ambiguous = ambiguous;
-        this.included = new int[on.size()][];
-        this.saw = new int[on.size()][];
-        this.shownBy = new int[on.size()];
-        this.unique = new Boolean[on.size()];
-        Arrays.fill(included, NOTHING);
-        if (on.knowledge().byStore()) {
+        this.appliedBefore = new int[deps.size()][];
+        this.newlySeen = new int[deps.size()][];
+        this.shownBy = new int[deps.size()];
+        this.unique = new Boolean[deps.size()];
+        Arrays.fill(appliedBefore, NOTHING);
+        if (deps.knowledge().byStore()) {
             indexValues();
         }
-        if (on.versionsGiveSums()) {
-            for (int i = 0; i < on.storeBefore.length; i++) {
-                if (!on.isRegister(on.object(on.storeAfter[i]))) {
-                    include(on.storeBefore[i], on.storeAfter[i]);
+        if (deps.versionsGiveSums()) {
+            for (int i = 0; i < deps.storeBefore.length; i++) {
+                if (!deps.isRegister(deps.object(deps.storeAfter[i]))) {
+                    include(deps.storeBefore[i], deps.storeAfter[i]);
                 }
             }
         }
-        int[] knownTo = new int[on.size()];
-        for (int[] chain : on.chains()) {
+        int[] knownTo = new int[deps.size()];
+        for (int[] chain : deps.chains()) {
             for (int operation : chain) {
-                saw[operation] = firstSeen(seen(operation), on.chain(operation) + 1, knownTo);
+                newlySeen[operation] = firstSeen(changesSeen(operation), deps.chain(operation) + 1, knownTo);
             }
         }
     }
 
     private void indexValues() {
-        for (Operation operation : on.history().operations()) {
+        for (Operation operation : deps.history().operations()) {
             Value left = operation.outcome() == Outcome.FAIL ? null : Effect.of(operation);
             if (left != null) {
                 byValue.computeIfAbsent(
@@ -77,8 +77,8 @@ final class Answers {
     }
 
     private void include(int earlier, int later) {
-        included[later] = Arrays.copyOf(included[later], included[later].length + 1);
-        included[later][included[later].length - 1] = earlier;
+        appliedBefore[later] = Arrays.copyOf(appliedBefore[later], appliedBefore[later].length + 1);
+        appliedBefore[later][appliedBefore[later].length - 1] = earlier;
     }
 
     private static int[] firstSeen(int[] changes, int reader, int[] knownTo) {
@@ -94,49 +94,49 @@ final class Answers {
     }
 
     /** Whether an operation is a read, or a change that tells its client what it found. */
-    static boolean reads(Dependencies on, int index) {
-        Command command = on.operation(index).command();
-        return on.operation(index).isRead()
+    static boolean reads(Dependencies deps, int index) {
+        Command command = deps.operation(index).command();
+        return deps.operation(index).isRead()
                 || command instanceof Command.Dequeue
-                || (command.conditional() && on.isChange(index));
+                || (command.conditional() && deps.isChange(index));
     }
 
-    private int[] seen(int index) {
-        Operation operation = on.operation(index);
-        int source = on.source(index);
-        if (!reads(on, index)) {
+    private int[] changesSeen(int index) {
+        Operation operation = deps.operation(index);
+        int source = deps.source(index);
+        if (!reads(deps, index)) {
             return NOTHING;
         } else if (source >= 0) {
-            return certain(index) ? new int[] {source} : NOTHING;
+            return sourceIsCertain(index) ? new int[] {source} : NOTHING;
         } else if (source == Source.UNKNOWN && ambiguous != null) {
             return ambiguous.saw(index);
         } else if (operation.command() instanceof Command.Dequeue) {
-            return Value.isEmpty(operation.value()) ? NOTHING : included[index];
+            return Value.isEmpty(operation.value()) ? NOTHING : appliedBefore[index];
         }
-        return on.shown(index);
+        return deps.shown(index);
     }
 
-    /** A replica that never had an object answers like one that has forgotten its deletion. */
-    private boolean certain(int read) {
-        Operation operation = on.operation(read);
+    /** Whether a read certainly saw its source. A read of nothing may not have: the replica may never have had the object. */
+    private boolean sourceIsCertain(int read) {
+        Operation operation = deps.operation(read);
         Version version = operation.version();
-        return !on.knowledge().byStore()
+        return !deps.knowledge().byStore()
                 || !operation.isRead()
-                || unique(read)
+                || hasUniqueValue(read)
                 || (!version.equals(Version.NONE)
-                        && version.equals(on.operation(on.source(read)).version()));
+                        && version.equals(deps.operation(deps.source(read)).version()));
     }
 
-    private List<Operation> leaving(Operation read) {
+    private List<Operation> producersOf(Operation read) {
         return byValue.getOrDefault(
                 List.of(read.command().key(), Effect.found(read.value())), List.of());
     }
 
-    private boolean unique(int index) {
+    private boolean hasUniqueValue(int index) {
         Boolean known = unique[index];
         if (known == null) {
-            Operation read = on.operation(index);
-            known = !Value.isEmpty(read.value()) && leaving(read).size() == 1;
+            Operation read = deps.operation(index);
+            known = !Value.isEmpty(read.value()) && producersOf(read).size() == 1;
             unique[index] = known;
         }
         return known;
@@ -144,19 +144,19 @@ final class Answers {
 
     /** The changes that an operation saw, except those that its client had seen before. */
     int[] saw(int operation) {
-        return saw[operation];
+        return newlySeen[operation];
     }
 
     /** The changes of a counter, a list or a set on whose result the store applied this one. */
     int[] includedIn(int change) {
-        return included[change];
+        return appliedBefore[change];
     }
 
     /** Whether only one change of a register can have left the value that a read returned. */
     boolean namesOneChange(int read) {
-        return on.source(read) >= 0
-                && on.isRegister(on.object(read))
-                && (!on.knowledge().byStore() || unique(read));
+        return deps.source(read) >= 0
+                && deps.isRegister(deps.object(read))
+                && (!deps.knowledge().byStore() || hasUniqueValue(read));
     }
 
     /**
@@ -166,37 +166,37 @@ final class Answers {
      */
     @Nullable
     Lack lack(int read, int[] due) {
-        int source = on.source(read);
+        int source = deps.source(read);
         if (source == Source.UNKNOWN && ambiguous != null) {
             return ambiguous.lack(read, due);
         }
-        for (int change : on.shown(read)) {
+        for (int change : deps.shown(read)) {
             shownBy[change] = read + 1;
         }
         for (int change : due) {
-            if (on.shows(read) ? shownBy[change] != read + 1 : older(read, change)) {
+            if (deps.shows(read) ? shownBy[change] != read + 1 : returnedOlder(read, change)) {
                 return new Lack(new int[] {change}, source >= 0 ? new int[] {source} : NOTHING);
             }
         }
         return null;
     }
 
-    private boolean older(int read, int change) {
-        int source = on.source(read);
+    private boolean returnedOlder(int read, int change) {
+        int source = deps.source(read);
         boolean older = source == Source.INITIAL
-                || (source >= 0 && (on.madeBefore(source, change) || on.reversed(change, source)));
+                || (source >= 0 && (deps.madeBefore(source, change) || deps.reversed(change, source)));
         return older && !looksNewer(read, change);
     }
 
-    /** A client cannot notice an old version if a change that is new enough left the same value. */
+    /** Whether a change that is not older than this one left the value read, so that the client cannot notice an old version. */
     private boolean looksNewer(int index, int change) {
-        Operation read = on.operation(index);
+        Operation read = deps.operation(index);
         List<Operation> same =
-                on.knowledge().byStore() && !unique(index) ? leaving(read) : List.of();
+                deps.knowledge().byStore() && !hasUniqueValue(index) ? producersOf(read) : List.of();
         int called = BinarySearch.firstIndex(
                 same, operation -> operation.invokedNanos() > read.returnedNanos());
         for (int at = called - 1; at >= 0; at--) {
-            if (!on.keptBefore(same.get(at), on.operation(change))) {
+            if (!deps.keptBefore(same.get(at), deps.operation(change))) {
                 return true;
             }
         }

@@ -9,11 +9,12 @@ import java.util.BitSet;
 import java.util.Comparator;
 
 /**
- * The sums that the operations of a {@link Serialization} must find in counters that only grow. A
- * search that has passed one of them can turn back at once, however far ahead that operation is.
+ * Lets a {@link SerializationSearch} turn back early. It knows the sum that each operation must
+ * find in a counter that only grows. Once the counter exceeds the sum of an operation that is not
+ * placed yet, the search cannot succeed.
  */
 final class AwaitedSums {
-    private final Dependencies on;
+    private final Dependencies deps;
 
     /** The operations with such a sum, by their objects and then by their sums. */
     private final int[] waiting;
@@ -27,32 +28,32 @@ final class AwaitedSums {
     private final BitSet placed = new BitSet();
 
     AwaitedSums(Serialization goal) {
-        this.on = goal.order().dependencies();
-        this.waiting = Arrays.stream(on.select(i -> goal.judges(i) && tellsSum(i)))
+        this.deps = goal.order().dependencies();
+        this.waiting = Arrays.stream(deps.select(i -> goal.judges(i) && tellsSum(i)))
                 .boxed()
-                .sorted(Comparator.comparingInt(on::object).thenComparingLong(this::found))
+                .sorted(Comparator.comparingInt(deps::object).thenComparingLong(this::sumBefore))
                 .mapToInt(Integer::intValue)
                 .toArray();
-        this.rank = new int[on.size()];
-        this.begin = new int[on.objects()];
+        this.rank = new int[deps.size()];
+        this.begin = new int[deps.objects()];
         Arrays.fill(begin, waiting.length);
         for (int at = waiting.length - 1; at >= 0; at--) {
             rank[waiting[at]] = at + 1;
-            begin[on.object(waiting[at])] = at;
+            begin[deps.object(waiting[at])] = at;
         }
     }
 
     private boolean tellsSum(int index) {
-        Operation operation = on.operation(index);
-        return Growth.of(on.kind(on.object(index))) == Growth.SUM
+        Operation operation = deps.operation(index);
+        return Growth.of(deps.kind(deps.object(index))) == Growth.SUM
                 && operation.ok()
                 && operation.command().answers()
                 && (operation.value() instanceof Value.Int
                         || (operation.isRead() && operation.value().equals(Value.NIL)));
     }
 
-    private long found(int index) {
-        return Operations.sum(on.operation(index)) - Operations.delta(on.operation(index));
+    private long sumBefore(int index) {
+        return Operations.sum(deps.operation(index)) - Operations.delta(deps.operation(index));
     }
 
     void setPlaced(int operation, boolean isPlaced) {
@@ -65,8 +66,8 @@ final class AwaitedSums {
     boolean arePassed(int object, Value held) {
         int next = placed.nextClearBit(begin[object]);
         return next < waiting.length
-                && on.object(waiting[next]) == object
-                && found(waiting[next]) < Operations.number(held);
+                && deps.object(waiting[next]) == object
+                && sumBefore(waiting[next]) < Operations.number(held);
     }
 
     /** Whether an object has such sums. */

@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
 public final class ByVersion<T> {
     private record Item<T>(Version version, T item) {}
 
-    private final ByPosition<Item<T>> first = new ByPosition<>();
+    private final ByPosition<Item<T>> byPosition = new ByPosition<>();
     /** Items whose version is not the first one that was put at its position. */
     private final Map<Version, Item<T>> others = new LinkedHashMap<>();
 
     /** The item of that version; null if there is none. */
     public @Nullable T get(Version version) {
-        Item<T> found = first.get(version.position());
+        Item<T> found = byPosition.get(version.position());
         if (found != null && !found.version().equals(version)) {
             found = others.get(version);
         }
@@ -31,9 +31,9 @@ public final class ByVersion<T> {
 
     /** Gives a version its item, in place of an earlier one. */
     public void put(Version version, T item) {
-        Item<T> found = first.get(version.position());
+        Item<T> found = byPosition.get(version.position());
         if (found == null || found.version().equals(version)) {
-            first.put(version.position(), new Item<>(version, item));
+            byPosition.put(version.position(), new Item<>(version, item));
         } else {
             others.put(version, new Item<>(version, item));
         }
@@ -42,8 +42,8 @@ public final class ByVersion<T> {
     /** All items, sorted by version. */
     public List<T> inOrder() {
         List<Item<T>> all = new ArrayList<>(others.values());
-        for (long position = 1; position <= first.last(); position++) {
-            Item<T> found = first.get(position);
+        for (long position = 1; position <= byPosition.last(); position++) {
+            Item<T> found = byPosition.get(position);
             if (found != null) {
                 all.add(found);
             }

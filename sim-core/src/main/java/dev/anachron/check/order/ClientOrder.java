@@ -26,19 +26,19 @@ public final class ClientOrder {
     private static final int NONE = Source.NONE;
 
     private final int[][] steps;
-    private final boolean[] open;
+    private final boolean[] overlaps;
     private final boolean anyOpen;
     private final int[] client;
 
     /** By operation, the places of its beginning and its answer among its client's steps. */
-    private final int[] begun;
+    private final int[] beginStep;
 
-    private final int[] answered;
+    private final int[] answerStep;
 
     /** By client and step, the last operation that was answered before that step. */
     private final int[][] lastAnswer;
 
-    /** A graph that takes the order. */
+    /** A graph that receives the edges of this order. */
     public interface Graph {
         /** A new node. */
         int junction();
@@ -47,25 +47,25 @@ public final class ClientOrder {
     }
 
     /**
-     * The order that some steps give.
+     * Builds the order from the steps of each client.
      *
      * @param steps by client, as {@link #steps} returns them
-     * @param open by client, whether it has several connections
+     * @param overlaps by client, whether it is open: it has several connections
      */
-    public ClientOrder(int operations, int[][] steps, boolean[] open) {
+    public ClientOrder(int operations, int[][] steps, boolean[] overlaps) {
         this.steps = steps;
-        this.open = open;
+        this.overlaps = overlaps;
         this.client = new int[operations];
-        this.begun = new int[operations];
-        this.answered = new int[operations];
+        this.beginStep = new int[operations];
+        this.answerStep = new int[operations];
         this.lastAnswer = new int[steps.length][];
-        Arrays.fill(answered, Integer.MAX_VALUE);
-        boolean any = false;
+        Arrays.fill(answerStep, Integer.MAX_VALUE);
+        boolean anyOverlap = false;
         for (int clientIndex = 0; clientIndex < steps.length; clientIndex++) {
-            any |= open[clientIndex];
+            anyOverlap |= overlaps[clientIndex];
             index(clientIndex);
         }
-        this.anyOpen = any;
+        this.anyOpen = anyOverlap;
     }
 
     private void index(int clientIndex) {
@@ -76,10 +76,10 @@ public final class ClientOrder {
             lastAnswer[clientIndex][at] = last;
             if (step >= 0) {
                 client[step] = clientIndex;
-                begun[step] = at;
+                beginStep[step] = at;
             } else {
                 last = ~step;
-                answered[last] = at;
+                answerStep[last] = at;
             }
         }
     }
@@ -89,19 +89,19 @@ public final class ClientOrder {
         List<List<SessionStep>> all =
                 List.copyOf(SessionStep.byClient(operations).values());
         int[][] steps = new int[all.size()][];
-        boolean[] open = new boolean[all.size()];
+        boolean[] overlaps = new boolean[all.size()];
         for (int clientIndex = 0; clientIndex < steps.length; clientIndex++) {
-            List<SessionStep> own = all.get(clientIndex);
-            steps[clientIndex] = new int[own.size()];
-            for (int at = 0; at < own.size(); at++) {
-                SessionStep step = own.get(at);
+            List<SessionStep> ofClient = all.get(clientIndex);
+            steps[clientIndex] = new int[ofClient.size()];
+            for (int at = 0; at < ofClient.size(); at++) {
+                SessionStep step = ofClient.get(at);
                 steps[clientIndex][at] = step.answer() ? ~step.place() : step.place();
-                open[clientIndex] |= !step.operation()
+                overlaps[clientIndex] |= !step.operation()
                         .client()
-                        .equals(own.getFirst().operation().client());
+                        .equals(ofClient.getFirst().operation().client());
             }
         }
-        return new ClientOrder(operations.size(), steps, open);
+        return new ClientOrder(operations.size(), steps, overlaps);
     }
 
     public int clients() {
@@ -114,14 +114,14 @@ public final class ClientOrder {
 
     /** Whether a client has several connections, so that its operations may overlap. */
     public boolean isOpen(int clientIndex) {
-        return open[clientIndex];
+        return overlaps[clientIndex];
     }
 
     public boolean anyOpen() {
         return anyOpen;
     }
 
-    /** A client's steps in order: an operation where it begins, and its complement where it is answered. */
+    /** A client's steps in order: {@code i} where operation i begins, and the negative {@code ~i} where it is answered. */
     public int[] steps(int clientIndex) {
         return steps[clientIndex];
     }
@@ -147,21 +147,21 @@ public final class ClientOrder {
     }
 
     private boolean isAnswered(int operation) {
-        return answered[operation] != Integer.MAX_VALUE;
+        return answerStep[operation] != Integer.MAX_VALUE;
     }
 
     public boolean precedes(int first, int second) {
-        return client[first] == client[second] && answered[first] < begun[second];
+        return client[first] == client[second] && answerStep[first] < beginStep[second];
     }
 
     /** The client's last answer before an operation began; {@link Source#NONE} for none. */
     int lastBefore(int operation) {
-        return lastAnswer[client[operation]][begun[operation]];
+        return lastAnswer[client[operation]][beginStep[operation]];
     }
 
     /** The client's answer before that of an answered operation; {@link Source#NONE} for none. */
     int previousAnswer(int operation) {
-        return lastAnswer[client[operation]][answered[operation]];
+        return lastAnswer[client[operation]][answerStep[operation]];
     }
 
     /** Adds paths from each operation of an open client to those that it precedes, if both match. */
@@ -172,7 +172,7 @@ public final class ClientOrder {
     /** Calls {@link #link} for all open clients. The order of the others is that of their chains. */
     void linkOpen(Graph graph, IntUnaryOperator group, IntPredicate from, IntPredicate to) {
         for (int clientIndex = 0; clientIndex < steps.length; clientIndex++) {
-            if (open[clientIndex]) {
+            if (overlaps[clientIndex]) {
                 link(clientIndex, graph, group, from, to);
             }
         }
@@ -203,7 +203,7 @@ public final class ClientOrder {
         }
     }
 
-    /** The node that comes after all answers of a group so far. */
+    /** While {@link #link} passes a client's steps: the graph node that comes after all answers of one group so far. */
     private final class Latest {
         private int node = NONE;
         private int lastAnswered = NONE;

@@ -1,8 +1,9 @@
 package dev.anachron.check.order;
 
 /**
- * What objects hold during a search, as numbers. Equal contents of one object have one number, so
- * that a search compares its states at once.
+ * Applies operations to objects for a {@link SerializationSearch}. What an object holds is encoded
+ * as a number. Equal contents of one object have the same number, so the search can compare its
+ * states quickly.
  */
 sealed interface Contents permits SetContents, ValueContents {
     /** What every object holds at first. */

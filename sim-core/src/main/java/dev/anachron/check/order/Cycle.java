@@ -8,17 +8,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A short cycle of an {@link Order}: each operation must come before the next, and the last before
- * the first.
+ * Finds a short cycle in an {@link Order}, as the proof of a violation: each operation must come
+ * before the next, and the last before the first. It also finds the shortest path between two
+ * operations.
  */
 public final class Cycle {
     /** The edge of a {@link PathStep} that follows from the order of a session alone. */
     public static final int SESSION = -1;
 
     /** After this many visited operations, the first cycle found is good enough. */
-    private static final long WORK = 20_000_000;
+    private static final long MAX_VISITS = 20_000_000;
     /** The search starts from at most this many edges. */
-    private static final int TRIES = 200;
+    private static final int MAX_TRIES = 200;
 
     private final Order order;
     private final Incidence out;
@@ -51,7 +52,7 @@ public final class Cycle {
             if (!cycle.mayStart(edge)) {
                 continue;
             }
-            if (tries++ >= TRIES || (cycle.work > WORK && !best.isEmpty())) {
+            if (tries++ >= MAX_TRIES || (cycle.work > MAX_VISITS && !best.isEmpty())) {
                 break;
             }
             int limit = best.isEmpty() ? Integer.MAX_VALUE : cost(best) - 1;
@@ -67,7 +68,7 @@ public final class Cycle {
         return best;
     }
 
-    /** The order of an open client has no cycle by itself, and its edges are told as one step. */
+    /** Whether to search from this edge. Edges of junctions and of an open client's own order form no cycle by themselves. */
     private boolean mayStart(int edge) {
         ClientOrder clients = order.dependencies().clientOrder();
         int from = order.from(edge);
@@ -99,11 +100,11 @@ public final class Cycle {
      * edges with a reason before edges without, and later edges before earlier ones.
      */
     private static int[] candidates(Order order) {
-        boolean[] bound = onCycles(order);
-        IntList found = someCycle(order, bound);
+        boolean[] onCycle = onCycles(order);
+        IntList found = someCycle(order, onCycle);
         for (boolean reasoned : new boolean[] {true, false}) {
             for (int edge = order.edges() - 1; edge >= 0; edge--) {
-                boolean both = bound[order.from(edge)] && bound[order.to(edge)];
+                boolean both = onCycle[order.from(edge)] && onCycle[order.to(edge)];
                 if (both && (order.why(edge) >= 0) == reasoned) {
                     found.add(edge);
                 }
@@ -112,26 +113,23 @@ public final class Cycle {
         return found.toArray();
     }
 
-    /**
-     * Walks backwards from edge to edge until it reaches an operation for the second time. The
-     * edges since the first time are a cycle.
-     */
-    private static IntList someCycle(Order order, boolean[] bound) {
+    /** Walks backwards from edge to edge until it reaches an operation for the second time. The edges since the first time are a cycle. */
+    private static IntList someCycle(Order order, boolean[] onCycle) {
         Incidence in = order.byEnd();
-        int[] visit = new int[bound.length];
-        int now = 0;
-        while (!bound[now]) {
-            now++;
+        int[] visit = new int[onCycle.length];
+        int node = 0;
+        while (!onCycle[node]) {
+            node++;
         }
         IntList walk = new IntList();
-        while (visit[now] == 0) {
-            visit[now] = walk.size() + 1;
-            int edge = edgeTo(order, in, bound, now);
+        while (visit[node] == 0) {
+            visit[node] = walk.size() + 1;
+            int edge = edgeTo(order, in, onCycle, node);
             walk.add(edge);
-            now = edge == SESSION ? order.previous(now) : order.from(edge);
+            node = edge == SESSION ? order.previous(node) : order.from(edge);
         }
         IntList cycle = new IntList();
-        for (int i = visit[now] - 1; i < walk.size(); i++) {
+        for (int i = visit[node] - 1; i < walk.size(); i++) {
             if (walk.get(i) != SESSION) {
                 cycle.add(walk.get(i));
             }
@@ -139,9 +137,9 @@ public final class Cycle {
         return cycle;
     }
 
-    private static int edgeTo(Order order, Incidence in, boolean[] bound, int now) {
-        for (int at = in.begin(now); at < in.end(now); at++) {
-            if (bound[order.from(in.edge(at))]) {
+    private static int edgeTo(Order order, Incidence in, boolean[] onCycle, int node) {
+        for (int at = in.begin(node); at < in.end(node); at++) {
+            if (onCycle[order.from(in.edge(at))]) {
                 return in.edge(at);
             }
         }
@@ -154,67 +152,62 @@ public final class Cycle {
      */
     private static boolean[] onCycles(Order order) {
         int size = order.size();
-        boolean[] left = new boolean[size];
+        boolean[] remaining = new boolean[size];
         for (int i = 0; i < size; i++) {
-            left[i] = order.within(i);
+            remaining[i] = order.within(i);
         }
         Incidence in = order.byEnd();
         Incidence out = order.byStart();
-        strip(order, left, in, true, out);
-        strip(order, left, out, false, in);
-        return left;
+        removeLooseEnds(order, remaining, in, true, out);
+        removeLooseEnds(order, remaining, out, false, in);
+        return remaining;
     }
 
-    private static void strip(
-            Order order, boolean[] left, Incidence towards, boolean forward, Incidence away) {
-        int size = left.length;
-        int[] open = new int[size];
+    /** Repeatedly removes the nodes without a predecessor if {@code forward}, or else those without a successor. */
+    private static void removeLooseEnds(
+            Order order, boolean[] remaining, Incidence towards, boolean forward, Incidence away) {
+        int size = remaining.length;
+        int[] degree = new int[size];
         Deque<Integer> free = new ArrayDeque<>();
         for (int i = 0; i < size; i++) {
-            if (!left[i]) {
+            if (!remaining[i]) {
                 continue;
             }
-            int beside = forward ? order.previous(i) : order.next(i);
-            open[i] = beside >= 0 && left[beside] ? 1 : 0;
+            int neighbour = forward ? order.previous(i) : order.next(i);
+            degree[i] = neighbour >= 0 && remaining[neighbour] ? 1 : 0;
             for (int at = towards.begin(i); at < towards.end(i); at++) {
                 int edge = towards.edge(at);
-                open[i] += left[forward ? order.from(edge) : order.to(edge)] ? 1 : 0;
+                degree[i] += remaining[forward ? order.from(edge) : order.to(edge)] ? 1 : 0;
             }
-            if (open[i] == 0) {
+            if (degree[i] == 0) {
                 free.add(i);
             }
         }
         while (!free.isEmpty()) {
-            int now = free.remove();
-            left[now] = false;
-            int beside = forward ? order.next(now) : order.previous(now);
-            if (beside >= 0 && left[beside] && --open[beside] == 0) {
-                free.add(beside);
+            int node = free.remove();
+            remaining[node] = false;
+            int neighbour = forward ? order.next(node) : order.previous(node);
+            if (neighbour >= 0 && remaining[neighbour] && --degree[neighbour] == 0) {
+                free.add(neighbour);
             }
-            for (int at = away.begin(now); at < away.end(now); at++) {
+            for (int at = away.begin(node); at < away.end(node); at++) {
                 int edge = away.edge(at);
                 int other = forward ? order.to(edge) : order.from(edge);
-                if (left[other] && --open[other] == 0) {
+                if (remaining[other] && --degree[other] == 0) {
                     free.add(other);
                 }
             }
         }
     }
 
-    /**
-     * The shortest path between two operations over the first {@code edges} edges of an order; null
-     * if there is none.
-     */
+    /** The shortest path between two operations over the first {@code edges} edges of an order; null if there is none. */
     public static @Nullable List<PathStep> path(Order order, int from, int to, int edges) {
         Cycle search = new Cycle(order);
         List<PathStep> steps = search.path(from, to, edges, Integer.MAX_VALUE);
         return steps == null ? null : search.withoutJunctions(steps);
     }
 
-    /**
-     * A breadth-first search in which steps within a session are free: however many they are, a
-     * sentence tells them as one.
-     */
+    /** A breadth-first search in which steps within a session cost nothing, because the explanation shows them as one step. */
     private @Nullable List<PathStep> path(int from, int to, int edges, int limit) {
         IntList touched = new IntList();
         Deque<Integer> queue = new ArrayDeque<>();
@@ -224,28 +217,28 @@ public final class Cycle {
         queue.add(from);
         boolean found = false;
         while (!queue.isEmpty()) {
-            int now = queue.remove();
+            int node = queue.remove();
             work++;
-            if (now == to) {
+            if (node == to) {
                 found = true;
                 break;
             }
-            if (distance[now] >= limit) {
+            if (distance[node] >= limit) {
                 continue;
             }
-            int beside = order.next(now);
-            if (beside >= 0 && distance[now] < distance[beside]) {
-                distance[beside] = distance[now];
-                reachedBy[beside] = SESSION;
-                touched.add(beside);
-                queue.addFirst(beside);
+            int neighbour = order.next(node);
+            if (neighbour >= 0 && distance[node] < distance[neighbour]) {
+                distance[neighbour] = distance[node];
+                reachedBy[neighbour] = SESSION;
+                touched.add(neighbour);
+                queue.addFirst(neighbour);
             }
-            for (int at = out.begin(now); at < out.end(now); at++) {
+            for (int at = out.begin(node); at < out.end(node); at++) {
                 int edge = out.edge(at);
                 int later = order.to(edge);
                 int cost = isClientOrder(edge) ? 0 : 1;
-                if (edge < edges && distance[now] + cost < distance[later]) {
-                    distance[later] = distance[now] + cost;
+                if (edge < edges && distance[node] + cost < distance[later]) {
+                    distance[later] = distance[node] + cost;
                     reachedBy[later] = edge;
                     touched.add(later);
                     if (cost == 0) {
@@ -265,21 +258,21 @@ public final class Cycle {
 
     private List<PathStep> stepsBack(int from, int to) {
         Deque<PathStep> steps = new ArrayDeque<>();
-        int now = to;
-        while (now != from) {
-            int end = now;
-            int edge = reachedBy[now];
+        int node = to;
+        while (node != from) {
+            int end = node;
+            int edge = reachedBy[node];
             if (edge == SESSION || isClientOrder(edge)) {
-                while (now != from
-                        && (reachedBy[now] == SESSION || isClientOrder(reachedBy[now]))) {
-                    now = isClientOrder(reachedBy[now])
-                            ? order.from(reachedBy[now])
-                            : order.previous(now);
+                while (node != from
+                        && (reachedBy[node] == SESSION || isClientOrder(reachedBy[node]))) {
+                    node = isClientOrder(reachedBy[node])
+                            ? order.from(reachedBy[node])
+                            : order.previous(node);
                 }
             } else {
-                now = order.from(edge);
+                node = order.from(edge);
             }
-            steps.addFirst(new PathStep(now, end, isClientOrder(edge) ? SESSION : edge));
+            steps.addFirst(new PathStep(node, end, isClientOrder(edge) ? SESSION : edge));
         }
         return List.copyOf(steps);
     }

@@ -14,9 +14,9 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The deletions in a store without a leader. A replica that has forgotten a deletion answers as if
- * the object had never existed. So a read of nothing returned the newest deletion that had been
- * acknowledged by then.
+ * Tells which deletion a read of nothing saw, in a store without a leader. A replica that has
+ * forgotten a deletion answers as if the object had never existed. So such a read counts as having
+ * returned the newest deletion that had been acknowledged by then.
  */
 final class Deletions {
     private record Deletion(Version version, long beganNanos, long endedNanos) {}
@@ -29,12 +29,12 @@ final class Deletions {
         final List<Deletion> all = new ArrayList<>();
         List<Deletion> byEnd = List.of();
 
-        /** For each place of {@link #byEnd}, and of {@link #all}, the newest version up to there. */
+        /** By index in {@link #byEnd}, the newest version up to there; {@link #newest} is the same for {@link #all}. */
         List<Version> newestEnded = List.of();
 
         List<Version> newest = List.of();
 
-        /** For each place of {@link #all}, the first call from there on. */
+        /** By index in {@link #all}, the earliest invocation of that deletion or a later one. */
         long[] firstCallNanos = new long[0];
 
         OfObject indexed() {
@@ -95,10 +95,7 @@ final class Deletions {
         return ended == 0 ? Version.NONE : object.newestEnded.get(ended - 1);
     }
 
-    /**
-     * The version that a read returned if the object was known to have this version before: perhaps a deletion that was
-     * still under way.
-     */
+    /** The version that a read returned whose client already knew {@code known}. That may be a deletion still under way. */
     Version seenAfter(Version known, Operation read) {
         Version newest = seen(read);
         OfObject object = deletionsBehind(read);

@@ -42,17 +42,17 @@ import org.jspecify.annotations.Nullable;
  * <p>Callers must not modify the arrays that they get.
  */
 public final class Dependencies {
-    /** In place of the number of an operation: there is none. */
+    /** Stands for "no operation" where the number of an operation is expected. */
     public static final int NONE = Source.NONE;
 
     private static final int[] NOTHING = {};
-    private static final Derivation<Dependencies> WHOLE = on -> whole(on.history());
+    private static final Derivation<Dependencies> WHOLE = deps -> whole(deps.history());
     private static final Derivation<Dependencies> BY_ANSWERS =
-            on -> choosing(on.history(), Collections.emptyMap());
+            deps -> choosing(deps.history(), Collections.emptyMap());
     private static final Derivation<Boolean> STORE_GIVES_SUMS =
-            on -> !on.versions.wentBack() && Replay.givesSums(on.run);
+            deps -> !deps.versions.wentBack() && Replay.givesSums(deps.run);
     private static final Derivation<Boolean> SOURCES_BY_STORE =
-            on -> on.history().operations().stream()
+            deps -> deps.history().operations().stream()
                     .anyMatch(operation -> Effect.deletes(operation.command())
                             || operation.value().equals(Value.of(false)));
 
@@ -92,25 +92,25 @@ public final class Dependencies {
 
     /** A way to compute something from dependencies. Each should be a constant, since it is the key of its result. */
     interface Derivation<T> {
-        T from(Dependencies on);
+        T from(Dependencies deps);
     }
 
-    private Dependencies(SourceFinder found) {
-        this.run = found.run;
-        this.versions = found.versions;
-        this.knowledge = found.knowledge();
-        this.operations = found.kept.toArray(new Operation[0]);
-        this.object = found.object.toArray();
-        this.change = found.change;
-        this.source = found.source;
-        this.shown = found.shown;
-        this.storeBefore = found.storeOrder.before.toArray();
-        this.storeAfter = found.storeOrder.after.toArray();
-        this.kinds = new ObjectKind[found.byObject.size()];
+    private Dependencies(SourceFinder finder) {
+        this.run = finder.run;
+        this.versions = finder.versions;
+        this.knowledge = finder.knowledge();
+        this.operations = finder.kept.toArray(new Operation[0]);
+        this.object = finder.object.toArray();
+        this.change = finder.change;
+        this.source = finder.source;
+        this.shown = finder.shown;
+        this.storeBefore = finder.storeOrder.before.toArray();
+        this.storeAfter = finder.storeOrder.after.toArray();
+        this.kinds = new ObjectKind[finder.byObject.size()];
         this.inOrder = new boolean[kinds.length];
         this.firstChangeNanos = new long[kinds.length];
         for (int i = 0; i < kinds.length; i++) {
-            ObjectChanges changes = found.byObject.get(i);
+            ObjectChanges changes = finder.byObject.get(i);
             kinds[i] = changes.kind;
             inOrder[i] = changes.inOrder();
             firstChangeNanos[i] = changes.firstChangeNanos;
@@ -126,7 +126,7 @@ public final class Dependencies {
         this.after = new int[operations.length];
         this.chains = buildChains();
         beginAfterContents();
-        this.clientOrder = ClientOrder.of(found.kept);
+        this.clientOrder = ClientOrder.of(finder.kept);
         this.previousChange = previousChanges();
     }
 
@@ -150,7 +150,7 @@ public final class Dependencies {
         return all.stream().map(IntList::toArray).toArray(int[][]::new);
     }
 
-    /** What objects held before the history began comes before everything else, even for models without real time. */
+    /** Puts the operations that set the initial contents before every chain, even for models without real time. */
     private void beginAfterContents() {
         int contents = 0;
         while (contents < size() && operations[contents].process() == Operation.BEFORE_ALL) {
@@ -180,9 +180,7 @@ public final class Dependencies {
         return previous;
     }
 
-    /**
-     * The last change of the same object that the client made before a change of unknown outcome.
-     */
+    /** The last change of the same object that the client made before a change of unknown outcome. */
     private int changeBefore(int unknown) {
         return lastUpTo(after[unknown], i -> change[i] && object[i] == object[unknown]);
     }
@@ -321,9 +319,7 @@ public final class Dependencies {
         return sessions;
     }
 
-    /**
-     * The operations of each connection in order, then one chain for each change of unknown outcome.
-     */
+    /** The operations of each connection in order, then one chain for each change of unknown outcome. */
     public int[][] chains() {
         return chains;
     }
@@ -371,10 +367,7 @@ public final class Dependencies {
         return kinds.length;
     }
 
-    /**
-     * Whether every change of the object adds an element: to a set, or to the end of a list or a
-     * text.
-     */
+    /** Whether every change of the object adds an element: to a set, or to the end of a list or a text. */
     public boolean growsOnly(int object) {
         return kind(object).hasItems() && kind(object).grows();
     }
@@ -422,18 +415,12 @@ public final class Dependencies {
         return source[index];
     }
 
-    /**
-     * Whether it is certain which single change the operation saw, or that it saw the initial
-     * state.
-     */
+    /** Whether it is certain which single change the operation saw, or that it saw the initial state. */
     public boolean binds(int index) {
         return source[index] >= 0 || source[index] == Source.INITIAL;
     }
 
-    /**
-     * Whether a read found nothing, although some change of the object had been invoked before it
-     * returned.
-     */
+    /** Whether a read found nothing, although some change of the object had been invoked before it returned. */
     public boolean missed(int read) {
         boolean nothing = source[read] == Source.INITIAL
                 || (source[read] == Source.SHOWN && shown[read].length == 0);
@@ -452,10 +439,7 @@ public final class Dependencies {
         return source[index] == Source.SHOWN;
     }
 
-    /**
-     * The changes that a read of a list, a text or a set saw, in the order of its answer; empty for
-     * others.
-     */
+    /** The changes that a read of a list, a text or a set saw, in the order of its answer; empty for others. */
     public int[] shown(int index) {
         return source[index] == Source.SHOWN ? shown[index] : NOTHING;
     }
@@ -490,10 +474,7 @@ public final class Dependencies {
         return false;
     }
 
-    /**
-     * For a change of unknown outcome, its connection's last operation before it; {@link #NONE} for all
-     * others.
-     */
+    /** For a change of unknown outcome, its connection's last operation before it; {@link #NONE} for all others. */
     public int after(int index) {
         return after[index];
     }

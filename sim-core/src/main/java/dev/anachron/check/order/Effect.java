@@ -7,14 +7,11 @@ import dev.anachron.history.Operation;
 
 import org.jspecify.annotations.Nullable;
 
-/** The value that a command leaves in a register, regardless of the value before. */
+/** Works out which value a command leaves in a register, and which value a conditional command must have found there. */
 public final class Effect {
     private Effect() {}
 
-    /**
-     * The value that was left; null if it depends on the value before, or if the command changed
-     * nothing.
-     */
+    /** The value that an operation left; null if that depends on the value before, or if it changed nothing. */
     public static @Nullable Value of(Operation operation) {
         return operation.ok() && Operations.isRefused(operation)
                 ? null
@@ -37,7 +34,7 @@ public final class Effect {
         return command instanceof Command.Delete ? Value.NIL : null;
     }
 
-    /** Jepsen's histories have a deletion as a write of nil, and both must lead to the same verdicts. */
+    /** Whether a command is a deletion, or a write of nil, which is how Jepsen's histories record one. */
     static boolean deletes(Command command) {
         return command instanceof Command.Delete
                 || (command instanceof Command.Write write && write.value().equals(Value.NIL));
@@ -52,10 +49,7 @@ public final class Effect {
         return value != null && found(read.value()).equals(found(value));
     }
 
-    /**
-     * The value that a conditional command must have found to take effect; null for all other
-     * commands.
-     */
+    /** The value that a conditional command must have found to take effect; null for all other commands. */
     static @Nullable Value expected(Operation operation) {
         if (operation.ok() && operation.value().equals(Value.of(false))) {
             return null;

@@ -16,18 +16,18 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The elements that were put into a list, a text or a set that only grows. If no element was put
- * there twice, a read tells which changes it saw. A read of a list or a text also tells their order
- * (Kingsbury and Alvaro, "Elle: inferring isolation anomalies from experimental observations", VLDB
- * 2020, section 3).
+ * Maps the answer of a read to the changes that it saw, for a list, a text or a set that only
+ * grows. If no element was put there twice, a read tells which changes it saw. A read of a list or
+ * a text also tells their order (Kingsbury and Alvaro, "Elle: inferring isolation anomalies from
+ * experimental observations", VLDB 2020, section 3).
  */
 public final class Elements {
     private final ObjectKind kind;
     private final Map<Value, Integer> byItem = new LinkedHashMap<>();
     private final NavigableMap<String, Integer> byText = new TreeMap<>();
-    private int longest;
-    private boolean twice;
-    private @Nullable Boolean divisible;
+    private int longestText;
+    private boolean addedTwice;
+    private @Nullable Boolean splitsUniquely;
 
     Elements(ObjectKind kind) {
         this.kind = kind;
@@ -60,10 +60,10 @@ public final class Elements {
     /** Adds the element of a change that may have happened. */
     void add(int index, Command command) {
         Value item = kind.grows() ? Operations.addedItem(command) : null;
-        twice |= item != null && byItem.putIfAbsent(item, index) != null;
+        addedTwice |= item != null && byItem.putIfAbsent(item, index) != null;
         if (item instanceof Value.Text text) {
             byText.putIfAbsent(text.content(), index);
-            longest = Math.max(longest, text.content().length());
+            longestText = Math.max(longestText, text.content().length());
         }
     }
 
@@ -71,8 +71,8 @@ public final class Elements {
     boolean areToldByReads() {
         return kind.hasItems()
                 && kind.grows()
-                && !twice
-                && (!(kind instanceof ObjectKind.Text) || divisible());
+                && !addedTwice
+                && (!(kind instanceof ObjectKind.Text) || splitsUniquely());
     }
 
     /** Why reads of the object do not tell which changes they saw, as a sentence. */
@@ -81,7 +81,7 @@ public final class Elements {
             return "A read of " + key
                     + " returns a sum, which does not tell whose additions it contains.";
         }
-        if (twice) {
+        if (addedTwice) {
             return "The same element was added to " + key
                     + " twice, so reads of it do not tell which changes they saw.";
         }
@@ -91,43 +91,37 @@ public final class Elements {
                 : key + " does not only grow, so reads of it do not tell which changes they saw.";
     }
 
-    /**
-     * Whether no appended text is the beginning of another one. Then a text can be split in one way
-     * only.
-     */
-    private boolean divisible() {
-        if (divisible == null) {
+    /** Whether no appended text is the beginning of another one, so that a text can be split in only one way. */
+    private boolean splitsUniquely() {
+        if (splitsUniquely == null) {
             String before = null;
             boolean all = true;
             for (String text : byText.keySet()) {
                 all &= !text.isEmpty() && (before == null || !text.startsWith(before));
                 before = text;
             }
-            divisible = all;
+            splitsUniquely = all;
         }
-        return divisible;
+        return splitsUniquely;
     }
 
-    /**
-     * The changes that a read shows, in the order of its answer; null if no changes produce this
-     * answer.
-     */
+    /** The changes that a read shows, in the order of its answer; null if no changes produce this answer. */
     int @Nullable [] shown(Value answer) {
         if (Value.isEmpty(answer)) {
             return new int[0];
         }
         if (kind instanceof ObjectKind.ItemList && answer instanceof Value.Listing listing) {
-            return found(listing.values());
+            return changesOfItems(listing.values());
         }
         if (kind instanceof ObjectKind.ItemSet && answer instanceof Value.Items items) {
-            return found(items.items());
+            return changesOfItems(items.items());
         }
         return kind instanceof ObjectKind.Text && answer instanceof Value.Text text
-                ? divided(text.content())
+                ? changesOfText(text.content())
                 : null;
     }
 
-    private int @Nullable [] found(List<Value> items) {
+    private int @Nullable [] changesOfItems(List<Value> items) {
         IntList changes = new IntList();
         for (Value item : items) {
             Integer change = byItem.get(item);
@@ -139,12 +133,12 @@ public final class Elements {
         return withoutRepeats(changes);
     }
 
-    private int @Nullable [] divided(String text) {
+    private int @Nullable [] changesOfText(String text) {
         IntList changes = new IntList();
         int at = 0;
         while (at < text.length()) {
             Map.Entry<String, Integer> first =
-                    byText.floorEntry(text.substring(at, Math.min(text.length(), at + longest)));
+                    byText.floorEntry(text.substring(at, Math.min(text.length(), at + longestText)));
             if (first == null || !text.startsWith(first.getKey(), at)) {
                 return null;
             }

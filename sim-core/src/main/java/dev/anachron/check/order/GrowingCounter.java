@@ -30,58 +30,52 @@ import org.jspecify.annotations.Nullable;
  * the others, {@link Filling} tries to fill gap after gap.
  */
 final class GrowingCounter {
-    /** One gap may take additions that a later one needs; then others are tried. */
-    private static final int TRIES = 300;
+    /** How many fillings are tried, since one gap may take additions that a later one needs. */
+    private static final int MAX_FILLINGS = 300;
 
-    private static final long WORK = 30_000;
-    private static final long WINDOW = 4_000_000;
+    private static final long FILLING_WORK = 30_000;
+    private static final long BOUNDS_WORK = 4_000_000;
 
     private final Serialization goal;
-    private final Dependencies on;
+    private final Dependencies deps;
     private final int[] sorted;
     /** The sums that were read, in ascending order. */
     private final long[] sums;
 
-    /**
-     * By operation, the first and the last gap in which it can be. Gap 0 is before the smallest
-     * sum.
-     */
-    private final int[] first;
+    /** By operation, the first and the last gap in which it can be. Gap 0 is before the smallest sum. */
+    private final int[] firstGap;
 
-    private final int[] last;
+    private final int[] lastGap;
 
     /** By operation, the read that excludes earlier gaps and the read that excludes later ones. */
     private final int[] since;
 
     private final int[] until;
-    /**
-     * A change after the read in {@link #since}, if there is one: then the sum must be greater than
-     * that read's.
-     */
-    private final int[] changed;
+    /** By operation, a change between it and the read in {@link #since}, if any. Then the sum must exceed that read's. */
+    private final int[] changeSince;
 
-    /** By junction, the operation before it that binds later ones most, and then the reverse. */
+    /** By junction of the order, the neighbour that limits gaps most: a predecessor in the forward pass, a successor in the backward one. */
     private final int[] strictest;
 
     private GrowingCounter(Serialization goal, int[] sorted) {
         this.goal = goal;
-        this.on = goal.order().dependencies();
+        this.deps = goal.order().dependencies();
         this.sorted = sorted;
         this.sums = Arrays.stream(sorted)
-                .filter(this::judged)
-                .mapToLong(read -> Operations.sum(on.operation(read)))
+                .filter(this::isJudgedRead)
+                .mapToLong(read -> Operations.sum(deps.operation(read)))
                 .sorted()
                 .distinct()
                 .toArray();
         this.strictest = new int[goal.order().size()];
-        this.first = new int[on.size()];
-        this.last = new int[on.size()];
-        this.since = new int[on.size()];
-        this.until = new int[on.size()];
+        this.firstGap = new int[deps.size()];
+        this.lastGap = new int[deps.size()];
+        this.since = new int[deps.size()];
+        this.until = new int[deps.size()];
         Arrays.fill(since, Dependencies.NONE);
         Arrays.fill(until, Dependencies.NONE);
-        this.changed = new int[on.size()];
-        Arrays.fill(changed, Dependencies.NONE);
+        this.changeSince = new int[deps.size()];
+        Arrays.fill(changeSince, Dependencies.NONE);
     }
 
     /** Prepares to judge a serialization; null if it contains anything but one such counter. */
@@ -100,13 +94,10 @@ final class GrowingCounter {
                         .toArray());
     }
 
-    /**
-     * Whether the history has only one counter, to which clients only add, and only reads return
-     * its value.
-     */
-    static boolean isOnlyObject(Dependencies on) {
-        for (int i = 0; i < on.size(); i++) {
-            Operation operation = on.operation(i);
+    /** Whether the history has only one counter, to which clients only add, and only reads return its value. */
+    static boolean isOnlyObject(Dependencies deps) {
+        for (int i = 0; i < deps.size(); i++) {
+            Operation operation = deps.operation(i);
             boolean adds = operation.command() instanceof Command.Add add
                     && add.delta() > 0
                     && !add.answers();
@@ -117,30 +108,27 @@ final class GrowingCounter {
                 return false;
             }
         }
-        return on.objects() == 1;
+        return deps.objects() == 1;
     }
 
     /** The reason why there is no serialization; null if there may be one. */
     @Nullable
     Verdict refuted() {
-        Verdict falling = gaps();
+        Verdict falling = findGaps();
         return falling != null ? falling : outOfBounds();
     }
 
     /** Only reads are judged, because additions return nothing. */
-    private boolean judged(int operation) {
-        return goal.judges(operation) && on.operation(operation).isRead();
+    private boolean isJudgedRead(int operation) {
+        return goal.judges(operation) && deps.operation(operation).isRead();
     }
 
     private int gap(int read) {
-        return Arrays.binarySearch(sums, Operations.sum(on.operation(read)));
+        return Arrays.binarySearch(sums, Operations.sum(deps.operation(read)));
     }
 
-    /**
-     * Finds the first and last gaps of all operations. Returns a breach if a read comes after a
-     * greater sum.
-     */
-    private @Nullable Verdict gaps() {
+    /** Finds the first and last gaps of all operations. Returns a breach if a read comes after a greater sum. */
+    private @Nullable Verdict findGaps() {
         Incidence in = goal.order().byEnd();
         Incidence out = goal.order().byStart();
         forgetJunctions();
@@ -149,16 +137,16 @@ final class GrowingCounter {
             for (int at = in.begin(now); at < in.end(now); at++) {
                 placeAfter(now, strictest[goal.order().from(in.edge(at))]);
             }
-            if (judged(now)) {
-                if (first[now] > gap(now)) {
-                    return falls(now);
+            if (isJudgedRead(now)) {
+                if (firstGap[now] > gap(now)) {
+                    return decreased(now);
                 }
-                first[now] = gap(now);
+                firstGap[now] = gap(now);
                 since[now] = now;
-                changed[now] = Dependencies.NONE;
+                changeSince[now] = Dependencies.NONE;
             }
         }
-        Arrays.fill(last, sums.length);
+        Arrays.fill(lastGap, sums.length);
         forgetJunctions();
         for (int i = sorted.length - 1; i >= 0; i--) {
             int now = sorted[i];
@@ -166,8 +154,8 @@ final class GrowingCounter {
             for (int at = out.begin(now); at < out.end(now); at++) {
                 placeBefore(now, strictest[goal.order().to(out.edge(at))]);
             }
-            if (judged(now)) {
-                last[now] = gap(now);
+            if (isJudgedRead(now)) {
+                lastGap[now] = gap(now);
                 until[now] = now;
             }
         }
@@ -175,25 +163,25 @@ final class GrowingCounter {
     }
 
     private void forgetJunctions() {
-        Arrays.setAll(strictest, node -> node < on.size() ? node : Dependencies.NONE);
+        Arrays.setAll(strictest, node -> node < deps.size() ? node : Dependencies.NONE);
     }
 
     /** The verdict on a read that returned less than was there before. */
-    private Verdict falls(int read) {
+    private Verdict decreased(int read) {
         int before = since[read];
-        int change = changed[read];
+        int change = changeSince[read];
         boolean equal = change != Dependencies.NONE && gap(before) == gap(read);
         return Verdict.invalid(
-                on.operation(read).text() + ", after " + on.operation(before).text()
-                        + (equal ? " and " + on.operation(change).text() : "")
+                deps.operation(read).text() + ", after " + deps.operation(before).text()
+                        + (equal ? " and " + deps.operation(change).text() : "")
                         + ": the counter only grows.",
                 Witness.evidence(
-                        on, equal ? new int[] {before, change, read} : new int[] {before, read}));
+                        deps, equal ? new int[] {before, change, read} : new int[] {before, read}));
     }
 
-    /** A change after a read is in the next gap, so a read binds more than a change of its gap. */
+    /** How far an operation pushes its successors back. A read counts more than a change of its gap, since it ends the gap. */
     private int strictness(int operation) {
-        return operation < 0 ? -1 : 2 * first[operation] + (judged(operation) ? 1 : 0);
+        return operation < 0 ? -1 : 2 * firstGap[operation] + (isJudgedRead(operation) ? 1 : 0);
     }
 
     private void placeAfter(int now, int earlier) {
@@ -202,25 +190,25 @@ final class GrowingCounter {
                 strictest[now] = earlier;
             }
         } else if (earlier >= 0 && goal.has(earlier)) {
-            int from = first[earlier] + (judged(earlier) ? 1 : 0);
-            if (judged(now) && judged(earlier)) {
+            int from = firstGap[earlier] + (isJudgedRead(earlier) ? 1 : 0);
+            if (isJudgedRead(now) && isJudgedRead(earlier)) {
                 from--; // reads of one sum share a gap
             }
-            if (from > first[now]) {
-                first[now] = from;
+            if (from > firstGap[now]) {
+                firstGap[now] = from;
                 since[now] = since[earlier];
-                changed[now] = judged(earlier) && !judged(now) ? now : changed[earlier];
+                changeSince[now] = isJudgedRead(earlier) && !isJudgedRead(now) ? now : changeSince[earlier];
             }
         }
     }
 
     private void placeBefore(int now, int later) {
         if (goal.order().isJunction(now)) {
-            if (later >= 0 && (strictest[now] < 0 || last[later] < last[strictest[now]])) {
+            if (later >= 0 && (strictest[now] < 0 || lastGap[later] < lastGap[strictest[now]])) {
                 strictest[now] = later;
             }
-        } else if (later >= 0 && goal.has(later) && last[later] < last[now]) {
-            last[now] = last[later];
+        } else if (later >= 0 && goal.has(later) && lastGap[later] < lastGap[now]) {
+            lastGap[now] = lastGap[later];
             until[now] = until[later];
         }
     }
@@ -231,33 +219,33 @@ final class GrowingCounter {
 
     private @Nullable Verdict outOfBounds() {
         int[] changes =
-                Arrays.stream(sorted).filter(goal::has).filter(on::isChange).toArray();
+                Arrays.stream(sorted).filter(goal::has).filter(deps::isChange).toArray();
         long[] possible = new long[sums.length + 1];
         for (int change : changes) {
-            possible[Math.min(first[change], sums.length)] +=
-                    Operations.delta(on.operation(change));
+            possible[Math.min(firstGap[change], sums.length)] +=
+                    Operations.delta(deps.operation(change));
         }
         long most = 0;
         for (int gap = 0; gap < sums.length; gap++) {
             most += possible[gap];
             if (most < sums[gap]) {
-                return wrong(
+                return wrongSum(
                         "the additions that it can include make only " + most, gap, changes, 0);
             }
         }
-        int window = (int) Math.min(sums.length, WINDOW / (changes.length + 1L) + 1);
+        int window = (int) Math.min(sums.length, BOUNDS_WORK / (changes.length + 1L) + 1);
         for (int from = 0; from < window; from++) {
             long[] needed = new long[sums.length + 1];
             for (int change : changes) {
-                if (first[change] >= from && on.operation(change).ok()) {
-                    needed[last[change]] += Operations.delta(on.operation(change));
+                if (firstGap[change] >= from && deps.operation(change).ok()) {
+                    needed[lastGap[change]] += Operations.delta(deps.operation(change));
                 }
             }
             long least = sumBefore(from);
             for (int gap = from; gap < sums.length; gap++) {
                 least += needed[gap];
                 if (least > sums[gap]) {
-                    return wrong(
+                    return wrongSum(
                             "at least " + least + " must have been added by then",
                             gap,
                             changes,
@@ -268,41 +256,38 @@ final class GrowingCounter {
         return null;
     }
 
-    private Verdict wrong(String why, int gap, int[] changes, int from) {
+    private Verdict wrongSum(String why, int gap, int[] changes, int from) {
         int read = Arrays.stream(sorted)
-                .filter(i -> judged(i) && gap(i) == gap)
+                .filter(i -> isJudgedRead(i) && gap(i) == gap)
                 .findFirst()
                 .orElseThrow();
         Set<Integer> named = new LinkedHashSet<>();
         for (int change : changes) {
-            if (first[change] >= from
-                    && last[change] <= gap
-                    && on.operation(change).ok()) {
+            if (firstGap[change] >= from
+                    && lastGap[change] <= gap
+                    && deps.operation(change).ok()) {
                 if (from > 0) {
                     named.add(since[change]);
                 }
                 named.add(change);
                 named.add(until[change]);
-                read = last[change] == gap ? until[change] : read;
+                read = lastGap[change] == gap ? until[change] : read;
             }
         }
         named.remove(read);
         named.add(read);
         return Verdict.invalid(
-                on.operation(read).text() + ", but " + why + ".",
-                Witness.evidence(on, named.stream().mapToInt(Integer::intValue).toArray()));
+                deps.operation(read).text() + ", but " + why + ".",
+                Witness.evidence(deps, named.stream().mapToInt(Integer::intValue).toArray()));
     }
 
-    /**
-     * Whether all gaps could be filled. If not, there may still be a serialization. Call
-     * {@link #refuted} first.
-     */
+    /** Whether all gaps could be filled. If not, there may still be a serialization. Call {@link #refuted} first. */
     boolean fits() {
-        int tries = (int) Math.min(TRIES, WORK / (sorted.length + 1L) + 1);
-        List<List<int[]>> divisions = Filling.divisionsIntoChains(on);
+        int tries = (int) Math.min(MAX_FILLINGS, FILLING_WORK / (sorted.length + 1L) + 1);
+        List<List<int[]>> divisions = Filling.divisionsIntoChains(deps);
         for (int salt = 0; salt < tries; salt++) {
             for (List<int[]> chains : divisions) {
-                Filling filling = new Filling(on, chains, first, last, salt);
+                Filling filling = new Filling(deps, chains, firstGap, lastGap, salt);
                 if (filling.fill(sums) && keepsOrder(filling)) {
                     return true;
                 }
@@ -321,7 +306,7 @@ final class GrowingCounter {
             for (int at = in.begin(now); at < in.end(now); at++) {
                 least[now] = Math.max(least[now], least[order.from(in.edge(at))]);
             }
-            if (goal.has(now) && on.isChange(now)) {
+            if (goal.has(now) && deps.isChange(now)) {
                 if (filling.gap(now) < least[now]) {
                     return false;
                 }

@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** How an object grows, which excludes many answers without a search. */
+/** The way in which an object can only grow. A search uses it to rule out answers early: a counter at 5 can never be read as 3. */
 public enum Growth {
     /** Clients only add numbers that are not negative. */
     SUM,
@@ -39,7 +39,7 @@ public enum Growth {
                 Value.Text.of(read.value())
                         .content()
                         .startsWith(Value.Text.of(held).content());
-            case LIST -> begins(Value.items(held), Value.items(read.value()));
+            case LIST -> isPrefix(Value.items(held), Value.items(read.value()));
             case NONE -> true;
         };
     }
@@ -56,7 +56,7 @@ public enum Growth {
             if (counts.values().stream().anyMatch(count -> count < 0)) {
                 return false;
             }
-            middle |= !begins(before, now);
+            middle |= !isPrefix(before, now);
         }
         return middle;
     }
@@ -68,7 +68,7 @@ public enum Growth {
                 : Value.items(answer);
     }
 
-    private static boolean begins(List<?> first, List<?> all) {
+    private static boolean isPrefix(List<?> first, List<?> all) {
         return first.size() <= all.size() && all.subList(0, first.size()).equals(first);
     }
 }

@@ -13,7 +13,7 @@ public enum Guarantee {
     /** Some changes give the read's answer; nothing more is demanded. */
     WRITTEN_VALUES;
 
-    /** One serialization per session. These prove the guarantee, but only registers need them. */
+    /** The serializations, one per session, that prove the guarantee. If one is missing, that refutes it only for registers. */
     List<Serialization> views(Dependencies whole) {
         return switch (this) {
             case MONOTONIC_READS -> Serialization.ofReads(whole);

@@ -9,25 +9,29 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Whether ambiguous answers may hide that a client's change was seen without its earlier one. */
+/**
+ * Tells whether a violation of monotonic writes could go unnoticed. If a client changed x and then
+ * y, another may see that change of y and then miss that of x. That stays hidden if either answer
+ * does not tell which change it saw.
+ */
 public final class HiddenBreaches {
     /** The objects that some client changed before it changed another one. */
-    private final Set<String> earlier = new LinkedHashSet<>();
+    private final Set<String> changedEarlier = new LinkedHashSet<>();
 
     /** The objects that some client changed after it had changed another one. */
-    private final Set<String> later = new LinkedHashSet<>();
+    private final Set<String> changedLater = new LinkedHashSet<>();
 
-    private HiddenBreaches(Dependencies on) {
+    private HiddenBreaches(Dependencies deps) {
         Map<String, String> last = new LinkedHashMap<>();
-        for (Operation operation : on.history().operations()) {
+        for (Operation operation : deps.history().operations()) {
             if (operation.command().readsOnly() || operation.outcome() == Outcome.FAIL) {
                 continue;
             }
             String key = operation.command().key();
             String before = last.getOrDefault(operation.client().owner().name(), key);
             if (!before.equals(key)) {
-                earlier.add(before);
-                later.add(key);
+                changedEarlier.add(before);
+                changedLater.add(key);
             }
             if (operation.ok()) {
                 last.put(operation.client().owner().name(), key);
@@ -36,39 +40,39 @@ public final class HiddenBreaches {
     }
 
     /** Whether a client finds something and then reads another object, and either is ambiguous. */
-    public static boolean possible(Dependencies on) {
-        if (on.knowledge().ofSources() == null) {
+    public static boolean possible(Dependencies deps) {
+        if (deps.knowledge().ofSources() == null) {
             return false;
         }
-        HiddenBreaches breaches = new HiddenBreaches(on);
+        HiddenBreaches breaches = new HiddenBreaches(deps);
         // Operations that overlap count as ordered here, which can only add a doubt.
-        for (int client = 0; client < on.clientOrder().clients(); client++) {
-            if (breaches.possibleIn(on, on.clientOrder().select(client, _ -> true))) {
+        for (int client = 0; client < deps.clientOrder().clients(); client++) {
+            if (breaches.possibleIn(deps, deps.clientOrder().select(client, _ -> true))) {
                 return true;
             }
         }
         return false;
     }
 
-    private boolean possibleIn(Dependencies on, int[] session) {
-        Set<String> found = new LinkedHashSet<>();
-        Set<String> unclear = new LinkedHashSet<>();
+    private boolean possibleIn(Dependencies deps, int[] session) {
+        Set<String> foundKeys = new LinkedHashSet<>();
+        Set<String> ambiguousKeys = new LinkedHashSet<>();
         for (int index : session) {
-            Operation operation = on.operation(index);
+            Operation operation = deps.operation(index);
             String key = operation.command().key();
-            boolean ambiguous = on.source(index) == Source.UNKNOWN;
-            Set<String> before = ambiguous ? found : unclear;
+            boolean ambiguous = deps.source(index) == Source.UNKNOWN;
+            Set<String> before = ambiguous ? foundKeys : ambiguousKeys;
             if (operation.isRead()
-                    && earlier.contains(key)
+                    && changedEarlier.contains(key)
                     && before.size() > (before.contains(key) ? 1 : 0)) {
                 return true;
             }
-            if (Answers.reads(on, index)
-                    && later.contains(key)
+            if (Answers.reads(deps, index)
+                    && changedLater.contains(key)
                     && !Value.isEmpty(operation.value())) {
-                found.add(key);
+                foundKeys.add(key);
                 if (ambiguous) {
-                    unclear.add(key);
+                    ambiguousKeys.add(key);
                 }
             }
         }

@@ -1,8 +1,9 @@
 package dev.anachron.check.order;
 
 /**
- * For each operation, the numbers of the edges that start there, or of those that end there: one
- * range of an array for each operation.
+ * The adjacency lists of a graph, packed into one array: for each operation, either its outgoing or
+ * its incoming edges. They are {@code edge(at)} for each {@code at} from {@code begin(operation)}
+ * up to {@code end(operation)}, exclusive.
  */
 public final class Incidence {
     private final int[] begin;

@@ -20,22 +20,24 @@ public final class InterleavingSearch {
     public static final long STEPS = 1_000_000;
 
     private static final long STEPS_PER_OPERATION = 20;
-    private static final int REMEMBERED = 20_000_000;
+    private static final int MAX_REMEMBERED = 20_000_000;
 
-    private final Dependencies on;
+    private final Dependencies deps;
     private final IntPredicate judged;
-    private final OpenEdges open;
-    private final int[] readers;
+    private final OpenEdges openEdges;
+    /** By change, how many reads that returned its value are not placed yet. */
+    private final int[] waitingReaders;
     private final int[] initialReaders;
-    private final int[] current;
+    private final int[] lastChange;
 
     /** By object, whether any read restricts its value. */
-    private final boolean[] read;
+    private final boolean[] isRead;
 
-    private final int[] done;
+    /** By chain (the operations of one connection), how many are placed. */
+    private final int[] placedCount;
     private final IntList path = new IntList();
     private final IntList overwritten = new IntList();
-    private final Set<State> dead = new LinkedHashSet<>();
+    private final Set<State> deadEnds = new LinkedHashSet<>();
     private long steps;
 
     /** The position in every chain, and the value of each object. */
@@ -64,29 +66,29 @@ public final class InterleavingSearch {
      */
     public InterleavingSearch(Order order, IntPredicate judged) {
         this.judged = judged;
-        this.on = order.dependencies();
-        int size = on.size();
-        this.open = new OpenEdges(order, _ -> true);
-        this.readers = new int[size];
-        this.initialReaders = new int[on.objects()];
-        this.current = new int[on.objects()];
-        this.read = new boolean[on.objects()];
-        this.done = new int[on.chains().length];
-        Arrays.fill(current, Source.INITIAL);
+        this.deps = order.dependencies();
+        int size = deps.size();
+        this.openEdges = new OpenEdges(order, _ -> true);
+        this.waitingReaders = new int[size];
+        this.initialReaders = new int[deps.objects()];
+        this.lastChange = new int[deps.objects()];
+        this.isRead = new boolean[deps.objects()];
+        this.placedCount = new int[deps.chains().length];
+        Arrays.fill(lastChange, Source.INITIAL);
         for (int i = 0; i < size; i++) {
-            read[on.object(i)] |= binds(i);
-            count(i, 1);
+            isRead[deps.object(i)] |= hasKnownSource(i);
+            countReader(i, 1);
         }
     }
 
     /** The budget for a history. Each step forward looks at all connections, of which open clients have many. */
-    public static long budget(Dependencies on, long least) {
-        int connections = on.clientOrder().anyOpen() ? on.chains().length : 0;
-        return least + (STEPS_PER_OPERATION + connections) * on.size();
+    public static long budget(Dependencies deps, long least) {
+        int connections = deps.clientOrder().anyOpen() ? deps.chains().length : 0;
+        return least + (STEPS_PER_OPERATION + connections) * deps.size();
     }
 
-    private boolean binds(int operation) {
-        return on.binds(operation) && judged.test(operation);
+    private boolean hasKnownSource(int operation) {
+        return deps.binds(operation) && judged.test(operation);
     }
 
     public long steps() {
@@ -100,20 +102,20 @@ public final class InterleavingSearch {
         IntList tried = new IntList();
         int next = Dependencies.NONE;
         while (true) {
-            readAll();
-            if (path.size() == on.size()) {
+            placeAllThatFit();
+            if (path.size() == deps.size()) {
                 return SearchResult.FITS;
             }
-            boolean known = next < 0 && !dead.isEmpty() && dead.contains(state());
-            int chain = known ? Dependencies.NONE : choice(next);
+            boolean known = next < 0 && !deadEnds.isEmpty() && deadEnds.contains(state());
+            int chain = known ? Dependencies.NONE : nextChain(next);
             if (chain >= 0) {
                 lengths.add(path.size());
                 tried.add(chain);
-                take(head(chain));
+                place(head(chain));
                 next = Dependencies.NONE;
             } else {
-                if (!known && (long) dead.size() * (done.length + current.length) < REMEMBERED) {
-                    dead.add(state());
+                if (!known && (long) deadEnds.size() * (placedCount.length + lastChange.length) < MAX_REMEMBERED) {
+                    deadEnds.add(state());
                 }
                 if (lengths.size() == 0) {
                     return SearchResult.NONE;
@@ -131,24 +133,24 @@ public final class InterleavingSearch {
     }
 
     private State state() {
-        int[] content = Arrays.copyOf(done, done.length + current.length);
-        System.arraycopy(current, 0, content, done.length, current.length);
+        int[] content = Arrays.copyOf(placedCount, placedCount.length + lastChange.length);
+        System.arraycopy(lastChange, 0, content, placedCount.length, lastChange.length);
         return new State(content);
     }
 
     private int head(int chain) {
-        int[] members = on.chains()[chain];
-        return done[chain] < members.length ? members[done[chain]] : Dependencies.NONE;
+        int[] members = deps.chains()[chain];
+        return placedCount[chain] < members.length ? members[placedCount[chain]] : Dependencies.NONE;
     }
 
-    private void readAll() {
+    private void placeAllThatFit() {
         boolean moved = true;
         while (moved) {
             moved = false;
-            for (int chain = 0; chain < done.length; chain++) {
+            for (int chain = 0; chain < placedCount.length; chain++) {
                 int operation = head(chain);
-                while (operation >= 0 && open.isFree(operation) && needNotWait(operation)) {
-                    take(operation);
+                while (operation >= 0 && openEdges.isFree(operation) && needNotWait(operation)) {
+                    place(operation);
                     moved = true;
                     operation = head(chain);
                 }
@@ -157,25 +159,25 @@ public final class InterleavingSearch {
     }
 
     private boolean needNotWait(int operation) {
-        return on.isChange(operation)
-                ? readers[operation] == 0 && mayOverwrite(operation)
+        return deps.isChange(operation)
+                ? waitingReaders[operation] == 0 && mayOverwrite(operation)
                 : fits(operation);
     }
 
     private boolean fits(int operation) {
-        return !binds(operation) || current[on.object(operation)] == on.source(operation);
+        return !hasKnownSource(operation) || lastChange[deps.object(operation)] == deps.source(operation);
     }
 
     /** The next chain to try, by the time at which its next change was invoked. */
-    private int choice(int after) {
+    private int nextChain(int after) {
         int best = Dependencies.NONE;
-        for (int chain = 0; chain < done.length; chain++) {
+        for (int chain = 0; chain < placedCount.length; chain++) {
             steps++;
             int operation = head(chain);
             if (operation >= 0
                     && (after < 0 || operation > head(after))
-                    && on.isChange(operation)
-                    && open.isFree(operation)
+                    && deps.isChange(operation)
+                    && openEdges.isFree(operation)
                     && mayOverwrite(operation)
                     && (best < 0 || operation < head(best))) {
                 best = chain;
@@ -185,41 +187,41 @@ public final class InterleavingSearch {
     }
 
     private boolean mayOverwrite(int change) {
-        int object = on.object(change);
-        int held = current[object];
-        int waiting = held >= 0 ? readers[held] : initialReaders[object];
-        boolean reads = binds(change);
+        int object = deps.object(change);
+        int held = lastChange[object];
+        int waiting = held >= 0 ? waitingReaders[held] : initialReaders[object];
+        boolean reads = hasKnownSource(change);
         return fits(change) && waiting == (reads ? 1 : 0);
     }
 
-    private void take(int operation) {
+    private void place(int operation) {
         steps++;
-        done[on.chain(operation)]++;
+        placedCount[deps.chain(operation)]++;
         path.add(operation);
-        count(operation, -1);
-        overwritten.add(current[on.object(operation)]);
-        if (on.isChange(operation) && read[on.object(operation)]) {
-            current[on.object(operation)] = operation;
+        countReader(operation, -1);
+        overwritten.add(lastChange[deps.object(operation)]);
+        if (deps.isChange(operation) && isRead[deps.object(operation)]) {
+            lastChange[deps.object(operation)] = operation;
         }
-        open.place(operation, _ -> {});
+        openEdges.place(operation, _ -> {});
     }
 
     private void undo() {
         int operation = path.removeLast();
-        done[on.chain(operation)]--;
-        count(operation, 1);
-        current[on.object(operation)] = overwritten.removeLast();
-        open.takeBack(operation, _ -> {});
+        placedCount[deps.chain(operation)]--;
+        countReader(operation, 1);
+        lastChange[deps.object(operation)] = overwritten.removeLast();
+        openEdges.takeBack(operation, _ -> {});
     }
 
-    private void count(int operation, int by) {
-        if (!binds(operation)) {
+    private void countReader(int operation, int by) {
+        if (!hasKnownSource(operation)) {
             return;
         }
-        if (on.source(operation) >= 0) {
-            readers[on.source(operation)] += by;
+        if (deps.source(operation) >= 0) {
+            waitingReaders[deps.source(operation)] += by;
         } else {
-            initialReaders[on.object(operation)] += by;
+            initialReaders[deps.object(operation)] += by;
         }
     }
 }

@@ -69,9 +69,9 @@ final class InvocationTimes {
         }
         if (call.answeredNanos != SimTime.NEVER) {
             // An equal command with an unknown outcome may take effect this late.
-            List<Call> open = unwritten.getOrDefault(request, List.of());
-            if (!open.isEmpty()) {
-                return open.removeLast().invokedNanos;
+            List<Call> abandoned = unwritten.getOrDefault(request, List.of());
+            if (!abandoned.isEmpty()) {
+                return abandoned.removeLast().invokedNanos;
             }
             lateRetries.put(written.version(), call.answeredNanos);
         }

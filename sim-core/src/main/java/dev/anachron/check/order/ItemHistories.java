@@ -68,10 +68,10 @@ final class ItemHistories {
                 continue;
             }
             Set<Value> now = new LinkedHashSet<>(Value.items(operation.value()));
-            Set<Value> news = differences(before, now);
+            Set<Value> differing = differences(before, now);
             if (step.answer()) {
                 // An own change that was answered after the last read stays the one to follow.
-                for (Value newItem : news) {
+                for (Value newItem : differing) {
                     if (last != null) {
                         unsettled.merge(newItem, last, ItemHistories::lastAnswered);
                     }
@@ -81,8 +81,8 @@ final class ItemHistories {
                 last = operation;
                 continue;
             }
-            news.addAll(unsettled.keySet());
-            for (Value newItem : news) {
+            differing.addAll(unsettled.keySet());
+            for (Value newItem : differing) {
                 Value answer =
                         now.contains(newItem) ? new Value.Items(List.of(newItem)) : Value.NIL;
                 byItem.computeIfAbsent(newItem, _ -> new ArrayList<>())
@@ -92,10 +92,10 @@ final class ItemHistories {
     }
 
     private static Set<Value> differences(Set<Value> before, Set<Value> now) {
-        Set<Value> news = new LinkedHashSet<>();
-        now.stream().filter(value -> !before.contains(value)).forEach(news::add);
-        before.stream().filter(value -> !now.contains(value)).forEach(news::add);
-        return news;
+        Set<Value> differing = new LinkedHashSet<>();
+        now.stream().filter(value -> !before.contains(value)).forEach(differing::add);
+        before.stream().filter(value -> !now.contains(value)).forEach(differing::add);
+        return differing;
     }
 
     private static Operation lastAnswered(Operation left, Operation right) {

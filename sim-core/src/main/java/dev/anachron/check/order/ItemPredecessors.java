@@ -22,8 +22,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a read of a set with removals or repeated insertions that shows an item without its
- * predecessor. This needs no search, since it looks only for items that no client removes.
+ * Finds a read of a set that shows an item without a predecessor: an item that the inserting client
+ * had inserted or read before, depending on the {@link PredecessorRule}. The set may have removals
+ * and repeated insertions. This needs no search, since it looks only for items that no client
+ * removes.
  */
 final class ItemPredecessors {
     private final PredecessorRule rule;
@@ -38,12 +40,12 @@ final class ItemPredecessors {
 
     /** The items that a client's next insertion follows. */
     private static final class Known {
-        private final BitSet has = new BitSet();
+        private final BitSet itemNumbers = new BitSet();
         private final List<Predecessor> items = new ArrayList<>();
 
         void add(int number, Value item, Operation operation) {
-            if (!has.get(number)) {
-                has.set(number);
+            if (!itemNumbers.get(number)) {
+                itemNumbers.set(number);
                 items.add(new Predecessor(number, item, operation));
             }
         }

@@ -1,6 +1,6 @@
 package dev.anachron.check.order;
 
-/** The changes that a read should include and cannot include all together. */
+/** Why a read is wrong: it must include all of these changes, but its answer shows that at least one is missing. */
 final class Lack {
     final int[] changes;
 

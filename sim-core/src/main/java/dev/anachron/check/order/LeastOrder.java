@@ -9,8 +9,9 @@ import java.util.Map;
 import java.util.function.IntPredicate;
 
 /**
- * The serialization for some reads of one object by one session, with no order of changes but the one
- * that a guarantee demands.
+ * Builds the {@link Serialization} that {@link SessionSearch} looks for, for some reads of one
+ * object by one session. It orders the changes only as far as one {@link Guarantee} demands, so a
+ * failed search blames that guarantee alone.
  */
 final class LeastOrder {
     private LeastOrder() {}
@@ -21,35 +22,35 @@ final class LeastOrder {
         if (guarantee == Guarantee.MONOTONIC_WRITES) {
             return Serialization.ofEach(order.withObjects(), reads, growth);
         }
-        BitSet own = new BitSet();
+        BitSet ownChanges = new BitSet();
         Operation last = object.operation(reads[reads.length - 1]);
-        for (int now = 0; guarantee == Guarantee.READ_YOUR_WRITES && now < object.size(); now++) {
-            own.set(now, object.isChange(now) && object.operation(now).precedesInSession(last));
+        for (int index = 0; guarantee == Guarantee.READ_YOUR_WRITES && index < object.size(); index++) {
+            ownChanges.set(index, object.isChange(index) && object.operation(index).precedesInSession(last));
         }
-        addOwnChanges(order, own, reads);
-        addWrites(order, own);
-        addEqualChanges(order, own, reads);
+        addOwnChanges(order, ownChanges, reads);
+        addWrites(order, ownChanges);
+        addEqualChanges(order, ownChanges, reads);
         return Serialization.ofSequence(order, reads, growth);
     }
 
     /** Puts the client's changes before its later reads. */
-    private static void addOwnChanges(Order order, BitSet own, int[] reads) {
+    private static void addOwnChanges(Order order, BitSet ownChanges, int[] reads) {
         ClientOrder clients = order.dependencies().clientOrder();
         int client = clients.client(reads[0]);
-        clients.link(client, order.ownEdges(), _ -> 0, own::get, Serialization.setOf(reads)::get);
+        clients.link(client, order.ownEdges(), _ -> 0, ownChanges::get, Serialization.setOf(reads)::get);
         // In another order, an earlier change could hide a later one.
         if (!order.dependencies().growsOnly(0)) {
-            clients.link(client, order.ownEdges(), _ -> 0, own::get, own::get);
+            clients.link(client, order.ownEdges(), _ -> 0, ownChanges::get, ownChanges::get);
         }
     }
 
     /** Of two values that a client wrote, the later one is newer. */
-    private static void addWrites(Order order, BitSet own) {
-        Dependencies on = order.dependencies();
-        IntPredicate writes = now ->
-                !own.get(now) && on.operation(now).ok() && Effect.of(on.operation(now)) != null;
-        for (int client = 0; client < on.clientOrder().clients(); client++) {
-            on.clientOrder().link(client, order.ownEdges(), _ -> 0, writes, writes);
+    private static void addWrites(Order order, BitSet ownChanges) {
+        Dependencies deps = order.dependencies();
+        IntPredicate writes = index ->
+                !ownChanges.get(index) && deps.operation(index).ok() && Effect.of(deps.operation(index)) != null;
+        for (int client = 0; client < deps.clientOrder().clients(); client++) {
+            deps.clientOrder().link(client, order.ownEdges(), _ -> 0, writes, writes);
         }
     }
 
@@ -57,24 +58,24 @@ final class LeastOrder {
      * Other equal changes are interchangeable, so the search need try only one of their orders. The
      * reader's later changes are interchangeable only with each other.
      */
-    private static void addEqualChanges(Order order, BitSet own, int[] reads) {
-        Dependencies on = order.dependencies();
+    private static void addEqualChanges(Order order, BitSet ownChanges, int[] reads) {
+        Dependencies deps = order.dependencies();
         int firstAnswered = reads[0];
         for (int read : reads) {
-            if (on.operation(read).returnedNanos() < on.operation(firstAnswered).returnedNanos()) {
+            if (deps.operation(read).returnedNanos() < deps.operation(firstAnswered).returnedNanos()) {
                 firstAnswered = read;
             }
         }
         Map<Command, Integer> lastEqual = new LinkedHashMap<>();
         Map<Command, Integer> lastLater = new LinkedHashMap<>();
-        for (int now = 0; now < on.size(); now++) {
-            if (on.isChange(now) && !own.get(now) && Effect.of(on.operation(now)) == null) {
-                Integer before = (LaterChanges.isLater(on, now, firstAnswered)
+        for (int index = 0; index < deps.size(); index++) {
+            if (deps.isChange(index) && !ownChanges.get(index) && Effect.of(deps.operation(index)) == null) {
+                Integer before = (LaterChanges.isLater(deps, index, firstAnswered)
                                 ? lastLater
                                 : lastEqual)
-                        .put(on.operation(now).command(), now);
+                        .put(deps.operation(index).command(), index);
                 if (before != null) {
-                    order.add(before, now, Order.GIVEN);
+                    order.add(before, index, Order.GIVEN);
                 }
             }
         }

@@ -16,9 +16,10 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * Tells apart the versions of an object before and after its log lost entries. A new generation
- * begins if a change gets a version that its epoch or its node had reached before the change began.
- * A deposed leader begins none, since its own log only grows.
+ * Renumbers the versions of an object whose log lost entries, so that checkers do not confuse a
+ * reused version with the lost one. A new generation begins if a change gets a version that its
+ * epoch or its node had reached before the change began. A deposed leader begins none, since its
+ * own log only grows.
  */
 final class LogGenerations {
     private record Entry(Version version, int generation) {}
@@ -67,13 +68,13 @@ final class LogGenerations {
         return separated;
     }
 
-    /** Saves the work for most runs, whose changes are acknowledged with growing positions. */
+    /** Whether a log may have lost entries. Most runs acknowledge changes with growing positions, and need no renumbering. */
     private static boolean mayGoBack(History history) {
         Map<String, List<Operation>> logs = new LinkedHashMap<>();
         for (Operation change : history.operations()) {
-            if (changes(change) && !change.ok()) {
+            if (isChange(change) && !change.ok()) {
                 return true;
-            } else if (changes(change) && hasVersion(change)) {
+            } else if (isChange(change) && hasVersion(change)) {
                 List<Operation> log =
                         logs.computeIfAbsent(change.command().key(), _ -> new ArrayList<>());
                 int at = log.size();
@@ -89,7 +90,7 @@ final class LogGenerations {
         return false;
     }
 
-    private static boolean changes(Operation operation) {
+    private static boolean isChange(Operation operation) {
         return !operation.command().readsOnly()
                 && !operation.command().locks()
                 && operation.outcome() != Outcome.FAIL
@@ -102,7 +103,7 @@ final class LogGenerations {
 
     private void renumber(List<Operation> operations, Map<Integer, Version> separated) {
         for (Operation operation : operations) {
-            Value written = changes(operation) ? Effect.of(operation) : null;
+            Value written = isChange(operation) ? Effect.of(operation) : null;
             if (written != null) {
                 writers.computeIfAbsent(written, _ -> new ArrayList<>(1)).add(operation);
             }
@@ -112,26 +113,27 @@ final class LogGenerations {
                 .sorted(Comparator.comparingLong(Operation::returnedNanos))
                 .toList();
         int[] generations = new int[answers.size()];
-        long step = 0;
+        long stride = 0;
         for (int i = 0; i < generations.length; i++) {
             Version version = answers.get(i).version();
             generations[i] = generationOf(answers.get(i));
-            step = Math.max(step, Math.max(version.epoch(), version.position()) + 1);
+            stride = Math.max(stride, Math.max(version.epoch(), version.position()) + 1);
         }
         for (int i = 0; generation > 0 && i < generations.length; i++) {
             Version version = answers.get(i).version();
+            // Later generations get greater epochs but smaller positions, so neither precedes.
             separated.put(
                     answers.get(i).id(),
                     new Version(
-                            version.epoch() + step * generations[i],
-                            version.position() + step * (generation - generations[i])));
+                            version.epoch() + stride * generations[i],
+                            version.position() + stride * (generation - generations[i])));
         }
     }
 
-    /** A read belongs to the change that it shows, since a backup may still serve the old log. */
+    /** The generation of an answer. A read has that of the change that it shows, since a backup may still serve the old log. */
     private int generationOf(Operation answer) {
-        if (changes(answer)) {
-            return place(answer, answer);
+        if (isChange(answer)) {
+            return assignGeneration(answer, answer);
         }
         List<Operation> sources = writers.getOrDefault(answer.value(), List.of());
         if (answer.isRead()
@@ -140,46 +142,46 @@ final class LogGenerations {
                 && !answer.value().equals(Value.NIL)) {
             Entry entry = byOperation.get(sources.getFirst().id());
             if (entry == null || entry.version().equals(answer.version())) {
-                return place(sources.getFirst(), answer);
+                return assignGeneration(sources.getFirst(), answer);
             }
         }
         // Only reads show the version of a change that had no answer.
         if (answer.isRead()
                 && !lastUse.containsKey(answer.version())
                 && answer.invokedNanos() <= lastFaultNanos) {
-            ofEpoch(answer).add(answer);
-            ofNode(answer).add(answer);
+            epochProgress(answer).add(answer);
+            nodeProgress(answer).add(answer);
         }
         return lastUse.getOrDefault(answer.version(), generation);
     }
 
-    private int place(Operation change, Operation answer) {
+    private int assignGeneration(Operation change, Operation answer) {
         Version version = answer.version();
         Entry entry = byOperation.get(change.id());
         if (entry != null && entry.version().equals(version)) {
             return entry.generation();
         }
-        if (ofEpoch(answer).reached(version, change.invokedNanos())
-                || ofNode(answer).reached(version, change.invokedNanos())) {
+        if (epochProgress(answer).reached(version, change.invokedNanos())
+                || nodeProgress(answer).reached(version, change.invokedNanos())) {
             generation++;
             epochs.clear();
             nodes.clear();
         }
         // Without a later fault nothing was lost, so a smaller version shows a wrong order.
         if (change.invokedNanos() <= lastFaultNanos) {
-            ofEpoch(answer).add(answer);
-            ofNode(answer).add(answer);
+            epochProgress(answer).add(answer);
+            nodeProgress(answer).add(answer);
         }
         byOperation.put(change.id(), new Entry(version, generation));
         lastUse.put(version, generation);
         return generation;
     }
 
-    private Progress ofEpoch(Operation answer) {
+    private Progress epochProgress(Operation answer) {
         return epochs.computeIfAbsent(answer.version().epoch(), _ -> new Progress());
     }
 
-    private Progress ofNode(Operation answer) {
+    private Progress nodeProgress(Operation answer) {
         NodeId node = answer.servedBy();
         return node == null ? new Progress() : nodes.computeIfAbsent(node, _ -> new Progress());
     }

@@ -18,15 +18,15 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The changes of one object, by the value that they left and by version. */
+/** An index of the changes of one object, in which {@link SourceFinder} looks up the change behind a value or a version. */
 final class ObjectChanges {
-    /** Several changes left that value. */
+    /** The result of a lookup if several changes left the value. It differs from all constants of {@link Source}. */
     static final int AMBIGUOUS = -5;
 
     private final Map<Value, Integer> byValue = new LinkedHashMap<>();
 
     /** By a value that was left before, the second change that left it. */
-    private final Map<Value, Integer> second = new LinkedHashMap<>();
+    private final Map<Value, Integer> secondByValue = new LinkedHashMap<>();
     /** By a value that was left before, the clients that left it again. */
     private final Map<Value, Set<NodeId>> repeaters = new LinkedHashMap<>();
 
@@ -55,7 +55,7 @@ final class ObjectChanges {
         }
         Value written = Effect.of(operation);
         if (written != null && byValue.putIfAbsent(written, index) != null) {
-            second.putIfAbsent(written, index);
+            secondByValue.putIfAbsent(written, index);
             repeaters
                     .computeIfAbsent(written, _ -> new LinkedHashSet<>())
                     .add(operation.client().owner());
@@ -70,10 +70,7 @@ final class ObjectChanges {
         return kind instanceof ObjectKind.Register;
     }
 
-    /**
-     * The elements of an object that only grows, if its reads tell which changes they saw;
-     * otherwise null.
-     */
+    /** The elements of an object that only grows, if its reads tell which changes they saw; otherwise null. */
     @Nullable
     Elements elements() {
         return elements.areToldByReads() ? elements : null;
@@ -92,11 +89,9 @@ final class ObjectChanges {
                 : elements.silence(key);
     }
 
-    /**
-     * The change that left the value; or {@link #AMBIGUOUS}, or a constant of {@link Source}.
-     */
+    /** The change that left the value; or {@link #AMBIGUOUS}, or a constant of {@link Source}. */
     int ofValue(Value value) {
-        if (second.containsKey(value) || value instanceof Value.Siblings) {
+        if (secondByValue.containsKey(value) || value instanceof Value.Siblings) {
             return AMBIGUOUS;
         }
         return byValue.getOrDefault(value, Source.THIN_AIR);
@@ -114,7 +109,7 @@ final class ObjectChanges {
 
     /** Whether several changes left the same value. */
     boolean repeats() {
-        return !second.isEmpty();
+        return !secondByValue.isEmpty();
     }
 
     int ofVersion(Version version) {
@@ -127,16 +122,16 @@ final class ObjectChanges {
         return before == null ? Source.INITIAL : before.getValue();
     }
 
-    /** {@code c1 write x=1 or c2 write x=1}. */
+    /** Names two changes that left the same value: {@code c1 write x=1 or c2 write x=1}. */
     String both(Value value, List<Operation> operations, OperationWords words) {
         int first = byValue.getOrDefault(value, Source.INITIAL);
-        int other = second.getOrDefault(value, Source.INITIAL);
+        int other = secondByValue.getOrDefault(value, Source.INITIAL);
         String firstText =
                 first < 0 ? "the initial state" : operations.get(first).text();
-        String two = other < 0 ? "another change" : operations.get(other).text();
-        return firstText.equals(two)
+        String otherText = other < 0 ? "another change" : operations.get(other).text();
+        return firstText.equals(otherText)
                 ? firstText + ", done by " + words.moment(operations.get(first).returnedNanos())
                         + " or by " + words.moment(operations.get(other).returnedNanos())
-                : firstText + " or " + two;
+                : firstText + " or " + otherText;
     }
 }

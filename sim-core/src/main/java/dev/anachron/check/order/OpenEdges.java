@@ -7,25 +7,25 @@ import java.util.function.IntPredicate;
 final class OpenEdges {
     private final Order order;
     private final Incidence out;
-    private final int[] open;
-    private final IntList passed = new IntList();
+    private final int[] waitingFor;
+    private final IntList toVisit = new IntList();
 
     /** Counts the edges that start at the members of a search. */
     OpenEdges(Order order, IntPredicate members) {
         this.order = order;
         this.out = order.byStart();
-        this.open = new int[order.size()];
+        this.waitingFor = new int[order.size()];
         for (int edge = 0; edge < order.edges(); edge++) {
             int from = order.from(edge);
-            open[order.to(edge)] += order.isJunction(from) || members.test(from) ? 1 : 0;
+            waitingFor[order.to(edge)] += order.isJunction(from) || members.test(from) ? 1 : 0;
         }
-        for (int node = 0; node < open.length; node++) {
-            open[node] += order.previous(node) >= 0 ? 1 : 0;
+        for (int node = 0; node < waitingFor.length; node++) {
+            waitingFor[node] += order.previous(node) >= 0 ? 1 : 0;
         }
     }
 
     boolean isFree(int operation) {
-        return open[operation] == 0;
+        return waitingFor[operation] == 0;
     }
 
     /** The number of edges that start at an operation. */
@@ -41,22 +41,22 @@ final class OpenEdges {
         count(operation, 1, changed);
     }
 
-    /** A junction counts as placed as soon as it waits for nothing. */
-    private void count(int operation, int by, IntConsumer changed) {
+    /** Adds {@code delta} to the count of each successor. A junction, a node that is no operation, is placed once it waits for nothing. */
+    private void count(int operation, int delta, IntConsumer changed) {
         if (order.next(operation) >= 0) {
-            open[order.next(operation)] += by;
+            waitingFor[order.next(operation)] += delta;
             changed.accept(order.next(operation));
         }
-        passed.add(operation);
-        while (passed.size() > 0) {
-            int node = passed.removeLast();
+        toVisit.add(operation);
+        while (toVisit.size() > 0) {
+            int node = toVisit.removeLast();
             for (int at = out.begin(node); at < out.end(node); at++) {
                 int later = order.to(out.edge(at));
-                open[later] += by;
+                waitingFor[later] += delta;
                 if (!order.isJunction(later)) {
                     changed.accept(later);
-                } else if (open[later] == Math.max(by, 0)) {
-                    passed.add(later);
+                } else if (waitingFor[later] == Math.max(delta, 0)) {
+                    toVisit.add(later);
                 }
             }
         }

@@ -11,16 +11,14 @@ import org.jspecify.annotations.Nullable;
  * <p>The nodes of the graph are the operations, and then the junctions of {@link ClientOrder}.
  */
 public final class Order {
-    /**
-     * The reason of an edge that needs none: one operation saw the other, or the store applied them
-     * in this order.
-     */
+    /** The reason of an edge that needs none: one operation saw the other, or the store applied them in this order. */
     public static final int GIVEN = -1;
 
     /** The reason of an edge that follows from a client's own order. */
     static final int OWN = -2;
 
-    private final Dependencies on;
+    private final Dependencies deps;
+    /** By operation, whether it belongs to this order. */
     private final boolean[] within;
     private final int[] previous;
     private final int[] next;
@@ -28,21 +26,21 @@ public final class Order {
     private int junctions;
     private final IntList from = new IntList();
     private final IntList to = new IntList();
-    private final IntList why = new IntList();
+    private final IntList reasons = new IntList();
 
-    private Order(Dependencies on, boolean[] within, boolean sessions) {
-        this.on = on;
+    private Order(Dependencies deps, boolean[] within, boolean sessions) {
+        this.deps = deps;
         this.within = within;
         this.sessions = sessions;
-        this.previous = new int[on.size()];
-        this.next = new int[on.size()];
+        this.previous = new int[deps.size()];
+        this.next = new int[deps.size()];
         Arrays.fill(previous, Dependencies.NONE);
         Arrays.fill(next, Dependencies.NONE);
         if (sessions) {
-            for (int[] chain : on.chains()) {
+            for (int[] chain : deps.chains()) {
                 link(chain);
             }
-            on.clientOrder().linkOpen(ownEdges(), this::within);
+            deps.clientOrder().linkOpen(ownEdges(), this::within);
         }
     }
 
@@ -50,7 +48,7 @@ public final class Order {
         if (chain.length == 0) {
             return;
         }
-        int start = on.lastUpTo(on.after(chain[0]), this::within);
+        int start = deps.lastUpTo(deps.after(chain[0]), this::within);
         int last = Dependencies.NONE;
         for (int operation : chain) {
             if (within[operation]) {
@@ -81,18 +79,16 @@ public final class Order {
     }
 
     /** All operations, each session in order. */
-    public static Order ofSessions(Dependencies on) {
-        return new Order(on, everything(on.size()), true);
+    public static Order ofSessions(Dependencies deps) {
+        return new Order(deps, everything(deps.size()), true);
     }
 
-    /**
-     * All operations, each after the previous one of its session and after the change that it saw.
-     */
-    public static Order causal(Dependencies on) {
-        Order order = ofSessions(on);
-        for (int i = 0; i < on.size(); i++) {
-            if (on.source(i) >= 0) {
-                order.add(on.source(i), i, GIVEN);
+    /** All operations, each after the previous one of its session and after the change that it saw. */
+    public static Order causal(Dependencies deps) {
+        Order order = ofSessions(deps);
+        for (int i = 0; i < deps.size(); i++) {
+            if (deps.source(i) >= 0) {
+                order.add(deps.source(i), i, GIVEN);
             }
         }
         return order.withShown();
@@ -103,8 +99,8 @@ public final class Order {
      * sets do. The order must include the order of each session.
      */
     public Order withShown() {
-        for (int session = 0; session < on.sessions() && on.knowledge().shown(); session++) {
-            addShown(on.chains()[session]);
+        for (int session = 0; session < deps.sessions() && deps.knowledge().shown(); session++) {
+            addShown(deps.chains()[session]);
         }
         return this;
     }
@@ -115,25 +111,22 @@ public final class Order {
         return all;
     }
 
-    /**
-     * The view of one client: its own operations and the changes of all others, each session in
-     * order.
-     */
-    public static Order ofView(Dependencies on, int client) {
-        int[] ofClient = on.clientOrder().select(client, _ -> true);
-        boolean[] within = on.change.clone();
+    /** The view of one client: its own operations and the changes of all others, each session in order. */
+    public static Order ofView(Dependencies deps, int client) {
+        int[] ofClient = deps.clientOrder().select(client, _ -> true);
+        boolean[] within = deps.change.clone();
         for (int operation : ofClient) {
             within[operation] = true;
         }
-        Order order = new Order(on, within, true);
+        Order order = new Order(deps, within, true);
         for (int operation : ofClient) {
-            if (on.source(operation) >= 0) {
-                order.add(on.source(operation), operation, GIVEN);
+            if (deps.source(operation) >= 0) {
+                order.add(deps.source(operation), operation, GIVEN);
             }
         }
         for (int operation : ofClient) {
-            if (on.knowledge().shown() && on.place(operation) == 1) {
-                order.addShown(on.chains()[on.chain(operation)]);
+            if (deps.knowledge().shown() && deps.place(operation) == 1) {
+                order.addShown(deps.chains()[deps.chain(operation)]);
             }
         }
         return order;
@@ -144,11 +137,11 @@ public final class Order {
      * need none, since they come after the first.
      */
     private void addShown(int[] chain) {
-        boolean[] known = new boolean[on.size()];
+        boolean[] sortedCount = new boolean[deps.size()];
         for (int read : chain) {
-            for (int change : on.shown(read)) {
-                if (!known[change]) {
-                    known[change] = true;
+            for (int change : deps.shown(read)) {
+                if (!sortedCount[change]) {
+                    sortedCount[change] = true;
                     add(change, read, GIVEN);
                 }
             }
@@ -156,13 +149,13 @@ public final class Order {
     }
 
     /** All changes, each session in order. */
-    public static Order ofChanges(Dependencies on) {
-        return new Order(on, on.change, true);
+    public static Order ofChanges(Dependencies deps) {
+        return new Order(deps, deps.change, true);
     }
 
     /** All operations, without any order yet. */
-    public static Order empty(Dependencies on) {
-        return new Order(on, everything(on.size()), false);
+    public static Order empty(Dependencies deps) {
+        return new Order(deps, everything(deps.size()), false);
     }
 
     /** Adds the order in which the store applied the changes of each object, if it is known. */
@@ -175,60 +168,55 @@ public final class Order {
      * result of all changes before it, not only of the last one.
      */
     public Order withSums() {
-        return withStore(object -> !on.isRegister(object));
+        return withStore(object -> !deps.isRegister(object));
     }
 
     private Order withStore(IntPredicate objects) {
-        for (int i = 0; i < on.storeBefore.length; i++) {
-            if (objects.test(on.object(on.storeBefore[i]))) {
-                add(on.storeBefore[i], on.storeAfter[i], GIVEN);
+        for (int i = 0; i < deps.storeBefore.length; i++) {
+            if (objects.test(deps.object(deps.storeBefore[i]))) {
+                add(deps.storeBefore[i], deps.storeAfter[i], GIVEN);
             }
         }
         return this;
     }
 
-    /**
-     * Adds the order in which each client changed each object, but no order between different
-     * objects.
-     */
+    /** Adds the order in which each client changed each object, but no order between different objects. */
     public Order withObjects() {
         return withObjects(object -> true);
     }
 
     /** Adds the order in which each client changed each of some objects. */
     public Order withObjects(IntPredicate objects) {
-        for (int change = 0; change < on.size(); change++) {
-            if (on.previousChange(change) >= 0 && objects.test(on.object(change))) {
-                add(on.previousChange(change), change, OWN);
+        for (int change = 0; change < deps.size(); change++) {
+            if (deps.previousChange(change) >= 0 && objects.test(deps.object(change))) {
+                add(deps.previousChange(change), change, OWN);
             }
         }
-        IntPredicate changes = i -> on.isChange(i) && objects.test(on.object(i));
-        on.clientOrder().linkOpen(ownEdges(), on::object, changes, changes);
+        IntPredicate changes = i -> deps.isChange(i) && objects.test(deps.object(i));
+        deps.clientOrder().linkOpen(ownEdges(), deps::object, changes, changes);
         return this;
     }
 
-    /**
-     * Puts what an open client has read before its later operations. A conditional change counts as
-     * a read of the change that it found.
-     */
+    /** Puts what an open client has read before its later operations. A conditional change counts as a read of the change that it found. */
     public Order withReadsOfOpenClients() {
-        on.clientOrder().linkOpen(ownEdges(), _ -> 0, i -> !on.isChange(i), _ -> true);
-        for (int client = 0; client < on.clientOrder().clients(); client++) {
-            if (on.clientOrder().isOpen(client)) {
-                addFound(on.clientOrder().steps(client));
+        deps.clientOrder().linkOpen(ownEdges(), _ -> 0, i -> !deps.isChange(i), _ -> true);
+        for (int client = 0; client < deps.clientOrder().clients(); client++) {
+            if (deps.clientOrder().isOpen(client)) {
+                linkFoundChanges(deps.clientOrder().steps(client));
             }
         }
         return this;
     }
 
-    private void addFound(int[] steps) {
+    /** Puts the change that a conditional change found before the client's later operations. A step {@code ~i} is the answer of i. */
+    private void linkFoundChanges(int[] steps) {
         int latest = Dependencies.NONE;
         for (int step : steps) {
             if (step >= 0 && latest >= 0) {
                 add(latest, step, OWN);
-            } else if (step < 0 && on.isChange(~step) && on.source(~step) >= 0) {
+            } else if (step < 0 && deps.isChange(~step) && deps.source(~step) >= 0) {
                 int junction = junction();
-                add(on.source(~step), junction, ~step);
+                add(deps.source(~step), junction, ~step);
                 if (latest >= 0) {
                     add(latest, junction, OWN);
                 }
@@ -239,7 +227,7 @@ public final class Order {
 
     /** This order as one of all operations, so that edges to the others can be added. */
     Order amongAll() {
-        Order all = empty(on);
+        Order all = empty(deps);
         all.addAll(this);
         for (int operation = 0; operation < previous.length; operation++) {
             if (previous[operation] >= 0) {
@@ -251,12 +239,12 @@ public final class Order {
 
     /** A copy to which edges can be added. */
     public Order copy() {
-        return with(new Order(on, within, false));
+        return with(new Order(deps, within, false));
     }
 
     /** This order and the edges of another one over the same operations. */
     public Order with(Order other) {
-        Order both = new Order(on, within, false);
+        Order both = new Order(deps, within, false);
         both.sessions = sessions;
         System.arraycopy(previous, 0, both.previous, 0, previous.length);
         System.arraycopy(next, 0, both.next, 0, next.length);
@@ -267,34 +255,34 @@ public final class Order {
 
     private void addAll(Order other) {
         for (int edge = 0; edge < other.edges(); edge++) {
-            add(moved(other.from(edge)), moved(other.to(edge)), other.why(edge));
+            add(shifted(other.from(edge)), shifted(other.to(edge)), other.why(edge));
         }
         junctions += other.junctions;
     }
 
-    /** The number here of another order's node, whose junctions come after those of this one. */
-    private int moved(int node) {
+    /** The number that a node of another order gets in this one: its junctions come after those of this order. */
+    private int shifted(int node) {
         return isJunction(node) ? node + junctions : node;
     }
 
     /** A new node that is no operation. */
     int junction() {
-        return on.size() + junctions++;
+        return deps.size() + junctions++;
     }
 
     boolean isJunction(int node) {
-        return node >= on.size();
+        return node >= deps.size();
     }
 
     /** The number of operations and junctions. */
     int size() {
-        return on.size() + junctions;
+        return deps.size() + junctions;
     }
 
     public void add(int before, int after, int reason) {
         from.add(before);
         to.add(after);
-        why.add(reason);
+        reasons.add(reason);
     }
 
     /** Adds an edge from each of these operations to the next. */
@@ -317,11 +305,11 @@ public final class Order {
     }
 
     public int why(int edge) {
-        return why.get(edge);
+        return reasons.get(edge);
     }
 
     public Dependencies dependencies() {
-        return on;
+        return deps;
     }
 
     boolean within(int node) {
@@ -333,9 +321,7 @@ public final class Order {
         return sessions && within[operation];
     }
 
-    /**
-     * The previous operation of its session in this order; {@link Dependencies#NONE} for the first.
-     */
+    /** The previous operation of its session in this order; {@link Dependencies#NONE} for the first. */
     int previous(int node) {
         return isJunction(node) ? Dependencies.NONE : previous[node];
     }
@@ -359,8 +345,8 @@ public final class Order {
         }
         boolean[] members = Arrays.copyOf(within, size());
         int[] successors = Arrays.copyOf(next, size());
-        Arrays.fill(members, on.size(), size(), true);
-        Arrays.fill(successors, on.size(), size(), Dependencies.NONE);
+        Arrays.fill(members, deps.size(), size(), true);
+        Arrays.fill(successors, deps.size(), size(), Dependencies.NONE);
         return sorted(members, successors, from, to);
     }
 
@@ -368,36 +354,36 @@ public final class Order {
     static int @Nullable [] sorted(boolean[] within, int[] next, IntList from, IntList to) {
         int size = within.length;
         Incidence out = new Incidence(size, from);
-        int[] open = new int[size];
+        int[] waitingFor = new int[size];
         int members = 0;
         for (int i = 0; i < size; i++) {
             members += within[i] ? 1 : 0;
             if (next[i] >= 0) {
-                open[next[i]]++;
+                waitingFor[next[i]]++;
             }
         }
         for (int edge = 0; edge < to.size(); edge++) {
-            open[to.get(edge)]++;
+            waitingFor[to.get(edge)]++;
         }
         int[] sorted = new int[members];
-        int known = 0;
+        int sortedCount = 0;
         for (int i = 0; i < size; i++) {
-            if (within[i] && open[i] == 0) {
-                sorted[known++] = i;
+            if (within[i] && waitingFor[i] == 0) {
+                sorted[sortedCount++] = i;
             }
         }
-        for (int done = 0; done < known; done++) {
+        for (int done = 0; done < sortedCount; done++) {
             int now = sorted[done];
-            if (next[now] >= 0 && --open[next[now]] == 0) {
-                sorted[known++] = next[now];
+            if (next[now] >= 0 && --waitingFor[next[now]] == 0) {
+                sorted[sortedCount++] = next[now];
             }
             for (int at = out.begin(now); at < out.end(now); at++) {
                 int later = to.get(out.edge(at));
-                if (--open[later] == 0) {
-                    sorted[known++] = later;
+                if (--waitingFor[later] == 0) {
+                    sorted[sortedCount++] = later;
                 }
             }
         }
-        return known == members ? sorted : null;
+        return sortedCount == members ? sorted : null;
     }
 }

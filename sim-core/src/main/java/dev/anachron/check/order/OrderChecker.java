@@ -7,13 +7,17 @@ import dev.anachron.check.Verdict.Status;
 
 import java.util.function.Function;
 
-/** A checker of a model that covers all objects together and is judged by {@link Dependencies}. */
+/**
+ * The base class of checkers that judge the order of operations on all objects together, from their
+ * {@link Dependencies}. A subclass decides on given dependencies. This class chooses whether those
+ * come from the store's versions or from the answers alone.
+ */
 public abstract class OrderChecker extends AbstractChecker {
-    private final Asked asked;
+    private final Asked requiredOrder;
 
-    protected OrderChecker(String name, Asked asked, String promise) {
+    protected OrderChecker(String name, Asked requiredOrder, String promise) {
         super(name, promise);
-        this.asked = asked;
+        this.requiredOrder = requiredOrder;
     }
 
     /** The verdict on a history in which no read returned a value that was never written. */
@@ -65,18 +69,18 @@ public abstract class OrderChecker extends AbstractChecker {
      */
     @Override
     public Verdict check(Dossier run) {
-        Dependencies on = Dependencies.of(run);
-        if (asked == Asked.STORED) {
-            return byVersionsAndAnswers(on, this::check);
+        Dependencies deps = Dependencies.of(run);
+        if (requiredOrder == Asked.STORED) {
+            return byVersionsAndAnswers(deps, this::check);
         }
-        Verdict asStored = check(on);
-        if (!on.sumsByStore()) {
-            return unlessAnswersDiffer(on, asStored);
+        Verdict asStored = check(deps);
+        if (!deps.sumsByStore()) {
+            return unlessAnswersDiffer(deps, asStored);
         }
         boolean decides = asStored.status() == Status.VALID
-                ? on.storeGivesSums()
-                : asStored.status() == Status.INVALID && asked == Asked.EXPLAINING;
-        return decides ? unlessAnswersDiffer(on, asStored) : check(on.byAnswers());
+                ? deps.storeGivesSums()
+                : asStored.status() == Status.INVALID && requiredOrder == Asked.EXPLAINING;
+        return decides ? unlessAnswersDiffer(deps, asStored) : check(deps.byAnswers());
     }
 
     /**
@@ -84,33 +88,33 @@ public abstract class OrderChecker extends AbstractChecker {
      * an item. So versions that do not give the answers prove nothing, either.
      */
     public static Verdict byVersionsAndAnswers(
-            Dependencies on, Function<Dependencies, Verdict> judge) {
-        Verdict first = judge.apply(on);
-        if (first.status() == Status.INVALID || !on.answersTellMore()) {
+            Dependencies deps, Function<Dependencies, Verdict> judge) {
+        Verdict first = judge.apply(deps);
+        if (first.status() == Status.INVALID || !deps.answersTellMore()) {
             return first;
         }
-        Verdict answered = judge.apply(on.byAnswers());
+        Verdict byAnswers = judge.apply(deps.byAnswers());
         boolean unproven = first.status() == Status.VALID
-                && answered.status() == Status.UNKNOWN
-                && on.sumsByStore()
-                && !on.storeGivesSums();
-        return unproven || SessionSearch.contests(answered) ? answered : first;
+                && byAnswers.status() == Status.UNKNOWN
+                && deps.sumsByStore()
+                && !deps.storeGivesSums();
+        return unproven || SessionSearch.contests(byAnswers) ? byAnswers : first;
     }
 
-    /** Versions only suggest which deletion a read of nothing saw, and what an unmet condition found. So they prove no violation. */
-    private Verdict unlessAnswersDiffer(Dependencies on, Verdict asStored) {
-        if (asked != Asked.ANY || !on.sourcesByStore()) {
+    /** Judges again by the answers alone if versions only guessed which change was seen, since a guess proves no violation. */
+    private Verdict unlessAnswersDiffer(Dependencies deps, Verdict asStored) {
+        if (requiredOrder != Asked.ANY || !deps.sourcesByStore()) {
             return asStored;
         }
-        Verdict answered = check(on.byAnswers());
-        boolean stands = answered.status() == Status.UNKNOWN && asStored.status() == Status.VALID;
-        return stands || answered.status() == asStored.status() ? asStored : answered;
+        Verdict byAnswers = check(deps.byAnswers());
+        boolean stands = byAnswers.status() == Status.UNKNOWN && asStored.status() == Status.VALID;
+        return stands || byAnswers.status() == asStored.status() ? asStored : byAnswers;
     }
 
     /** The verdict on a run without a search, which stays open if only a search can decide. */
     public Verdict atOnce(Dossier run) {
-        Dependencies on = Dependencies.of(run);
-        return needsClocks() && Clocks.tooLarge(on) ? Verdict.unknown("") : decide(on);
+        Dependencies deps = Dependencies.of(run);
+        return needsClocks() && Clocks.tooLarge(deps) ? Verdict.unknown("") : decide(deps);
     }
 
     /** Judges all shards together, because the model covers all objects. A guess may settle an open verdict. */

@@ -16,28 +16,30 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * A quick proof of read your writes for counters, which holds even if their reads go back: each sum
- * is its client's acknowledged additions before the read, and some of those that are not later.
+ * Tries to prove read your writes for a counter without a search. Each sum that a client read must
+ * consist of all its earlier acknowledged additions, plus any of those that overlap the read or
+ * come from other clients.
  *
- * <p>A store may lose additions while others make up the sum. So if it has versions, no read may have
- * an older version, or a smaller sum, than its client got for an addition.
+ * <p>A store may lose additions while others make up the sum. So if it has versions, no read may
+ * have an older version, or a smaller sum, than its client got for an addition.
  */
 final class OwnAdditions {
     /** The least sum of the additions that any read may include; every sum up to {@link #range} above it is possible, too. */
-    private long least;
+    private long leastSum;
 
     private long range;
 
     /** The client's additions that have begun, and those of them that were acknowledged. */
-    private Sums begun = Sums.NONE;
+    private Sums invoked = Sums.NONE;
 
     private Sums acknowledged = Sums.NONE;
 
     /**
-     * Some additions.
+     * The sums of some additions. An addition "leaves no gap" if every number up to the new maximum
+     * remains a possible sum.
      *
      * @param any whether there is one, so that the counter has a value
-     * @param down the sum of the negative ones that leave no gap between the sums
+     * @param down the sum of the negative ones that leave no gap
      * @param up the sum of the positive ones that leave no gap
      */
     private record Sums(boolean any, long all, long down, long up) {
@@ -64,10 +66,10 @@ final class OwnAdditions {
                         .filter(steps ->
                                 steps.stream().anyMatch(step -> step.operation().isRead()))
                         .allMatch(steps ->
-                                keepUp(steps) && new OwnAdditions().explain(steps, additions));
+                                readsKeepUp(steps) && new OwnAdditions().explain(steps, additions));
     }
 
-    private static boolean keepUp(List<SessionStep> session) {
+    private static boolean readsKeepUp(List<SessionStep> session) {
         Version newest = Version.NONE;
         long greatest = Long.MIN_VALUE;
         for (SessionStep step : session) {
@@ -93,7 +95,7 @@ final class OwnAdditions {
             if (other.process() == Operation.BEFORE_ALL) {
                 acknowledged = acknowledged.plus(Operations.delta(other), false);
             } else if (!other.sameClient(session.getFirst().operation())) {
-                allow(Operations.delta(other));
+                addOptional(Operations.delta(other));
             }
         }
         Map<Integer, Sums> dueFor = new LinkedHashMap<>();
@@ -104,7 +106,7 @@ final class OwnAdditions {
             if (operation.isRead() && !step.answer()) {
                 dueFor.put(step.place(), acknowledged);
             } else if (operation.isRead()) {
-                if (!gives(
+                if (!isPossibleSum(
                         operation.value(), Objects.requireNonNull(dueFor.remove(step.place())))) {
                     return false;
                 }
@@ -112,9 +114,9 @@ final class OwnAdditions {
                 acknowledged = acknowledged.plus(delta, small.get(step.place()));
             } else if (operation.mayChange() && operation.ok()) {
                 small.set(step.place(), leavesNoGap(delta));
-                begun = begun.plus(delta, leavesNoGap(delta));
+                invoked = invoked.plus(delta, leavesNoGap(delta));
             } else {
-                allow(delta);
+                addOptional(delta);
             }
         }
         return true;
@@ -124,19 +126,19 @@ final class OwnAdditions {
         return -range - 1 <= delta && delta <= range + 1;
     }
 
-    /** Leaves out an addition that is so large that it would leave a gap between the sums. */
-    private void allow(long delta) {
+    /** Widens the range of possible sums by an addition that a read may or may not include, unless that leaves a gap. */
+    private void addOptional(long delta) {
         if (leavesNoGap(delta)) {
             range += Math.abs(delta);
-            least += Math.min(delta, 0);
+            leastSum += Math.min(delta, 0);
         }
     }
 
-    /** The client's additions that overlap a read may be in its sum, too. */
-    private boolean gives(Value answer, Sums due) {
-        long rest = Operations.number(answer) - due.all() - least;
+    /** Whether the answer is the due additions plus optional ones, including the client's own that overlap the read. */
+    private boolean isPossibleSum(Value answer, Sums due) {
+        long rest = Operations.number(answer) - due.all() - leastSum;
         return (answer instanceof Value.Int || (!due.any() && answer.equals(Value.NIL)))
-                && begun.down() - due.down() <= rest
-                && rest <= range + begun.up() - due.up();
+                && invoked.down() - due.down() <= rest
+                && rest <= range + invoked.up() - due.up();
     }
 }

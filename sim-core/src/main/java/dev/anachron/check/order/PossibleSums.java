@@ -21,19 +21,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class PossibleSums {
     private final Serialization goal;
-    private final Dependencies on;
+    private final Dependencies deps;
     /** By object, the sum of all additions; -1 if clients do not only add to it. */
-    private final long[] all;
+    private final long[] totals;
 
     private PossibleSums(Serialization goal) {
         this.goal = goal;
-        this.on = goal.order().dependencies();
-        this.all = new long[on.objects()];
-        for (int i = 0; i < on.size(); i++) {
-            int object = on.object(i);
-            if (on.isChange(i) && goal.has(i)) {
-                all[object] = Growth.of(on.kind(object)) == Growth.SUM
-                        ? all[object] + Operations.delta(on.operation(i))
+        this.deps = goal.order().dependencies();
+        this.totals = new long[deps.objects()];
+        for (int i = 0; i < deps.size(); i++) {
+            int object = deps.object(i);
+            if (deps.isChange(i) && goal.has(i)) {
+                totals[object] = Growth.of(deps.kind(object)) == Growth.SUM
+                        ? totals[object] + Operations.delta(deps.operation(i))
                         : -1;
             }
         }
@@ -47,26 +47,26 @@ final class PossibleSums {
     private @Nullable Verdict exceeded() {
         int first = Dependencies.NONE;
         long most = 0;
-        long[] later = new long[on.objects()];
+        long[] later = new long[deps.objects()];
         Map<Integer, List<Integer>> unanswered = unanswered();
-        for (int[] chain : on.chains()) {
+        for (int[] chain : deps.chains()) {
             Arrays.fill(later, 0);
             for (int at = chain.length - 1; at >= 0; at--) {
-                int now = chain[at];
-                int object = on.object(now);
-                for (int change : unanswered.getOrDefault(now, List.of())) {
-                    later[on.object(change)] += Operations.delta(on.operation(change));
+                int index = chain[at];
+                int object = deps.object(index);
+                for (int change : unanswered.getOrDefault(index, List.of())) {
+                    later[deps.object(change)] += Operations.delta(deps.operation(change));
                 }
-                long possible = all[object] - (precedesOwn(now) ? later[object] : 0);
-                boolean judged = goal.judges(now) && on.operation(now).ok() && all[object] >= 0;
+                long possible = totals[object] - (precedesOwnAdditions(index) ? later[object] : 0);
+                boolean judged = goal.judges(index) && deps.operation(index).ok() && totals[object] >= 0;
                 if (judged
-                        && Operations.sum(on.operation(now)) > possible
-                        && (first < 0 || now < first)) {
-                    first = now;
+                        && Operations.sum(deps.operation(index)) > possible
+                        && (first < 0 || index < first)) {
+                    first = index;
                     most = possible;
                 }
-                if (on.isChange(now) && goal.order().within(now) && goal.has(now)) {
-                    later[object] += Operations.delta(on.operation(now));
+                if (deps.isChange(index) && goal.order().within(index) && goal.has(index)) {
+                    later[object] += Operations.delta(deps.operation(index));
                 }
             }
         }
@@ -74,7 +74,7 @@ final class PossibleSums {
     }
 
     /** Whether an operation comes before its client's later additions. */
-    private boolean precedesOwn(int operation) {
+    private boolean precedesOwnAdditions(int operation) {
         return goal.ofGuarantee() || goal.order().keepsSession(operation);
     }
 
@@ -82,33 +82,33 @@ final class PossibleSums {
     private Map<Integer, List<Integer>> unanswered() {
         Map<Integer, List<Integer>> next = new LinkedHashMap<>();
         for (int change :
-                on.select(i -> on.after(i) >= 0 && !on.operation(i).ok() && goal.has(i))) {
-            next.computeIfAbsent(on.after(change), _ -> new ArrayList<>()).add(change);
+                deps.select(i -> deps.after(i) >= 0 && !deps.operation(i).ok() && goal.has(i))) {
+            next.computeIfAbsent(deps.after(change), _ -> new ArrayList<>()).add(change);
         }
         return next;
     }
 
     private boolean follows(int later, int earlier) {
-        int last = on.after(later) >= 0 ? on.after(later) : later;
-        return on.chain(last) == on.chain(earlier)
+        int last = deps.after(later) >= 0 ? deps.after(later) : later;
+        return deps.chain(last) == deps.chain(earlier)
                 && (last > earlier || (last == earlier && later != earlier));
     }
 
     private Verdict tooMuch(int answered, long most) {
-        Operation operation = on.operation(answered);
+        Operation operation = deps.operation(answered);
         List<Integer> named = new ArrayList<>();
-        for (int i = 0; i < on.size(); i++) {
-            boolean later = precedesOwn(answered) && follows(i, answered);
-            if (on.isChange(i) && on.object(i) == on.object(answered) && !later) {
+        for (int i = 0; i < deps.size(); i++) {
+            boolean later = precedesOwnAdditions(answered) && follows(i, answered);
+            if (deps.isChange(i) && deps.object(i) == deps.object(answered) && !later) {
                 named.add(i);
             }
         }
-        if (!on.isChange(answered)) {
+        if (!deps.isChange(answered)) {
             named.add(answered);
         }
         return Verdict.invalid(
                 operation.text() + ", but the additions that it can include make only " + most
                         + ".",
-                Witness.evidence(on, named.stream().mapToInt(i -> i).toArray()));
+                Witness.evidence(deps, named.stream().mapToInt(i -> i).toArray()));
     }
 }

@@ -1,6 +1,6 @@
 package dev.anachron.check.order;
 
-/** Which changes are the predecessors of a change, together with their own predecessors. */
+/** Says which changes must be visible wherever a given change is: its predecessors. The relation is transitive. */
 public enum PredecessorRule {
     /** The predecessors of a change are the changes that its client made before it. */
     EARLIER_CHANGES,

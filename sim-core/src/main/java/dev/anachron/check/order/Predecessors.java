@@ -12,7 +12,7 @@ import java.util.function.IntConsumer;
  * linear time.
  */
 final class Predecessors {
-    private final Dependencies on;
+    private final Dependencies deps;
     private final PredecessorRule rule;
     private final Answers answers;
     private final Marks changes;
@@ -20,14 +20,14 @@ final class Predecessors {
     private final IntList queue = new IntList();
 
     /** By change, the later change from which the search reached it. */
-    private final int[] later;
+    private final int[] reachedFrom;
 
     /** By change, the read through which the search reached it, if any. */
-    private final int[] through;
+    private final int[] throughRead;
 
     private long work;
 
-    /** Remembers for each operation the searches that visited it: for none, one or several objects. */
+    /** Marks the operations that were visited in this round, each with the object of that search, or {@code SEVERAL}. */
     private static final class Marks {
         private static final int SEVERAL = -1;
 
@@ -40,7 +40,7 @@ final class Predecessors {
             objects = new int[size];
         }
 
-        /** Whether the visit is new. Two objects are enough: any third differs from one of them. */
+        /** Marks a visit, and returns whether it is new. Visits for two objects are enough, since a search skips only its own object. */
         boolean visit(int operation, int object) {
             boolean first = markedIn[operation] != round;
             if (!first && (objects[operation] == object || objects[operation] == SEVERAL)) {
@@ -52,14 +52,14 @@ final class Predecessors {
         }
     }
 
-    Predecessors(Dependencies on, PredecessorRule rule, Answers answers) {
-        this.on = on;
+    Predecessors(Dependencies deps, PredecessorRule rule, Answers answers) {
+        this.deps = deps;
         this.rule = rule;
         this.answers = answers;
-        this.changes = new Marks(on.size());
-        this.operations = new Marks(on.size());
-        this.later = new int[on.size()];
-        this.through = new int[on.size()];
+        this.changes = new Marks(deps.size());
+        this.operations = new Marks(deps.size());
+        this.reachedFrom = new int[deps.size()];
+        this.throughRead = new int[deps.size()];
     }
 
     /** Starts again, for another session. */
@@ -70,7 +70,7 @@ final class Predecessors {
 
     /** The read through which a search last reached a change; {@link Dependencies#NONE} for none. */
     int through(int change) {
-        return through[change];
+        return throughRead[change];
     }
 
     /** The number of visits so far. */
@@ -80,20 +80,20 @@ final class Predecessors {
 
     /** Reports the predecessors of a change on other objects, except some that were reported before. */
     void search(int seen, IntConsumer found) {
-        int object = on.object(seen);
+        int object = deps.object(seen);
         queue.cut(0);
         reach(seen, seen, Dependencies.NONE, object);
         for (int at = 0; at < queue.size(); at++) {
             int change = queue.get(at);
-            if (on.object(change) != object) {
+            if (deps.object(change) != object) {
                 found.accept(change);
             }
             follow(change, change, object);
-            for (int now = on.clientOrder().lastBefore(change);
-                    now >= 0 && operations.visit(now, object);
-                    now = on.clientOrder().previousAnswer(now)) {
+            for (int current = deps.clientOrder().lastBefore(change);
+                    current >= 0 && operations.visit(current, object);
+                    current = deps.clientOrder().previousAnswer(current)) {
                 work++;
-                follow(now, change, object);
+                follow(current, change, object);
             }
             for (int included : answers.includedIn(change)) {
                 reach(included, change, Dependencies.NONE, object);
@@ -107,7 +107,7 @@ final class Predecessors {
             for (int source : answers.saw(operation)) {
                 reach(source, change, operation, object);
             }
-        } else if (operation != change && on.isChange(operation)) {
+        } else if (operation != change && deps.isChange(operation)) {
             reach(operation, change, Dependencies.NONE, object);
         }
     }
@@ -115,8 +115,8 @@ final class Predecessors {
     private void reach(int reached, int from, int read, int object) {
         work++;
         if (changes.visit(reached, object)) {
-            later[reached] = from;
-            through[reached] = read;
+            reachedFrom[reached] = from;
+            throughRead[reached] = read;
             queue.add(reached);
         }
     }
@@ -126,28 +126,28 @@ final class Predecessors {
         forget();
         search(seen, _ -> {});
         List<PathStep> steps = new ArrayList<>();
-        int now = predecessor;
-        while (now != seen) {
-            int next = later[now];
-            if (through[now] >= 0 && through[now] != next) {
-                steps.add(new PathStep(now, through[now], Cycle.SESSION));
-                now = through[now];
+        int current = predecessor;
+        while (current != seen) {
+            int next = reachedFrom[current];
+            if (throughRead[current] >= 0 && throughRead[current] != next) {
+                steps.add(new PathStep(current, throughRead[current], Cycle.SESSION));
+                current = throughRead[current];
             } else {
                 // many changes of one counter or set in the store's order are one step
-                while (next != seen && included(now, next) && included(next, later[next])) {
-                    next = later[next];
+                while (next != seen && included(current, next) && included(next, reachedFrom[next])) {
+                    next = reachedFrom[next];
                 }
             }
-            steps.add(new PathStep(now, next, Cycle.SESSION));
-            now = next;
+            steps.add(new PathStep(current, next, Cycle.SESSION));
+            current = next;
         }
         return steps;
     }
 
     private boolean included(int change, int in) {
-        return on.knowledge().byStore()
-                && through[change] < 0
-                && on.object(change) == on.object(in)
-                && !on.isRegister(on.object(in));
+        return deps.knowledge().byStore()
+                && throughRead[change] < 0
+                && deps.object(change) == deps.object(in)
+                && !deps.isRegister(deps.object(in));
     }
 }

@@ -31,23 +31,23 @@ import org.jspecify.annotations.Nullable;
  * do not name replicas. Within one object, it would make every step back break three guarantees.
  */
 public final class Propagation {
-    /** The steps of all searches; only long histories with thousands of clients need more. */
+    /** The budget of steps for all searches; only long histories with thousands of clients need more. */
     public static final long STEPS = 400_000_000;
 
-    /** The steps for a verdict that was not asked for. */
+    /** The smaller budget for a model that the scenario does not ask about. */
     public static final long FEW_STEPS = 20_000_000;
 
     /** An edge costs as much as this many steps, which bounds their memory. */
     private static final int STEPS_PER_EDGE = 16;
 
-    private final Dependencies on;
+    private final Dependencies deps;
 
     private final @Nullable AmbiguousAnswers ambiguous;
     private final Answers answers;
     private final long budget;
     private final Predecessors predecessors;
 
-    /** By change, its slot, which it shares with the changes that it makes superfluous. */
+    /** By change, its slot. A slot has the changes of one object by one connection, of which only the latest due one matters. */
     private final int[] slots;
 
     /** By slot, the last change that is due in the current session. */
@@ -56,10 +56,10 @@ public final class Propagation {
     /** By object, the slots in which a change is due. */
     private final Map<Integer, IntList> dueSlots = new LinkedHashMap<>();
 
-    /** Each due change comes before the one that the read at the same index returned. */
-    private final List<Due> earlier = new ArrayList<>();
+    /** Pairs by index: the due change must come before the change that the read returned. */
+    private final List<Due> edgeChanges = new ArrayList<>();
 
-    private final IntList reads = new IntList();
+    private final IntList edgeReads = new IntList();
     private long work;
     private boolean tested;
 
@@ -75,25 +75,25 @@ public final class Propagation {
     private record Due(int change, int seen, int witness, int through) {}
 
     private Propagation(
-            Dependencies on,
+            Dependencies deps,
             PredecessorRule rule,
             @Nullable AmbiguousAnswers ambiguous,
             long budget) {
         this.budget = budget;
-        this.on = on;
-        Writers writers = on.writers();
+        this.deps = deps;
+        Writers writers = deps.writers();
         this.ambiguous = ambiguous;
-        this.answers = ambiguous == null ? on.shared(Answers.CERTAIN) : new Answers(on, ambiguous);
-        this.predecessors = new Predecessors(on, rule, answers);
-        this.slots = new int[on.size()];
-        this.due = new Due[writers.slots() + on.size()];
+        this.answers = ambiguous == null ? deps.shared(Answers.CERTAIN) : new Answers(deps, ambiguous);
+        this.predecessors = new Predecessors(deps, rule, answers);
+        this.slots = new int[deps.size()];
+        this.due = new Due[writers.slots() + deps.size()];
         for (int slot = 0; slot < writers.slots(); slot++) {
             for (int change : writers.changes(slot)) {
                 // Only monotonic writes lets a client's later item stand for its earlier ones.
                 boolean alone = rule == PredecessorRule.READ_CHANGES
-                        && !on.knowledge().byStore()
-                        && !on.isRegister(on.object(change))
-                        && !(on.operation(change).command() instanceof Command.Add);
+                        && !deps.knowledge().byStore()
+                        && !deps.isRegister(deps.object(change))
+                        && !(deps.operation(change).command() instanceof Command.Add);
                 slots[change] = alone ? writers.slots() + change : slot;
             }
         }
@@ -105,27 +105,27 @@ public final class Propagation {
      * @param demanded the order of changes that the model demands, without a cycle
      */
     public static Result of(Order demanded, PredecessorRule rule, long budget) {
-        Dependencies on = demanded.dependencies();
+        Dependencies deps = demanded.dependencies();
         Verdict shown = ShownPredecessors.missing(demanded, rule);
         if (shown != null
-                || IntStream.range(0, on.clientOrder().clients())
-                        .noneMatch(client -> readsSeveral(on, client))) {
+                || IntStream.range(0, deps.clientOrder().clients())
+                        .noneMatch(client -> readsSeveral(deps, client))) {
             return new Result(shown, false);
         }
-        Propagation certain = new Propagation(on, rule, null, budget);
-        Verdict verdict = certain.lacking();
-        verdict = verdict == null ? certain.circular(demanded) : verdict;
-        if (verdict == null && !on.knowledge().byStore() && on.knowledge().ofSources() != null) {
-            Dependencies whole = on.whole();
+        Propagation certain = new Propagation(deps, rule, null, budget);
+        Verdict verdict = certain.firstLackingRead();
+        verdict = verdict == null ? certain.findCycle(demanded) : verdict;
+        if (verdict == null && !deps.knowledge().byStore() && deps.knowledge().ofSources() != null) {
+            Dependencies whole = deps.whole();
             verdict = new Propagation(whole, rule, new AmbiguousAnswers(whole, rule), budget)
-                    .lacking();
+                    .firstLackingRead();
         }
         return new Result(verdict, certain.tested);
     }
 
-    private static boolean readsSeveral(Dependencies on, int client) {
-        return Arrays.stream(on.clientOrder().select(client, step -> Answers.reads(on, step)))
-                        .map(on::object)
+    private static boolean readsSeveral(Dependencies deps, int client) {
+        return Arrays.stream(deps.clientOrder().select(client, step -> Answers.reads(deps, step)))
+                        .map(deps::object)
                         .distinct()
                         .limit(2)
                         .count()
@@ -133,19 +133,19 @@ public final class Propagation {
     }
 
     /** The verdict on the first read that lacks a change by itself; null if there is none. */
-    private @Nullable Verdict lacking() {
-        for (int client = 0; client < on.clientOrder().clients(); client++) {
-            if (!readsSeveral(on, client)) {
+    private @Nullable Verdict firstLackingRead() {
+        for (int client = 0; client < deps.clientOrder().clients(); client++) {
+            if (!readsSeveral(deps, client)) {
                 continue;
             }
             forget();
-            for (int step : on.clientOrder().steps(client)) {
-                Verdict broken = step >= 0 && on.operation(step).isRead() ? judge(step) : null;
+            for (int step : deps.clientOrder().steps(client)) {
+                Verdict broken = step >= 0 && deps.operation(step).isRead() ? judge(step) : null;
                 if (broken != null) {
                     return broken;
                 } else if (step < 0) {
                     for (int seen : answers.saw(~step)) {
-                        predecessors.search(seen, change -> demand(change, seen, ~step));
+                        predecessors.search(seen, change -> markDue(change, seen, ~step));
                     }
                 }
                 if (tooLong()) {
@@ -161,7 +161,7 @@ public final class Propagation {
     }
 
     private Verdict undecided() {
-        return Verdict.unknown("Undecided: with " + on.clientOrder().clients()
+        return Verdict.unknown("Undecided: with " + deps.clientOrder().clients()
                 + " clients, it takes too long to work out what each should have seen.");
     }
 
@@ -175,10 +175,10 @@ public final class Propagation {
         dueSlots.clear();
     }
 
-    private void demand(int change, int seen, int witness) {
+    private void markDue(int change, int seen, int witness) {
         Due before = due[slots[change]];
         if (before == null) {
-            dueSlots.computeIfAbsent(on.object(change), _ -> new IntList()).add(slots[change]);
+            dueSlots.computeIfAbsent(deps.object(change), _ -> new IntList()).add(slots[change]);
         }
         if (before == null || before.change() < change) {
             due[slots[change]] = new Due(change, seen, witness, predecessors.through(change));
@@ -191,7 +191,7 @@ public final class Propagation {
 
     /** Keeps the slots few: a change is superfluous if its open client has made a later one that is due. */
     private void dropSuperfluous(IntList dueOfObject) {
-        ClientOrder clients = on.clientOrder();
+        ClientOrder clients = deps.clientOrder();
         Map<Integer, Integer> latest = new LinkedHashMap<>();
         for (int at = 0; at < dueOfObject.size(); at++) {
             int change = dueIn(dueOfObject.get(at)).change();
@@ -212,13 +212,13 @@ public final class Propagation {
     }
 
     private @Nullable Verdict judge(int read) {
-        IntList dueOfObject = dueSlots.get(on.object(read));
+        IntList dueOfObject = dueSlots.get(deps.object(read));
         if (dueOfObject == null) {
             return null;
         }
         tested = true;
-        if (on.clientOrder().anyOpen()
-                && (on.isRegister(on.object(read)) || on.knowledge().byStore())) {
+        if (deps.clientOrder().anyOpen()
+                && (deps.isRegister(deps.object(read)) || deps.knowledge().byStore())) {
             dropSuperfluous(dueOfObject);
         }
         int[] changes = new int[dueOfObject.size()];
@@ -231,18 +231,18 @@ public final class Propagation {
         }
         if (lack != null) {
             List<List<PathStep>> ways = Arrays.stream(lack.changes)
-                    .mapToObj(change -> way(dueIn(slots[change]), read))
+                    .mapToObj(change -> pathToRead(dueIn(slots[change]), read))
                     .toList();
-            return Witness.lacking(on, ways, lack.grounds);
+            return Witness.lacking(deps, ways, lack.grounds);
         }
         if (ambiguous == null && answers.namesOneChange(read)) {
-            int source = on.source(read);
+            int source = deps.source(read);
             for (int change : changes) {
                 if (change != source
-                        && !on.madeBefore(change, source)
-                        && !on.reversed(source, change)) {
-                    earlier.add(dueIn(slots[change]));
-                    reads.add(read);
+                        && !deps.madeBefore(change, source)
+                        && !deps.reversed(source, change)) {
+                    edgeChanges.add(dueIn(slots[change]));
+                    edgeReads.add(read);
                     work += STEPS_PER_EDGE;
                 }
             }
@@ -251,7 +251,7 @@ public final class Propagation {
     }
 
     /** The steps from a change to the read in which it is due. */
-    private List<PathStep> way(Due due, int read) {
+    private List<PathStep> pathToRead(Due due, int read) {
         List<PathStep> steps = predecessors.path(due.change(), due.seen());
         steps.add(new PathStep(due.seen(), due.witness(), Cycle.SESSION));
         steps.add(new PathStep(due.witness(), read, Cycle.SESSION));
@@ -262,37 +262,37 @@ public final class Propagation {
      * A read of a register may have returned something newer than what was due, but one order of
      * changes must fit all reads of a session. Usually one order fits all sessions.
      */
-    private @Nullable Verdict circular(Order demanded) {
-        if (earlier.isEmpty()
-                || (!on.knowledge().shown()
-                        && withReadEdges(demanded, 0, earlier.size()).sorted() != null)) {
+    private @Nullable Verdict findCycle(Order demanded) {
+        if (edgeChanges.isEmpty()
+                || (!deps.knowledge().shown()
+                        && withReadEdges(demanded, 0, edgeChanges.size()).sorted() != null)) {
             return null;
         }
         int from = 0;
-        while (from < earlier.size() && !tooLong()) {
-            int client = on.clientOrder().client(reads.get(from));
+        while (from < edgeChanges.size() && !tooLong()) {
+            int client = deps.clientOrder().client(edgeReads.get(from));
             int until = from;
-            while (until < earlier.size() && on.clientOrder().client(reads.get(until)) == client) {
+            while (until < edgeChanges.size() && deps.clientOrder().client(edgeReads.get(until)) == client) {
                 until++;
             }
             Order order = withReadEdges(demanded, from, until);
-            int[] showing = on.clientOrder().select(client, on::shows);
+            int[] showing = deps.clientOrder().select(client, deps::shows);
             if (showing.length > 0) {
-                order = order.with(ReadsOfGrowingObjects.listed(on, showing));
+                order = order.with(ReadsOfGrowingObjects.listed(deps, showing));
             }
             if (order.sorted() == null) {
                 return witness(order, demanded.edges(), from, until);
             }
-            work += 4L * (on.size() + order.edges());
+            work += 4L * (deps.size() + order.edges());
             from = until;
         }
-        return from < earlier.size() ? undecided() : null;
+        return from < edgeChanges.size() ? undecided() : null;
     }
 
     private Order withReadEdges(Order demanded, int from, int until) {
         Order order = demanded.copy();
         for (int at = from; at < until; at++) {
-            order.add(earlier.get(at).change(), on.source(reads.get(at)), reads.get(at));
+            order.add(edgeChanges.get(at).change(), deps.source(edgeReads.get(at)), edgeReads.get(at));
         }
         return order;
     }
@@ -300,7 +300,7 @@ public final class Propagation {
     private Verdict witness(Order order, int firstEdge, int from, int until) {
         return Witness.circular(order, edge -> {
             int at = from + edge - firstEdge;
-            return at >= from && at < until ? way(earlier.get(at), reads.get(at)) : List.of();
+            return at >= from && at < until ? pathToRead(edgeChanges.get(at), edgeReads.get(at)) : List.of();
         });
     }
 }

@@ -15,27 +15,26 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The questions about reads that several checkers ask. */
+/**
+ * Helpers that the checkers of order share: they select the reads that constrain an order, find a
+ * read of a value that was never written, and word the verdict if no violation was found.
+ */
 public final class Reads {
     private Reads() {}
 
-    /**
-     * The operations of all sessions of which it is certain which single change they saw, if any.
-     */
-    public static int[] binding(Dependencies on) {
-        return on.select(on::binds);
+    /** The operations that are known to have seen one particular change, or the initial state. */
+    public static int[] binding(Dependencies deps) {
+        return deps.select(deps::binds);
     }
 
-    /** The operations that tell all that they saw: no change, one or several. */
-    public static int[] telling(Dependencies on) {
-        return on.select(i -> on.binds(i) || on.shows(i));
+    /** The operations whose answers name all changes that they saw, be it none, one or several. */
+    public static int[] telling(Dependencies deps) {
+        return deps.select(i -> deps.binds(i) || deps.shows(i));
     }
 
-    /**
-     * The operations of one client of which it is certain which single change they saw, if any.
-     */
-    public static int[] binding(Dependencies on, int client) {
-        return on.clientOrder().select(client, on::binds);
+    /** The operations of one client that are known to have seen one particular change, or the initial state. */
+    public static int[] binding(Dependencies deps, int client) {
+        return deps.clientOrder().select(client, deps::binds);
     }
 
     /** {@code 1 read}, {@code 2 reads}. */
@@ -43,32 +42,29 @@ public final class Reads {
         return Counts.of(reads.length, "read");
     }
 
-    /**
-     * The breach that every model forbids: a read of a value that was never written. Null if there
-     * is none.
-     */
-    public static @Nullable Verdict thinAir(Dependencies on) {
-        for (int i = 0; i < on.size(); i++) {
-            if (on.source(i) == Source.THIN_AIR) {
-                return neverWritten(on, i);
+    /** Finds the breach that every model forbids: a read of a value that was never written. Null if there is none. */
+    public static @Nullable Verdict thinAir(Dependencies deps) {
+        for (int i = 0; i < deps.size(); i++) {
+            if (deps.source(i) == Source.THIN_AIR) {
+                return neverWritten(deps, i);
             }
         }
         return null;
     }
 
     /** The verdict on a read of a value that was never written. */
-    private static Verdict neverWritten(Dependencies on, int read) {
-        Operation operation = on.operation(read);
+    private static Verdict neverWritten(Dependencies deps, int read) {
+        Operation operation = deps.operation(read);
         Value expected = Effect.expected(operation);
-        List<Evidence> evidence = new ArrayList<>(List.of(Witness.evidence(on, read)));
-        for (int i = 0; i < on.size() && !operation.ok(); i++) {
-            if (on.saw(i, read)) {
-                evidence.add(Witness.evidence(on, i));
+        List<Evidence> evidence = new ArrayList<>(List.of(Witness.evidence(deps, read)));
+        for (int i = 0; i < deps.size() && !operation.ok(); i++) {
+            if (deps.saw(i, read)) {
+                evidence.add(Witness.evidence(deps, i));
             }
         }
         return Verdict.invalid(
-                on.history().words().text(operation) + ", but "
-                        + repeated(operation, on.history())
+                deps.history().words().text(operation) + ", but "
+                        + repeated(operation, deps.history())
                                 .orElse((expected == null ? operation.value() : expected).text()
                                         + " was never written to "
                                         + operation.command().key())
@@ -109,16 +105,17 @@ public final class Reads {
     }
 
     /**
-     * The verdict if no breach was found of a model that binds a client to what it has heard of.
+     * The verdict if no breach was found of a model under which a client must see what it has heard
+     * of.
      *
      * @param tested whether the {@linkplain #telling reads} could have shown a breach
-     * @param fit the rest of the sentence that begins with their number
+     * @param sentenceEnd the rest of the sentence that begins with their number
      */
-    public static Verdict allFit(Dependencies on, Predicate<int[]> tested, String fit) {
-        int[] reads = telling(on);
-        String doubt = on.knowledge().doubt();
+    public static Verdict allFit(Dependencies deps, Predicate<int[]> tested, String sentenceEnd) {
+        int[] reads = telling(deps);
+        String doubt = deps.knowledge().doubt();
         return tested.test(reads)
-                ? kept(doubt, true, count(reads) + " " + fit)
+                ? kept(doubt, true, count(reads) + " " + sentenceEnd)
                 : kept(doubt, false, "no client read anything of which it had heard before.");
     }
 }

@@ -21,35 +21,29 @@ import org.jspecify.annotations.Nullable;
  * The edges of the reads determine everything: if they form no cycle, a view exists, and no search is needed.
  */
 public final class ReadsOfGrowingObjects {
-    /** With more chains, an edge for each pair of them would take too much memory. */
-    private static final int DIRECT_TOPS = 4;
+    /** If a read shows changes of more chains, its edges meet in a junction, since an edge for each pair would take too much memory. */
+    private static final int MAX_DIRECT_CHAINS = 4;
 
     private final Order order;
-    private final Dependencies on;
+    private final Dependencies deps;
     private final Writers writers;
 
-    /**
-     * By change, one more than the number of the last read that was marked and shows it; 0 if none
-     * does.
-     */
+    /** By change, 1 + the number of the last marked read that shows it; 0 if none does. */
     private final int[] shownBy;
 
     private ReadsOfGrowingObjects(Order order) {
         this.order = order;
-        this.on = order.dependencies();
-        this.writers = on.writers();
-        this.shownBy = new int[on.size()];
+        this.deps = order.dependencies();
+        this.writers = deps.writers();
+        this.shownBy = new int[deps.size()];
     }
 
     /** The reads of all sessions that show several changes. */
-    public static int[] reads(Dependencies on) {
-        return on.select(on::shows);
+    public static int[] reads(Dependencies deps) {
+        return deps.select(deps::shows);
     }
 
-    /**
-     * For an order that contains the reads, each after the changes that it shows: puts each read
-     * before the changes that it lacks.
-     */
+    /** Puts each read before the changes that it lacks. The order must already have each read after the changes that it shows. */
     public static void around(Order order, int[] reads) {
         new ReadsOfGrowingObjects(order).beforeLacking(reads, null);
     }
@@ -60,18 +54,18 @@ public final class ReadsOfGrowingObjects {
      * cycle.
      */
     public static void amongKnown(Order order, int[] reads, Clocks clocks) {
-        ReadsOfGrowingObjects shown = new ReadsOfGrowingObjects(order);
-        shown.beforeLacking(reads, clocks);
-        for (int client = 0; client < shown.on.clientOrder().clients(); client++) {
-            shown.onlyAtTheEnd(client);
+        ReadsOfGrowingObjects edges = new ReadsOfGrowingObjects(order);
+        edges.beforeLacking(reads, clocks);
+        for (int client = 0; client < edges.deps.clientOrder().clients(); client++) {
+            edges.onlyAtTheEnd(client);
         }
     }
 
     /** Puts each read before the changes that it lacks; with clocks, only before those in its past. */
     private void beforeLacking(int[] reads, @Nullable Clocks clocks) {
         for (int read : reads) {
-            mark(read);
-            for (int slot = begin(read); slot < end(read); slot++) {
+            markShown(read);
+            for (int slot = firstSlot(read); slot < endSlot(read); slot++) {
                 int lacking = firstLacking(read, slot);
                 if (lacking >= 0 && (clocks == null || clocks.precedes(lacking, read))) {
                     order.add(read, lacking, read);
@@ -88,18 +82,18 @@ public final class ReadsOfGrowingObjects {
     private void onlyAtTheEnd(int client) {
         // By object, the answered reads that are not the beginning of another one.
         Map<Integer, List<Integer>> longest = new LinkedHashMap<>();
-        for (int step : on.clientOrder().steps(client)) {
+        for (int step : deps.clientOrder().steps(client)) {
             int read = step < 0 ? ~step : step;
-            if (!on.shows(read) || !on.inOrder(on.object(read))) {
+            if (!deps.shows(read) || !deps.inOrder(deps.object(read))) {
                 continue;
             }
-            List<Integer> known = longest.computeIfAbsent(on.object(read), _ -> new ArrayList<>());
+            List<Integer> known = longest.computeIfAbsent(deps.object(read), _ -> new ArrayList<>());
             if (step >= 0) {
                 known.forEach(before -> addedAtTheEnd(before, read));
             } else {
                 known.removeIf(before ->
-                        on.clientOrder().precedes(before, read) || on.showsPrefix(before, read));
-                if (known.stream().noneMatch(other -> on.showsPrefix(read, other))) {
+                        deps.clientOrder().precedes(before, read) || deps.showsPrefix(before, read));
+                if (known.stream().noneMatch(other -> deps.showsPrefix(read, other))) {
                     known.add(read);
                 }
             }
@@ -107,10 +101,10 @@ public final class ReadsOfGrowingObjects {
     }
 
     private void addedAtTheEnd(int before, int read) {
-        int[] old = on.shown(before);
-        if (!on.showsPrefix(before, read)) {
-            mark(before);
-            for (int change : on.shown(read)) {
+        int[] old = deps.shown(before);
+        if (!deps.showsPrefix(before, read)) {
+            markShown(before);
+            for (int change : deps.shown(read)) {
                 if (shownBy[change] != before + 1) {
                     order.add(old[old.length - 1], change, before);
                 }
@@ -118,49 +112,46 @@ public final class ReadsOfGrowingObjects {
         }
     }
 
-    /**
-     * For an order without the reads: puts the changes that each read shows before those that it
-     * lacks.
-     */
+    /** Puts the changes that each read shows before those that it lacks. This is for an order that does not contain the reads. */
     public static void between(Order order, int[] reads) {
-        ReadsOfGrowingObjects shown = new ReadsOfGrowingObjects(order);
+        ReadsOfGrowingObjects edges = new ReadsOfGrowingObjects(order);
         int[] last = new int[order.dependencies().chains().length];
-        for (int read : shown.inOrder(reads)) {
-            shown.mark(read);
-            int[] tops = shown.tops(read, last);
-            if (tops.length > DIRECT_TOPS) {
+        for (int read : edges.inOrder(reads)) {
+            edges.markShown(read);
+            int[] latest = edges.latestShown(read, last);
+            if (latest.length > MAX_DIRECT_CHAINS) {
                 int junction = order.junction();
-                for (int top : tops) {
-                    order.add(top, junction, read);
+                for (int latestChange : latest) {
+                    order.add(latestChange, junction, read);
                 }
-                tops = new int[] {junction};
+                latest = new int[] {junction};
             }
-            for (int slot = shown.begin(read); slot < shown.end(read); slot++) {
-                int lacking = shown.firstLacking(read, slot);
-                for (int top : lacking < 0 ? new int[0] : tops) {
-                    order.add(top, lacking, read);
+            for (int slot = edges.firstSlot(read); slot < edges.endSlot(read); slot++) {
+                int lacking = edges.firstLacking(read, slot);
+                for (int latestChange : lacking < 0 ? new int[0] : latest) {
+                    order.add(latestChange, lacking, read);
                 }
             }
         }
     }
 
     /** The order of changes that lists and texts show; empty if they contradict each other. */
-    static Order listed(Dependencies on, int[] reads) {
-        Order order = Order.empty(on);
+    static Order listed(Dependencies deps, int[] reads) {
+        Order order = Order.empty(deps);
         new ReadsOfGrowingObjects(order).inOrder(reads);
-        return order.sorted() == null ? Order.empty(on) : order;
+        return order.sorted() == null ? Order.empty(deps) : order;
     }
 
-    private int begin(int read) {
-        return writers.begin(on.object(read));
+    private int firstSlot(int read) {
+        return writers.begin(deps.object(read));
     }
 
-    private int end(int read) {
-        return writers.end(on.object(read));
+    private int endSlot(int read) {
+        return writers.end(deps.object(read));
     }
 
-    private void mark(int read) {
-        for (int change : on.shown(read)) {
+    private void markShown(int read) {
+        for (int change : deps.shown(read)) {
             shownBy[change] = read + 1;
         }
     }
@@ -178,29 +169,29 @@ public final class ReadsOfGrowingObjects {
      * The latest of the changes that a read shows: the last one of a list, and of a set the last
      * one of each chain. All others come before these.
      */
-    private int[] tops(int read, int[] last) {
-        int[] all = on.shown(read);
+    private int[] latestShown(int read, int[] last) {
+        int[] all = deps.shown(read);
         if (all.length == 0) {
             return all;
         }
-        if (on.inOrder(on.object(read))) {
+        if (deps.inOrder(deps.object(read))) {
             return new int[] {all[all.length - 1]};
         }
         IntList chains = new IntList();
         for (int change : all) {
-            int chain = on.chain(change);
+            int chain = deps.chain(change);
             if (last[chain] == 0) {
                 chains.add(chain);
             }
-            last[chain] = Math.max(last[chain], on.place(change));
+            last[chain] = Math.max(last[chain], deps.place(change));
         }
-        int[] tops = new int[chains.size()];
-        for (int i = 0; i < tops.length; i++) {
+        int[] latest = new int[chains.size()];
+        for (int i = 0; i < latest.length; i++) {
             int chain = chains.get(i);
-            tops[i] = on.chains()[chain][last[chain] - 1];
+            latest[i] = deps.chains()[chain][last[chain] - 1];
             last[chain] = 0;
         }
-        return tops;
+        return latest;
     }
 
     /**
@@ -212,27 +203,27 @@ public final class ReadsOfGrowingObjects {
     private int[] inOrder(int[] reads) {
         List<Integer> longestFirst = Arrays.stream(reads)
                 .boxed()
-                .sorted(Comparator.comparingInt(read -> -on.shown(read).length))
+                .sorted(Comparator.comparingInt(read -> -deps.shown(read).length))
                 .toList();
-        int[] longest = new int[on.objects()];
+        int[] longest = new int[deps.objects()];
         IntList telling = new IntList();
         for (int read : longestFirst) {
-            int object = on.object(read);
-            if (!on.inOrder(object)) {
-                if (longest[object] == 0 || !same(read, longest[object] - 1)) {
+            int object = deps.object(read);
+            if (!deps.inOrder(object)) {
+                if (longest[object] == 0 || !showSame(read, longest[object] - 1)) {
                     telling.add(read);
                     longest[object] = read + 1;
                 }
-            } else if (longest[object] == 0 || !on.showsPrefix(read, longest[object] - 1)) {
+            } else if (longest[object] == 0 || !deps.showsPrefix(read, longest[object] - 1)) {
                 telling.add(read);
-                order.addPath(on.shown(read), read);
+                order.addPath(deps.shown(read), read);
                 longest[object] = longest[object] == 0 ? read + 1 : longest[object];
             }
         }
         return telling.toArray();
     }
 
-    private boolean same(int read, int other) {
-        return on.shown(read).length == on.shown(other).length && on.showsPrefix(read, other);
+    private boolean showSame(int read, int other) {
+        return deps.shown(read).length == deps.shown(other).length && deps.showsPrefix(read, other);
     }
 }

@@ -16,7 +16,7 @@ import java.util.PriorityQueue;
 import java.util.stream.IntStream;
 
 /**
- * Which of two writes to a store without a leader was made later, for measurements of age and
+ * Decides which of two writes to a leaderless store was made later, for measurements of age and
  * loss. A write that began after another one had been acknowledged is newer, even if a wrong clock
  * gave it a smaller number. Of two writes that overlapped, the one with the greater number is newer.
  *

@@ -9,7 +9,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change that the store applied again, after a later change by the same client.
+ * A change that the store applied again, after a later change by the same client, as a late retry
+ * can cause. The components are numbers of operations in {@link Dependencies}.
  *
  * @param change the change that was applied twice
  * @param later the client's next change of the same object
@@ -21,29 +22,29 @@ public record RepeatedChange(int change, int later, int seen) {
      * change. A version that another change got does not count: some replicas answer with the newest
      * version that they know, whichever value they keep. Null if there is no such read.
      */
-    public static @Nullable RepeatedChange firstIn(Dependencies on) {
-        if (!on.knowledge().byStore()) {
+    public static @Nullable RepeatedChange firstIn(Dependencies deps) {
+        if (!deps.knowledge().byStore()) {
             return null;
         }
-        VersionOrder versions = on.versions;
-        int[] next = new int[on.size()];
+        VersionOrder versions = deps.versions;
+        int[] next = new int[deps.size()];
         Arrays.fill(next, Dependencies.NONE);
-        for (int client = 0; client < on.clientOrder().clients(); client++) {
-            findNext(on, client, next);
+        for (int client = 0; client < deps.clientOrder().clients(); client++) {
+            findNext(deps, client, next);
         }
         Set<Version> acknowledged = new LinkedHashSet<>();
         for (int change = 0; change < next.length; change++) {
-            if (on.isChange(change) && on.operation(change).ok()) {
-                acknowledged.add(versions.version(on.operation(change)));
+            if (deps.isChange(change) && deps.operation(change).ok()) {
+                acknowledged.add(versions.version(deps.operation(change)));
             }
         }
         for (int read = 0; read < next.length; read++) {
-            int seen = on.operation(read).isRead() ? on.source(read) : Dependencies.NONE;
+            int seen = deps.operation(read).isRead() ? deps.source(read) : Dependencies.NONE;
             if (seen >= 0
                     && next[seen] >= 0
-                    && !acknowledged.contains(versions.version(on.operation(read)))) {
+                    && !acknowledged.contains(versions.version(deps.operation(read)))) {
                 RepeatedChange repeat = new RepeatedChange(seen, next[seen], read);
-                if (repeat.happened(on, versions)) {
+                if (repeat.happened(deps, versions)) {
                     return repeat;
                 }
             }
@@ -52,12 +53,12 @@ public record RepeatedChange(int change, int later, int seen) {
     }
 
     /** Notes for each change the first acknowledged one of its object that the client began after the answer. */
-    private static void findNext(Dependencies on, int client, int[] next) {
+    private static void findNext(Dependencies deps, int client, int[] next) {
         Map<Integer, IntList> waiting = new LinkedHashMap<>();
-        for (int step : on.clientOrder().steps(client)) {
+        for (int step : deps.clientOrder().steps(client)) {
             int change = step < 0 ? ~step : step;
-            if (on.isChange(change) && on.operation(change).ok()) {
-                IntList earlier = waiting.computeIfAbsent(on.object(change), _ -> new IntList());
+            if (deps.isChange(change) && deps.operation(change).ok()) {
+                IntList earlier = waiting.computeIfAbsent(deps.object(change), _ -> new IntList());
                 if (step < 0) {
                     earlier.add(change);
                 }
@@ -68,12 +69,12 @@ public record RepeatedChange(int change, int later, int seen) {
         }
     }
 
-    private boolean happened(Dependencies on, VersionOrder versions) {
-        Version acknowledged = versions.version(on.operation(change));
-        Version next = versions.version(on.operation(later));
+    private boolean happened(Dependencies deps, VersionOrder versions) {
+        Version acknowledged = versions.version(deps.operation(change));
+        Version next = versions.version(deps.operation(later));
         return !acknowledged.equals(Version.NONE)
                 && !next.equals(Version.NONE)
                 && versions.precedes(acknowledged, next)
-                && versions.precedes(next, versions.version(on.operation(seen)));
+                && versions.precedes(next, versions.version(deps.operation(seen)));
     }
 }

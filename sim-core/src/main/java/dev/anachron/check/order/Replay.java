@@ -38,20 +38,20 @@ final class Replay {
      * unknown outcome.
      */
     static boolean givesSums(Dossier run) {
-        boolean log = !run.history().circumstances().leaderless();
+        boolean hasLog = !run.history().circumstances().leaderless();
         return run.byObject().stream()
                 .allMatch(object -> run.kind(object) instanceof ObjectKind.Register
-                        || givesSums(object.operations(), log));
+                        || givesSums(object.operations(), hasLog));
     }
 
-    private static boolean givesSums(List<Operation> operations, boolean log) {
+    private static boolean givesSums(List<Operation> operations, boolean hasLog) {
         List<Operation> changes = changesByVersion(operations);
         Set<Version> known = new LinkedHashSet<>();
         Map<NodeId, Operation> lastOfClient = new LinkedHashMap<>();
         Version last = Version.NONE;
         for (Operation change : changes) {
             Version version = change.version();
-            if (log ? !last.precedes(version) : last.compareTo(version) >= 0) {
+            if (hasLog ? !last.precedes(version) : last.compareTo(version) >= 0) {
                 return false;
             }
             // A store that has lost a client's change may give the next one an older version.
@@ -110,11 +110,11 @@ final class Replay {
             }
         }
         for (Operation read : operations) {
-            Value then = heldAt.get(read.version());
+            Value heldThen = heldAt.get(read.version());
             if (read.ok()
                     && read.isRead()
-                    && then != null
-                    && !Effect.found(read.value()).equals(Effect.found(then))) {
+                    && heldThen != null
+                    && !Effect.found(read.value()).equals(Effect.found(heldThen))) {
                 return false;
             }
         }

@@ -29,18 +29,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Saturation {
     /**
-     * With more slots of an object, edges that follow from others are left out. That saves quadratic
-     * memory if thousands of changes have an unknown outcome, but may lengthen a witness.
+     * A slot has the changes of one object by one chain. If an object has more slots than this,
+     * edges that follow from others are left out. That saves quadratic memory if thousands of
+     * changes have an unknown outcome, but may lengthen a witness.
      */
-    private static final int FEW_SLOTS = 64;
+    private static final int MAX_PLAIN_SLOTS = 64;
 
     private final Order order;
-    private final Dependencies on;
+    private final Dependencies deps;
     private final Writers writers;
     private final int[] reads;
     private final boolean bothWays;
 
-    /** By read, the last one of its object that its client had the answer to; empty if all slots are few. */
+    /** By read, the client's last read of the same object that was answered before it began; empty if there are few slots. */
     private final int[] lastRead;
 
     /** The result of {@link #run}. */
@@ -65,29 +66,29 @@ public final class Saturation {
      */
     public Saturation(Order order, int[] reads, boolean bothWays) {
         this.order = order;
-        this.on = order.dependencies();
-        this.writers = on.writers();
+        this.deps = order.dependencies();
+        this.writers = deps.writers();
         this.reads = reads;
         this.bothWays = bothWays;
-        this.lastRead = new int[writers.slots() > FEW_SLOTS ? on.size() : 0];
-        for (int client = 0; lastRead.length > 0 && client < on.clientOrder().clients(); client++) {
+        this.lastRead = new int[writers.slots() > MAX_PLAIN_SLOTS ? deps.size() : 0];
+        for (int client = 0; lastRead.length > 0 && client < deps.clientOrder().clients(); client++) {
             findLastReads(client);
         }
     }
 
     private void findLastReads(int client) {
         Map<Integer, Integer> byObject = new LinkedHashMap<>();
-        for (int step : on.clientOrder().steps(client)) {
+        for (int step : deps.clientOrder().steps(client)) {
             if (step >= 0) {
-                lastRead[step] = byObject.getOrDefault(on.object(step), Dependencies.NONE);
-            } else if (on.binds(~step)) {
-                byObject.put(on.object(~step), ~step);
+                lastRead[step] = byObject.getOrDefault(deps.object(step), Dependencies.NONE);
+            } else if (deps.binds(~step)) {
+                byObject.put(deps.object(~step), ~step);
             }
         }
     }
 
     private boolean hasManySlots(int read) {
-        return writers.end(on.object(read)) - writers.begin(on.object(read)) > FEW_SLOTS;
+        return writers.end(deps.object(read)) - writers.begin(deps.object(read)) > MAX_PLAIN_SLOTS;
     }
 
     /**
@@ -98,7 +99,7 @@ public final class Saturation {
      */
     public Outcome run(int rounds, int edges) {
         for (int read : reads) {
-            if (on.source(read) == Source.INITIAL) {
+            if (deps.source(read) == Source.INITIAL) {
                 beforeAll(read);
             }
         }
@@ -107,14 +108,14 @@ public final class Saturation {
             if (sorted == null) {
                 return Outcome.CIRCULAR;
             }
-            Clocks now = Clocks.of(order, sorted);
-            clocks = now;
+            Clocks current = Clocks.of(order, sorted);
+            clocks = current;
             int before = order.edges();
             for (int read : reads) {
-                if (on.source(read) >= 0) {
-                    overwritten(read, now);
+                if (deps.source(read) >= 0) {
+                    applyFirstRule(read, current);
                     if (bothWays) {
-                        overwriting(read, now);
+                        applySecondRule(read, current);
                     }
                 }
             }
@@ -126,9 +127,9 @@ public final class Saturation {
     }
 
     /** Applies the first rule once to each read, by the clocks of another order. */
-    public void once(Clocks now) {
+    public void once(Clocks current) {
         for (int read : reads) {
-            overwritten(read, now);
+            applyFirstRule(read, current);
         }
     }
 
@@ -142,7 +143,7 @@ public final class Saturation {
 
     /** A read that found the initial state came before all changes of its object. */
     private void beforeAll(int read) {
-        int object = on.object(read);
+        int object = deps.object(read);
         for (int slot = writers.begin(object); slot < writers.end(object); slot++) {
             int first = writers.changes(slot)[0];
             if (first != read) {
@@ -154,45 +155,45 @@ public final class Saturation {
     }
 
     /** The first rule: other changes before the read came before the change that it saw. */
-    private void overwritten(int read, Clocks now) {
-        int source = on.source(read);
+    private void applyFirstRule(int read, Clocks current) {
+        int source = deps.source(read);
         int earlier = hasManySlots(read) ? lastRead[read] : Dependencies.NONE;
-        int object = on.object(read);
+        int object = deps.object(read);
         for (int slot = writers.begin(object); slot < writers.end(object); slot++) {
-            int last = writers.lastUpTo(slot, now.before(read, writers.chain(slot)));
+            int last = writers.lastUpTo(slot, current.before(read, writers.chain(slot)));
             if (last < 0
                     || (earlier >= 0
-                            && last != on.source(earlier)
-                            && now.precedes(last, earlier))) {
+                            && last != deps.source(earlier)
+                            && current.precedes(last, earlier))) {
                 continue;
             }
             if (source == Source.INITIAL) {
                 order.add(read, last, read);
-            } else if (last != source && !now.precedes(last, source)) {
+            } else if (last != source && !current.precedes(last, source)) {
                 order.add(last, source, read);
             }
         }
     }
 
     /** The second rule: changes after the one that the read saw came after the read. */
-    private void overwriting(int read, Clocks now) {
-        int source = on.source(read);
+    private void applySecondRule(int read, Clocks current) {
+        int source = deps.source(read);
         int earliest = Dependencies.NONE;
-        int object = on.object(read);
+        int object = deps.object(read);
         for (int slot = writers.begin(object); slot < writers.end(object); slot++) {
             int[] all = writers.changes(slot);
-            if (!now.precedes(source, all[all.length - 1])) {
+            if (!current.precedes(source, all[all.length - 1])) {
                 continue;
             }
-            int first = BinarySearch.first(0, all.length, i -> now.precedes(source, all[i]));
+            int first = BinarySearch.first(0, all.length, i -> current.precedes(source, all[i]));
             int at = all[first] == read ? first + 1 : first;
             if (at == all.length
-                    || now.precedes(read, all[at])
-                    || (earliest >= 0 && now.precedes(earliest, all[at]))) {
+                    || current.precedes(read, all[at])
+                    || (earliest >= 0 && current.precedes(earliest, all[at]))) {
                 continue;
             }
             order.add(read, all[at], read);
-            if (hasManySlots(read) && (earliest < 0 || now.precedes(all[at], earliest))) {
+            if (hasManySlots(read) && (earliest < 0 || current.precedes(all[at], earliest))) {
                 earliest = all[at];
             }
         }

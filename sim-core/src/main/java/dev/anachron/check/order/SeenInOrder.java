@@ -14,12 +14,13 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A quick proof that the operations on registers are sequentially consistent in the store's own
- * order of writes. Then the session guarantees hold, too.
+ * Tries to prove, without a search, that the operations on registers are sequentially consistent in
+ * the store's own order of writes. Then the session guarantees hold, too.
  *
  * <p>Versions give the write that each read saw, and the write that replaced it. The read belongs
- * between these two, as does a condition that failed. If that forms no cycle with the order of each session, any topological order
- * explains all answers. Each operation adds only a few edges, however many clients there are.
+ * between these two, as does a condition that failed. If that forms no cycle with the order of each
+ * session, any topological order explains all answers. Each operation adds only a few edges,
+ * however many clients there are.
  *
  * <p>If the proof fails, another order may still be valid.
  */
@@ -85,8 +86,8 @@ public final class SeenInOrder {
     }
 
     private boolean fitsSessions(List<Operation> operations) {
-        int ids = operations.stream().mapToInt(Operation::id).max().orElse(0) + 1;
-        nodes = ids;
+        int idCount = operations.stream().mapToInt(Operation::id).max().orElse(0) + 1;
+        nodes = idCount;
         ClientOrder.Graph graph = new ClientOrder.Graph() {
             @Override
             public int junction() {
@@ -95,8 +96,8 @@ public final class SeenInOrder {
 
             @Override
             public void add(int before, int after) {
-                from.add(before < ids ? operations.get(before).id() : before);
-                to.add(after < ids ? operations.get(after).id() : after);
+                from.add(before < idCount ? operations.get(before).id() : before);
+                to.add(after < idCount ? operations.get(after).id() : after);
             }
         };
         ClientOrder clients = ClientOrder.of(operations);

@@ -10,23 +10,24 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds changes that the reads of a counter may have seen, if clients only add to it: the first few
- * changes of each session, and with each change all that its client had seen before it. The order
- * of additions does not matter to their sum, so such a choice proves causal consistency and causal
- * convergence.
+ * Tries to find a <i>view</i> for each read of a counter to which clients only add: additions that
+ * give its sum. A view has the first few operations of each chain (one connection), and with each
+ * change all that its client had seen before. It is stored as one count per chain. The order of
+ * additions does not matter to their sum, so a view for every read proves causal consistency and
+ * causal convergence.
  */
 final class SeenSums {
     /** Steps of the search for one read. */
-    private static final int STEPS = 20_000;
+    private static final int MAX_STEPS = 20_000;
 
     /** How many earlier views the search for one read starts from. */
-    private static final int VIEWS = 60;
+    private static final int MAX_VIEWS = 60;
 
     /** The work for all reads together, since each step copies a number for each client. */
     private static final long WORK = 500_000_000;
 
     private final WorkBudget work = new WorkBudget(WORK);
-    private final Dependencies on;
+    private final Dependencies deps;
     /**
      * Whether a client continues to see what it saw before and its own changes. Otherwise only its
      * later changes come after what it saw.
@@ -34,49 +35,49 @@ final class SeenSums {
     private final boolean lasting;
 
     /** By operation, how many operations of each chain its client had seen, including this one. */
-    private final int[][] known;
+    private final int[][] viewOf;
 
     /** By operation, all that its client knew once it had the answer; null until that is asked. */
-    private final int[][] answered;
+    private final int[][] knownAtAnswer;
 
     /** By client, the view of the read that was judged last. */
     private final int[][] lastRead;
 
     /** By chain and place, the sum of the changes up to there. */
-    private final long[][] sums;
+    private final long[][] prefixSums;
 
     /** Views that were found, by their sum. */
     private final TreeMap<Long, int[]> views = new TreeMap<>();
 
     private int steps;
 
-    private SeenSums(Dependencies on, boolean lasting) {
-        this.on = on;
+    private SeenSums(Dependencies deps, boolean lasting) {
+        this.deps = deps;
         this.lasting = lasting;
-        this.known = new int[on.size()][];
-        this.answered = new int[on.size()][];
-        this.lastRead = new int[on.clientOrder().clients()][];
-        this.sums = new long[on.chains().length][];
-        for (int chain = 0; chain < sums.length; chain++) {
-            int[] members = on.chains()[chain];
-            sums[chain] = new long[members.length + 1];
+        this.viewOf = new int[deps.size()][];
+        this.knownAtAnswer = new int[deps.size()][];
+        this.lastRead = new int[deps.clientOrder().clients()][];
+        this.prefixSums = new long[deps.chains().length][];
+        for (int chain = 0; chain < prefixSums.length; chain++) {
+            int[] members = deps.chains()[chain];
+            prefixSums[chain] = new long[members.length + 1];
             for (int i = 0; i < members.length; i++) {
-                sums[chain][i + 1] = sums[chain][i] + Operations.delta(on.operation(members[i]));
+                prefixSums[chain][i + 1] = prefixSums[chain][i] + Operations.delta(deps.operation(members[i]));
             }
         }
     }
 
     /** Whether such changes were found. If not, they may still exist. */
-    static boolean found(Dependencies on, boolean lasting) {
-        return GrowingCounter.isOnlyObject(on)
-                && (long) on.size() * on.chains().length <= 20_000_000
-                && new SeenSums(on, lasting).all();
+    static boolean found(Dependencies deps, boolean lasting) {
+        return GrowingCounter.isOnlyObject(deps)
+                && (long) deps.size() * deps.chains().length <= 20_000_000
+                && new SeenSums(deps, lasting).findAllViews();
     }
 
-    private boolean all() {
-        views.put(0L, new int[sums.length]);
-        for (int now : inTime()) {
-            if (!findView(now)) {
+    private boolean findAllViews() {
+        views.put(0L, new int[prefixSums.length]);
+        for (int index : inTimeOrder()) {
+            if (!findView(index)) {
                 return false;
             }
         }
@@ -84,64 +85,61 @@ final class SeenSums {
     }
 
     /** Finds what an operation has seen; false if no view has the sum that was read. */
-    private boolean findView(int now) {
-        int[] before = upTo(on.clientOrder().lastBefore(now));
+    private boolean findView(int index) {
+        int[] before = knownAt(deps.clientOrder().lastBefore(index));
         if (before == null) {
             return false;
         }
         int[] view = before.clone();
-        view[on.chain(now)] = on.place(now);
-        if (!on.isChange(now)) {
-            int client = on.clientOrder().client(now);
+        view[deps.chain(index)] = deps.place(index);
+        if (!deps.isChange(index)) {
+            int client = deps.clientOrder().client(index);
             // One order of the changes must give all reads of a client, even those that overlap.
             view = lasting && lastRead[client] != null ? joined(view, lastRead[client]) : view;
-            int[] found = view(view, Operations.sum(on.operation(now)));
+            int[] found = viewWithSum(view, Operations.sum(deps.operation(index)));
             if (found == null) {
                 return false;
             }
             view = lasting ? found : joined(view, found);
             lastRead[client] = view;
         }
-        known[now] = view;
+        viewOf[index] = view;
         return true;
     }
 
     /** What a client knew with an answer; null if a read up to there has no view yet. */
-    private int @Nullable [] upTo(int answer) {
+    private int @Nullable [] knownAt(int answer) {
         IntList missing = new IntList();
-        int now = answer;
-        while (now >= 0 && answered[now] == null) {
-            missing.add(now);
-            now = on.clientOrder().previousAnswer(now);
+        int index = answer;
+        while (index >= 0 && knownAtAnswer[index] == null) {
+            missing.add(index);
+            index = deps.clientOrder().previousAnswer(index);
         }
-        int[] all = now < 0 ? new int[sums.length] : answered[now];
+        int[] all = index < 0 ? new int[prefixSums.length] : knownAtAnswer[index];
         while (missing.size() > 0) {
-            now = missing.removeLast();
-            if (known[now] == null) {
+            index = missing.removeLast();
+            if (viewOf[index] == null) {
                 return null;
             }
-            all = joined(all, known[now]);
-            answered[now] = all;
+            all = joined(all, viewOf[index]);
+            knownAtAnswer[index] = all;
         }
         return all;
     }
 
-    /**
-     * Sorts changes by their invocation and reads by their answer, because a read may have seen
-     * changes that began while it ran.
-     */
-    private int[] inTime() {
-        long[] moments = new long[on.size()];
-        long[] ranks = new long[on.size()];
+    /** Sorts changes by their invocation and reads by their answer, because a read may have seen changes that began while it ran. */
+    private int[] inTimeOrder() {
+        long[] moments = new long[deps.size()];
+        long[] ranks = new long[deps.size()];
         for (int i = 0; i < moments.length; i++) {
-            Operation operation = on.operation(i);
-            moments[i] = on.isChange(i) ? operation.invokedNanos() : operation.returnedNanos();
+            Operation operation = deps.operation(i);
+            moments[i] = deps.isChange(i) ? operation.invokedNanos() : operation.returnedNanos();
             ranks[i] = Long.MAX_VALUE;
         }
         for (int client = 0; lasting && client < lastRead.length; client++) {
             moveOvertaken(client, moments, ranks);
         }
-        return IntStream.range(0, on.size())
+        return IntStream.range(0, deps.size())
                 .boxed()
                 .sorted(Comparator.<Integer>comparingLong(i -> moments[i])
                         .thenComparingLong(i -> ranks[i]))
@@ -152,9 +150,9 @@ final class SeenSums {
     /** Views only grow, so a read comes before the first answer to its client that had a greater sum. */
     private void moveOvertaken(int client, long[] moments, long[] ranks) {
         TreeMap<Long, Long> firstAt = new TreeMap<>();
-        for (int read : on.clientOrder().answers(client)) {
-            if (!on.isChange(read)) {
-                long sum = Operations.sum(on.operation(read));
+        for (int read : deps.clientOrder().answers(client)) {
+            if (!deps.isChange(read)) {
+                long sum = Operations.sum(deps.operation(read));
                 Map.Entry<Long, Long> greater = firstAt.higherEntry(sum);
                 if (greater == null) {
                     firstAt.putIfAbsent(sum, moments[read]);
@@ -177,44 +175,38 @@ final class SeenSums {
     private long sum(int[] view) {
         long sum = 0;
         for (int chain = 0; chain < view.length; chain++) {
-            sum += sums[chain][view[chain]];
+            sum += prefixSums[chain][view[chain]];
         }
         return sum;
     }
 
-    /**
-     * Finds a view with the wanted sum. It starts from views with smaller sums, closest first, and
-     * then from what the client must see.
-     */
-    private int @Nullable [] view(int[] least, long wanted) {
+    /** Finds a view with the wanted sum. It starts from views with smaller sums, closest first, and then from what the client must see. */
+    private int @Nullable [] viewWithSum(int[] least, long wanted) {
         int tries = 0;
         steps = 0;
         for (int[] view : views.headMap(wanted, true).descendingMap().values()) {
-            if (tries++ == VIEWS) {
+            if (tries++ == MAX_VIEWS) {
                 break;
             }
             int[] from = lasting ? joined(least, view) : view;
-            int[] found = grown(from, wanted - sum(from));
+            int[] found = extended(from, wanted - sum(from));
             if (found != null) {
                 views.putIfAbsent(wanted, found);
                 return found;
             }
         }
-        return grown(least, wanted - sum(least));
+        return extended(least, wanted - sum(least));
     }
 
-    /**
-     * Extends a view by changes with the missing sum. The oldest come first, each with all that its
-     * client had seen.
-     */
-    private int @Nullable [] grown(int[] view, long missing) {
+    /** Extends a view by changes with the missing sum. The oldest come first, each with all that its client had seen. */
+    private int @Nullable [] extended(int[] view, long missing) {
         if (missing <= 0) {
             return missing == 0 ? view : null;
         }
         int[] next = new int[view.length];
         int count = 0;
         for (int chain = 0; chain < view.length; chain++) {
-            int change = next(chain, view[chain]);
+            int change = nextChange(chain, view[chain]);
             if (change >= 0) {
                 next[count++] = change;
             }
@@ -223,11 +215,11 @@ final class SeenSums {
         Arrays.sort(oldestFirst);
         for (int change : oldestFirst) {
             work.spend(view.length);
-            if (++steps > STEPS || work.exhausted()) {
+            if (++steps > MAX_STEPS || work.exhausted()) {
                 return null;
             }
-            int[] more = joined(view, known[change]);
-            int[] found = grown(more, missing - (sum(more) - sum(view)));
+            int[] more = joined(view, viewOf[change]);
+            int[] found = extended(more, missing - (sum(more) - sum(view)));
             if (found != null) {
                 return found;
             }
@@ -235,12 +227,12 @@ final class SeenSums {
         return null;
     }
 
-    private int next(int chain, int place) {
-        int[] members = on.chains()[chain];
+    private int nextChange(int chain, int place) {
+        int[] members = deps.chains()[chain];
         int at = place;
-        while (at < members.length && !on.isChange(members[at])) {
+        while (at < members.length && !deps.isChange(members[at])) {
             at++;
         }
-        return at < members.length && known[members[at]] != null ? members[at] : Dependencies.NONE;
+        return at < members.length && viewOf[members[at]] != null ? members[at] : Dependencies.NONE;
     }
 }

@@ -10,8 +10,9 @@ import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 
 /**
- * What a model demands: some operations can be put into one order that respects a given partial
- * order, so that each judged operation returns what the operations before it produce.
+ * The goal of a search, with a factory for each consistency model: put some operations into one
+ * sequence that respects a partial order, so that each <i>judged</i> operation returns what the
+ * operations before it produce.
  */
 public final class Serialization {
     private final Order order;
@@ -75,7 +76,7 @@ public final class Serialization {
         return new Serialization(order, members, judged, Growth.NONE, Purpose.MODEL);
     }
 
-    /** Each serialization is made when it is needed, since all together take the memory of clients times operations. */
+    /** A lazy list with one serialization per client. Making all at once would take memory for clients times operations. */
     private static List<Serialization> perClient(
             Dependencies whole, IntFunction<Serialization> ofClient) {
         return new AbstractList<>() {
@@ -110,10 +111,7 @@ public final class Serialization {
                         i -> clients.isAnswerOf(client, i)));
     }
 
-    /**
-     * For consistent prefix: all changes, each session's in order, and all reads at any place that
-     * fits.
-     */
+    /** For consistent prefix: all changes, each session's in order, and all reads at any place that fits. */
     public static List<Serialization> ofPrefix(Dependencies whole) {
         return List.of(forModel(
                 Order.ofChanges(whole),
@@ -187,19 +185,19 @@ public final class Serialization {
     /** As {@link #ofSequence}, but the reads may be in any order. */
     static Serialization ofEach(Order order, int[] reads, Growth growth) {
         BitSet read = setOf(reads);
-        Dependencies on = order.dependencies();
+        Dependencies deps = order.dependencies();
         if (reads.length > 0) {
-            ClientOrder clients = on.clientOrder();
+            ClientOrder clients = deps.clientOrder();
             clients.link(
                     clients.client(reads[0]),
                     order.ownEdges(),
-                    on::object,
+                    deps::object,
                     read::get,
-                    on::isChange);
+                    deps::isChange);
         }
         beginAfterContents(order, read);
         return new Serialization(
-                order, i -> on.isChange(i) || read.get(i), read::get, growth, Purpose.GUARANTEE);
+                order, i -> deps.isChange(i) || read.get(i), read::get, growth, Purpose.GUARANTEE);
     }
 
     static BitSet setOf(int[] operations) {
@@ -208,15 +206,15 @@ public final class Serialization {
         return set;
     }
 
-    /** What objects held before the history began comes before all reads and changes. */
+    /** Puts the operations that set the initial contents before all other changes and these reads. */
     private static void beginAfterContents(Order order, BitSet reads) {
-        Dependencies on = order.dependencies();
+        Dependencies deps = order.dependencies();
         int last = Dependencies.NONE;
-        for (int i = 0; i < on.size(); i++) {
-            if (last >= 0 && (on.isChange(i) || reads.get(i))) {
+        for (int i = 0; i < deps.size(); i++) {
+            if (last >= 0 && (deps.isChange(i) || reads.get(i))) {
                 order.add(last, i, Order.GIVEN);
             }
-            last = on.operation(i).process() == Operation.BEFORE_ALL ? i : last;
+            last = deps.operation(i).process() == Operation.BEFORE_ALL ? i : last;
         }
     }
 }

@@ -23,26 +23,26 @@ import org.jspecify.annotations.Nullable;
  * invoked first. It remembers states that led nowhere. Changes of unknown outcome need not be
  * placed: those that are left can follow at the end.
  *
- * <p>A step is a look at one operation that might come next. What large values, dead ends and long
- * retreats cost beyond that is {@link WorkBudget}.
+ * <p>A step is a look at one operation that might come next. A {@link WorkBudget} limits the
+ * further cost of large values, dead ends and backtracking.
  */
 final class SerializationSearch {
 
-    private static final long REMEMBERED = 4_000_000;
+    private static final long MAX_REMEMBERED = 4_000_000;
     private static final int NEVER = Integer.MAX_VALUE;
 
     /** Plain numbers are copied and compared much faster than items. */
     private static final int NUMBERS_PER_UNIT = 8;
 
-    private final Dependencies on;
+    private final Dependencies deps;
     private final Serialization goal;
     private final WorkBudget work;
-    private final OpenEdges open;
+    private final OpenEdges openEdges;
     private final AwaitedSums sums;
     /** By change, its place in the order of trying; valid for the changes of the latest choice. */
     private final int[] urgency;
 
-    private final BitSet done = new BitSet();
+    private final BitSet placed = new BitSet();
     private final BitSet free = new BitSet();
     private final ValueContents values;
     private final Contents[] contents;
@@ -51,43 +51,40 @@ final class SerializationSearch {
     /** By object and value, how many changes that leave the value are not placed yet. */
     private final List<Map<Value, Integer>> unplaced = new ArrayList<>();
 
-    private final boolean[] register;
+    private final boolean[] isRegister;
     private final IntList path = new IntList();
     private final IntList overwritten = new IntList();
-    private final Set<State> dead = new LinkedHashSet<>();
-    private int lastChanged = Dependencies.NONE;
-    private int required;
+    private final Set<State> deadEnds = new LinkedHashSet<>();
+    private int lastChangedObject = Dependencies.NONE;
+    private int requiredLeft;
     private long steps;
-    private long marks;
+    private long hash;
 
     /** A value of a register. */
     private record Wanted(int object, Value value) {}
 
-    /**
-     * The operations that were placed, and what they left in the objects. A hash of both tells most
-     * states apart at once.
-     */
+    /** The operations that were placed, and what they left in the objects. A hash of both tells most states apart at once. */
     private static final class State {
-        private final long marks;
-        private final BitSet done;
+        private final long hash;
+        private final BitSet placed;
         private final int[] held;
 
-        State(long marks, BitSet done, int[] held) {
-            this.marks = marks;
-            this.done = done;
+        State(long hash, BitSet placed, int[] held) {
+            this.hash = hash;
+            this.placed = placed;
             this.held = held;
         }
 
         @Override
         public int hashCode() {
-            return Long.hashCode(marks);
+            return Long.hashCode(hash);
         }
 
         @Override
         public boolean equals(@Nullable Object other) {
             return other instanceof State state
-                    && marks == state.marks
-                    && done.equals(state.done)
+                    && hash == state.hash
+                    && placed.equals(state.placed)
                     && Arrays.equals(held, state.held);
         }
     }
@@ -116,56 +113,56 @@ final class SerializationSearch {
      */
     SerializationSearch(Serialization goal, boolean unknownSwaps, WorkBudget work) {
         this.goal = goal;
-        this.on = goal.order().dependencies();
+        this.deps = goal.order().dependencies();
         this.work = work;
-        this.open = new OpenEdges(goal.order(), goal::has);
+        this.openEdges = new OpenEdges(goal.order(), goal::has);
         this.sums = new AwaitedSums(goal);
-        this.urgency = new int[on.size()];
+        this.urgency = new int[deps.size()];
         this.values = new ValueContents(goal, unknownSwaps, work);
-        this.contents = new Contents[on.objects()];
-        this.held = new int[on.objects()];
-        this.register = new boolean[on.objects()];
+        this.contents = new Contents[deps.objects()];
+        this.held = new int[deps.objects()];
+        this.isRegister = new boolean[deps.objects()];
         Arrays.fill(held, Contents.INITIAL);
-        Arrays.fill(register, true);
+        Arrays.fill(isRegister, true);
         for (int object = 0; object < held.length; object++) {
             unplaced.add(new LinkedHashMap<>());
         }
-        count();
+        countOperations();
         chooseContents();
     }
 
     private void chooseContents() {
         BitSet others = new BitSet();
-        for (int i = 0; i < on.size(); i++) {
-            if (goal.has(i) && !NumberedSets.takes(on.operation(i).command())) {
-                others.set(on.object(i));
+        for (int i = 0; i < deps.size(); i++) {
+            if (goal.has(i) && !NumberedSets.takes(deps.operation(i).command())) {
+                others.set(deps.object(i));
             }
         }
         for (int object = 0; object < contents.length; object++) {
-            boolean set = !register[object] && !others.get(object) && goal.growth() == Growth.NONE;
+            boolean set = !isRegister[object] && !others.get(object) && goal.growth() == Growth.NONE;
             contents[object] = set ? new SetContents(goal, work) : values;
         }
     }
 
-    private void count() {
-        for (int i = 0; i < on.size(); i++) {
+    private void countOperations() {
+        for (int i = 0; i < deps.size(); i++) {
             if (!goal.has(i)) {
                 continue;
             }
             updateFree(i);
-            required += on.operation(i).ok() ? 1 : 0;
-            if (on.isChange(i)) {
-                Value effect = Effect.of(on.operation(i));
-                register[on.object(i)] &= effect != null;
+            requiredLeft += deps.operation(i).ok() ? 1 : 0;
+            if (deps.isChange(i)) {
+                Value effect = Effect.of(deps.operation(i));
+                isRegister[deps.object(i)] &= effect != null;
                 countUnplaced(i, 1);
             }
         }
     }
 
     private void countUnplaced(int change, int by) {
-        Value effect = Effect.of(on.operation(change));
+        Value effect = Effect.of(deps.operation(change));
         if (effect != null) {
-            unplaced.get(on.object(change)).merge(effect, by, Integer::sum);
+            unplaced.get(deps.object(change)).merge(effect, by, Integer::sum);
         }
     }
 
@@ -183,16 +180,16 @@ final class SerializationSearch {
         List<Choice> choices = new ArrayList<>();
         while (true) {
             placeWhatChangesNothing();
-            if (required == 0) {
+            if (requiredLeft == 0) {
                 return SearchResult.FITS;
             }
-            boolean known = dead.contains(new State(marks, done, held));
+            boolean known = deadEnds.contains(new State(hash, placed, held));
             work.spend(known ? stateSize() : 0);
             Choice next =
-                    new Choice(path.size(), known || hopeless() ? new int[0] : changes(), known);
+                    new Choice(path.size(), known || hopeless() ? new int[0] : nextChanges(), known);
             choices.add(next);
             while (next.tried == next.changes.length) {
-                retreat(next);
+                backtrack(next);
                 choices.removeLast();
                 if (choices.isEmpty()) {
                     return SearchResult.NONE;
@@ -202,29 +199,26 @@ final class SerializationSearch {
             if (steps > budget || work.exhausted()) {
                 return SearchResult.OPEN;
             }
-            retreat(next);
+            backtrack(next);
             place(next.changes[next.tried++]);
         }
     }
 
-    /**
-     * Takes back what was placed since a choice. If all its changes were tried, its state led
-     * nowhere.
-     */
-    private void retreat(Choice to) {
+    /** Takes back what was placed since a choice. If all its changes were tried, remembers its state as a dead end. */
+    private void backtrack(Choice to) {
         while (path.size() > to.length) {
             takeBack();
         }
         if (to.tried == to.changes.length
                 && !to.known
-                && (long) dead.size() * (2 + held.length) < REMEMBERED) {
-            dead.add(new State(marks, (BitSet) done.clone(), held.clone()));
+                && (long) deadEnds.size() * (2 + held.length) < MAX_REMEMBERED) {
+            deadEnds.add(new State(hash, (BitSet) placed.clone(), held.clone()));
             work.spend(stateSize());
         }
     }
 
     private int stateSize() {
-        return (held.length + done.length() / Long.SIZE) / NUMBERS_PER_UNIT;
+        return (held.length + placed.length() / Long.SIZE) / NUMBERS_PER_UNIT;
     }
 
     private void placeWhatChangesNothing() {
@@ -233,7 +227,7 @@ final class SerializationSearch {
             moved = false;
             for (int i = free.nextSetBit(0); i >= 0; i = free.nextSetBit(i + 1)) {
                 work.spend(1);
-                if (!on.isChange(i) && allowed(i)) {
+                if (!deps.isChange(i) && allowed(i)) {
                     place(i);
                     moved = true;
                 }
@@ -244,19 +238,19 @@ final class SerializationSearch {
     /** Whether an operation waits for a value that no remaining change produces. */
     private boolean hopeless() {
         // Reads that fit are placed at once, so the last change is what may have passed a sum.
-        if (lastChanged >= 0
-                && sums.existFor(lastChanged)
-                && sums.arePassed(lastChanged, values.value(held[lastChanged]))) {
+        if (lastChangedObject >= 0
+                && sums.existFor(lastChangedObject)
+                && sums.arePassed(lastChangedObject, values.value(held[lastChangedObject]))) {
             return true;
         }
         for (int i = free.nextSetBit(0); i >= 0; i = free.nextSetBit(i + 1)) {
-            Value wanted = wanted(i);
-            if (wanted != null && unplaced.get(on.object(i)).getOrDefault(wanted, 0) == 0) {
+            Value wanted = awaitedValue(i);
+            if (wanted != null && unplaced.get(deps.object(i)).getOrDefault(wanted, 0) == 0) {
                 return true;
             }
             if (goal.growth() != Growth.NONE
                     && goal.judges(i)
-                    && !values.reaches(held[on.object(i)], i)) {
+                    && !values.reaches(held[deps.object(i)], i)) {
                 return true;
             }
         }
@@ -267,39 +261,36 @@ final class SerializationSearch {
      * The value that a register must hold before this operation can come next. Null if the register
      * holds it already, or if the operation waits for no certain value.
      */
-    private @Nullable Value wanted(int i) {
-        Operation operation = on.operation(i);
-        if (!goal.judges(i) || !operation.ok() || !register[on.object(i)]) {
+    private @Nullable Value awaitedValue(int i) {
+        Operation operation = deps.operation(i);
+        if (!goal.judges(i) || !operation.ok() || !isRegister[deps.object(i)]) {
             return null;
         }
         Value wanted =
                 operation.isRead() ? Effect.found(operation.value()) : Effect.expected(operation);
-        return wanted == null || wanted.equals(values.value(held[on.object(i)])) ? null : wanted;
+        return wanted == null || wanted.equals(values.value(held[deps.object(i)])) ? null : wanted;
     }
 
-    /**
-     * The changes that can come next. Those that produce a value for which an operation waits come
-     * first.
-     */
-    private int[] changes() {
+    /** The changes that can come next. Those that produce a value for which an operation waits come first. */
+    private int[] nextChanges() {
         List<Integer> found = new ArrayList<>();
         Map<Wanted, Integer> firstWaiting = new LinkedHashMap<>();
         for (int i = free.nextSetBit(0); i >= 0; i = free.nextSetBit(i + 1)) {
             steps++;
-            if (on.isChange(i) && allowed(i)) {
+            if (deps.isChange(i) && allowed(i)) {
                 found.add(i);
             }
-            Value wanted = wanted(i);
+            Value wanted = awaitedValue(i);
             if (wanted != null) {
-                firstWaiting.putIfAbsent(new Wanted(on.object(i), wanted), i);
+                firstWaiting.putIfAbsent(new Wanted(deps.object(i), wanted), i);
             }
         }
         for (int change : found) {
-            Value gives = firstWaiting.isEmpty() ? null : Effect.of(on.operation(change));
+            Value gives = firstWaiting.isEmpty() ? null : Effect.of(deps.operation(change));
             int waiting = gives == null
                     ? NEVER
-                    : firstWaiting.getOrDefault(new Wanted(on.object(change), gives), NEVER);
-            urgency[change] = Math.min(on.operation(change).ok() ? change : NEVER, waiting);
+                    : firstWaiting.getOrDefault(new Wanted(deps.object(change), gives), NEVER);
+            urgency[change] = Math.min(deps.operation(change).ok() ? change : NEVER, waiting);
         }
         found.sort((left, right) -> Integer.compare(urgency[left], urgency[right]));
         int[] sorted = new int[found.size()];
@@ -308,51 +299,51 @@ final class SerializationSearch {
     }
 
     private boolean allowed(int i) {
-        return contents[on.object(i)].allows(held[on.object(i)], i);
+        return contents[deps.object(i)].allows(held[deps.object(i)], i);
     }
 
     private void hold(int object, int content) {
-        marks ^= mark(object, held[object]) ^ mark(object, content);
+        hash ^= hashOf(object, held[object]) ^ hashOf(object, content);
         held[object] = content;
     }
 
     private void place(int i) {
-        int object = on.object(i);
+        int object = deps.object(i);
         overwritten.add(held[object]);
         hold(object, contents[object].after(held[object], i));
         path.add(i);
-        done.set(i);
+        placed.set(i);
         sums.setPlaced(i, true);
-        marks ^= NumberedSets.mark(i);
+        hash ^= NumberedSets.mark(i);
         free.clear(i);
-        required -= on.operation(i).ok() ? 1 : 0;
-        if (on.isChange(i)) {
+        requiredLeft -= deps.operation(i).ok() ? 1 : 0;
+        if (deps.isChange(i)) {
             countUnplaced(i, -1);
-            lastChanged = object;
+            lastChangedObject = object;
         }
-        open.place(i, this::updateFree);
+        openEdges.place(i, this::updateFree);
     }
 
     private void takeBack() {
         int i = path.removeLast();
-        hold(on.object(i), overwritten.removeLast());
-        work.spend(1 + open.from(i));
-        done.clear(i);
+        hold(deps.object(i), overwritten.removeLast());
+        work.spend(1 + openEdges.from(i));
+        placed.clear(i);
         sums.setPlaced(i, false);
-        marks ^= NumberedSets.mark(i);
+        hash ^= NumberedSets.mark(i);
         free.set(i);
-        required += on.operation(i).ok() ? 1 : 0;
-        if (on.isChange(i)) {
+        requiredLeft += deps.operation(i).ok() ? 1 : 0;
+        if (deps.isChange(i)) {
             countUnplaced(i, 1);
         }
-        open.takeBack(i, this::updateFree);
+        openEdges.takeBack(i, this::updateFree);
     }
 
-    private static long mark(int object, int content) {
+    private static long hashOf(int object, int content) {
         return NumberedSets.mark((object + 1L) << Integer.SIZE | content);
     }
 
     private void updateFree(int i) {
-        free.set(i, goal.has(i) && open.isFree(i) && !done.get(i));
+        free.set(i, goal.has(i) && openEdges.isFree(i) && !placed.get(i));
     }
 }

@@ -6,16 +6,13 @@ import dev.anachron.check.Verdict.Status;
 
 import java.util.List;
 
-/** Decides whether serializations exist, by the quickest way for each, within one budget. */
+/** Decides whether each {@link Serialization} exists, within one budget. It tries shortcuts for counters and sets before a general search. */
 final class Serializations {
     static final Verdict FOUND = Verdict.valid("Some order of the changes explains the answers.");
     static final Verdict OPEN = Verdict.unknown("Undecided: the search reached its limit.");
 
-    /**
-     * Longer histories of a counter are judged by their sums alone, because a search does not help
-     * there.
-     */
-    private static final int SEARCHED_COUNTER = 100;
+    /** Longer histories of a counter are judged by their sums alone, because a search does not help there. */
+    private static final int MAX_COUNTER_SIZE = 100;
 
     /** The work of a search with few steps. It takes under a second, and at most 200 megabytes. */
     private static final long LEAST_WORK = 40_000_000;
@@ -23,27 +20,24 @@ final class Serializations {
     private static final long WORK_PER_STEP = 16;
 
     private final long steps;
-    private long left;
+    private long stepsLeft;
     private long workLeft;
-    private final WorkBudget onItems = new WorkBudget(UniqueItems.WORK);
+    private final WorkBudget itemsBudget = new WorkBudget(UniqueItems.WORK);
 
-    /**
-     * All serializations together may take twice the budget of one. Most histories that need more
-     * stay open anyway.
-     */
+    /** All serializations together may take twice the budget of one. Most histories that need more stay open anyway. */
     Serializations(long steps) {
         this.steps = steps;
-        this.left = 2 * steps;
+        this.stepsLeft = 2 * steps;
         this.workLeft = 2 * work(steps);
     }
 
-    /** The {@link WorkBudget} of one search with so many steps. */
+    /** The {@link WorkBudget} of one search with this many steps. */
     static long work(long steps) {
         return LEAST_WORK + WORK_PER_STEP * Math.min(steps, Integer.MAX_VALUE);
     }
 
     boolean exhausted() {
-        return left <= 0 || workLeft <= 0;
+        return stepsLeft <= 0 || workLeft <= 0;
     }
 
     /** Valid if all of them exist. */
@@ -70,16 +64,16 @@ final class Serializations {
         }
         if (counter != null && counter.fits()) {
             return FOUND;
-        } else if (counter != null && goal.order().dependencies().size() > SEARCHED_COUNTER) {
+        } else if (counter != null && goal.order().dependencies().size() > MAX_COUNTER_SIZE) {
             return OPEN;
         }
-        UniqueItems carts =
-                counter == null && !onItems.exhausted() ? UniqueItems.of(goal, onItems) : null;
-        refuted = carts == null ? null : carts.refuted();
+        UniqueItems sets =
+                counter == null && !itemsBudget.exhausted() ? UniqueItems.of(goal, itemsBudget) : null;
+        refuted = sets == null ? null : sets.refuted();
         if (refuted != null) {
             return refuted;
         }
-        return carts != null && carts.fits() ? FOUND : searched(goal);
+        return sets != null && sets.fits() ? FOUND : searched(goal);
     }
 
     private Verdict searched(Serialization goal) {
@@ -89,12 +83,12 @@ final class Serializations {
                 : verdict;
     }
 
-    /** An order in which swaps of unknown outcome take effect at will proves nothing. */
+    /** Runs one search. If it lets compare-and-sets of unknown outcome succeed at will, an order that it finds proves nothing. */
     private Verdict searched(Serialization goal, boolean unknownSwaps) {
         WorkBudget work = new WorkBudget(Math.min(work(steps), workLeft));
         SerializationSearch search = new SerializationSearch(goal, unknownSwaps, work);
-        SearchResult outcome = search.run(Math.min(steps, left));
-        left -= search.steps();
+        SearchResult outcome = search.run(Math.min(steps, stepsLeft));
+        stepsLeft -= search.steps();
         workLeft -= work.spent();
         return switch (outcome) {
             case FITS -> unknownSwaps ? OPEN : FOUND;
@@ -104,9 +98,9 @@ final class Serializations {
     }
 
     private static boolean hasUnknownSwaps(Serialization goal) {
-        Dependencies on = goal.order().dependencies();
-        for (int i = 0; i < on.size(); i++) {
-            if (!on.operation(i).ok() && on.operation(i).command().conditional()) {
+        Dependencies deps = goal.order().dependencies();
+        for (int i = 0; i < deps.size(); i++) {
+            if (!deps.operation(i).ok() && deps.operation(i).command().conditional()) {
                 return true;
             }
         }
@@ -114,9 +108,9 @@ final class Serializations {
     }
 
     private static Verdict none(Serialization goal, long steps) {
-        Dependencies on = goal.order().dependencies();
+        Dependencies deps = goal.order().dependencies();
         return Verdict.invalid(
                 "No order of the changes explains the answers (" + steps + " steps tried).",
-                Witness.evidence(on, on.select(goal::has)));
+                Witness.evidence(deps, deps.select(goal::has)));
     }
 }

@@ -16,34 +16,32 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges a session guarantee if answers do not tell which changes they include. One view per session
- * proves it, and most histories have these. But a view demands more than any single guarantee: its
+ * Judges a session guarantee if answers do not tell which changes they include. It first looks for
+ * a <i>view</i> per session: one order of all changes that explains the session's reads. That
+ * proves the guarantee, and usually exists. But a view demands more than any single guarantee: its
  * reads include each other, and keep the order of every writer. So if there is none, each object is
  * searched again with only the demands of the guarantee.
  *
  * <p>If the view were required, one missing change would break all four guarantees.
  */
 public final class SessionSearch {
-    /**
-     * The steps of each search. The contents of objects show most breaches at once, and a search
-     * finds others only in short histories.
-     */
+    /** The steps of each search. The contents of objects show most breaches at once, and a search finds others only in short histories. */
     private static final long STEPS = 10_000;
 
     /** The operations in all serializations together, which bounds the time for long histories. */
-    private static final long OPERATIONS = 100_000;
+    private static final long MAX_OPERATIONS = 100_000;
 
     private static final Verdict EXPLAINED =
             Verdict.valid("For every read, some allowed changes give its answer.");
 
     /** Whether each session has a view in the order of all writers. Two guarantees share this search. */
     private static final Dependencies.Derivation<Verdict> BY_WRITERS =
-            on -> new Serializations(AmbiguousReads.STEPS).all(Serialization.ofWrites(on.whole()));
+            deps -> new Serializations(AmbiguousReads.STEPS).all(Serialization.ofWrites(deps.whole()));
 
     private final Guarantee guarantee;
-    private long left = OPERATIONS;
+    private long operationsLeft = MAX_OPERATIONS;
 
-    private boolean open;
+    private boolean undecided;
 
     private SessionSearch(Guarantee guarantee) {
         this.guarantee = guarantee;
@@ -51,25 +49,25 @@ public final class SessionSearch {
 
     /** Tries to settle an open verdict, as {@link AmbiguousReads#settle} does for other models. */
     public static Verdict settle(
-            Dependencies on, Verdict first, @Nullable String doubt, Guarantee guarantee) {
+            Dependencies deps, Verdict first, @Nullable String doubt, Guarantee guarantee) {
         if (first.status() != Status.UNKNOWN) {
             return first;
         }
-        Verdict byViews = AmbiguousReads.settleBy(on, first, doubt, () -> switch (guarantee) {
+        Verdict byViews = AmbiguousReads.settleBy(deps, first, doubt, () -> switch (guarantee) {
             case MONOTONIC_READS, READ_YOUR_WRITES ->
-                on.history().byKey().values().stream()
-                                .allMatch(history -> hasSums(history, guarantee))
+                deps.history().byKey().values().stream()
+                                .allMatch(history -> provenBySums(history, guarantee))
                         ? EXPLAINED
-                        : new Serializations(STEPS).all(guarantee.views(on.whole()));
-            case MONOTONIC_WRITES, WRITTEN_VALUES -> on.shared(BY_WRITERS);
+                        : new Serializations(STEPS).all(guarantee.views(deps.whole()));
+            case MONOTONIC_WRITES, WRITTEN_VALUES -> deps.shared(BY_WRITERS);
         });
         return byViews.status() != Status.INVALID
-                        || IntStream.range(0, on.objects()).allMatch(on::isRegister)
+                        || IntStream.range(0, deps.objects()).allMatch(deps::isRegister)
                 ? byViews
-                : new SessionSearch(guarantee).judge(on.history(), byViews.evidence());
+                : new SessionSearch(guarantee).judge(deps.history(), byViews.evidence());
     }
 
-    private static boolean hasSums(History object, Guarantee guarantee) {
+    private static boolean provenBySums(History object, Guarantee guarantee) {
         return guarantee == Guarantee.READ_YOUR_WRITES && OwnAdditions.explainReads(object);
     }
 
@@ -81,12 +79,12 @@ public final class SessionSearch {
     private Verdict judge(History history, List<Evidence> unexplained) {
         for (History object : history.byKey().values()) {
             Verdict broken =
-                    hasSums(object, guarantee) ? null : ofObject(Dependencies.whole(object));
+                    provenBySums(object, guarantee) ? null : judgeObject(Dependencies.whole(object));
             if (broken != null) {
                 return broken;
             }
         }
-        return !open
+        return !undecided
                 ? EXPLAINED
                 : new Verdict(
                         Status.UNKNOWN,
@@ -96,7 +94,7 @@ public final class SessionSearch {
                         true);
     }
 
-    private @Nullable Verdict ofObject(Dependencies object) {
+    private @Nullable Verdict judgeObject(Dependencies object) {
         if (object.size() == 0 || object.knowledge().shown()) {
             return null; // needs no search, and was judged before
         } else if (object.isRegister(0)) {
@@ -112,7 +110,7 @@ public final class SessionSearch {
         Serializations search = new Serializations(STEPS);
         for (int client = 0; client < object.clientOrder().clients(); client++) {
             int[] reads = object.reads(client);
-            Verdict broken = reads.length == 0 ? null : ofReads(object, reads, search);
+            Verdict broken = reads.length == 0 ? null : judgeReads(object, reads, search);
             if (broken != null) {
                 return broken;
             }
@@ -121,9 +119,9 @@ public final class SessionSearch {
     }
 
     private @Nullable Verdict byViews(Dependencies part) {
-        left -= (long) part.size() * part.clientOrder().clients();
-        return breach(
-                left < 0
+        operationsLeft -= (long) part.size() * part.clientOrder().clients();
+        return breachOrNull(
+                operationsLeft < 0
                         ? Serializations.OPEN
                         : new Serializations(STEPS).all(guarantee.views(part)));
     }
@@ -143,16 +141,16 @@ public final class SessionSearch {
     }
 
     /** Only monotonic reads relates reads to each other, so other breaches must show in a single one. */
-    private @Nullable Verdict ofReads(Dependencies object, int[] reads, Serializations search) {
-        left -= cost(object);
-        Verdict together = left < 0
+    private @Nullable Verdict judgeReads(Dependencies object, int[] reads, Serializations search) {
+        operationsLeft -= cost(object);
+        Verdict together = operationsLeft < 0
                 ? Serializations.OPEN
                 : search.find(LeastOrder.of(object, guarantee, reads));
         if (together.status() != Status.INVALID || reads.length == 1) {
-            return breach(together);
+            return breachOrNull(together);
         }
         if (guarantee == Guarantee.MONOTONIC_READS && overlap(object, reads)) {
-            return ofSequences(object, reads, search);
+            return judgeSequences(object, reads, search);
         } else if (guarantee == Guarantee.MONOTONIC_READS) {
             if (!Growth.of(object.kind(0))
                     .gainsInTheMiddle(Arrays.stream(reads)
@@ -160,27 +158,24 @@ public final class SessionSearch {
                             .toList())) {
                 return together;
             }
-            open = true; // a serialization can only append, so it refutes nothing here
+            undecided = true; // a serialization can only append, so it refutes nothing here
         }
         int half = reads.length / 2;
-        Verdict early = ofReads(object, Arrays.copyOf(reads, half), search);
+        Verdict early = judgeReads(object, Arrays.copyOf(reads, half), search);
         return early != null
                 ? early
-                : ofReads(object, Arrays.copyOfRange(reads, half, reads.length), search);
+                : judgeReads(object, Arrays.copyOfRange(reads, half, reads.length), search);
     }
 
-    private static boolean overlap(Dependencies on, int[] reads) {
+    private static boolean overlap(Dependencies deps, int[] reads) {
         return IntStream.range(1, reads.length)
-                .anyMatch(at -> !LaterChanges.isLater(on, reads[at], reads[at - 1]));
+                .anyMatch(at -> !LaterChanges.isLater(deps, reads[at], reads[at - 1]));
     }
 
-    /**
-     * Overlapping reads need not include each other, so only a sequence of reads can show a breach.
-     * Each read is tried in one of these.
-     */
-    private @Nullable Verdict ofSequences(Dependencies object, int[] reads, Serializations search) {
+    /** Overlapping reads need not include each other, so only a sequence of reads can show a breach. Each read is tried in one of these. */
+    private @Nullable Verdict judgeSequences(Dependencies object, int[] reads, Serializations search) {
         BitSet tried = new BitSet();
-        for (int start = 0; start < reads.length && left >= 0; start++) {
+        for (int start = 0; start < reads.length && operationsLeft >= 0; start++) {
             if (tried.get(start)) {
                 continue;
             }
@@ -196,13 +191,13 @@ public final class SessionSearch {
                     tried.set(at);
                 }
             }
-            Verdict broken = ofReads(object, sequence.stream().mapToInt(i -> i).toArray(), search);
+            Verdict broken = judgeReads(object, sequence.stream().mapToInt(i -> i).toArray(), search);
             if (broken != null) {
                 return broken;
             }
         }
         // A list tells how often it has each item, and these numbers were compared before.
-        open |= left < 0 || Growth.of(object.kind(0)) != Growth.LIST;
+        undecided |= operationsLeft < 0 || Growth.of(object.kind(0)) != Growth.LIST;
         return null;
     }
 
@@ -214,8 +209,8 @@ public final class SessionSearch {
                 : size;
     }
 
-    private @Nullable Verdict breach(Verdict verdict) {
-        open |= verdict.status() == Status.UNKNOWN;
+    private @Nullable Verdict breachOrNull(Verdict verdict) {
+        undecided |= verdict.status() == Status.UNKNOWN;
         return verdict.status() == Status.INVALID ? verdict : null;
     }
 }

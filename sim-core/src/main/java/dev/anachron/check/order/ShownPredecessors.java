@@ -6,17 +6,18 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a read of a list, a text or a set that shows a change without its predecessor, or ahead of it.
+ * Finds a read of a list, a text or a set that shows a change without its predecessor (see {@link
+ * PredecessorRule}), or ahead of it: a client appended a and then b, but a read shows [b].
  * Different reads need not include each other: that is the demand of other models.
  */
 final class ShownPredecessors {
     /** The steps for all reads; only long histories of many objects need more. */
-    private static final long STEPS = 400_000_000;
+    private static final long MAX_STEPS = 400_000_000;
 
     private static final int LACKING = Integer.MAX_VALUE;
 
     private final Order demanded;
-    private final Dependencies on;
+    private final Dependencies deps;
 
     /** By change, its place in the current read. All items of a set have the same one. */
     private final int[] place;
@@ -25,8 +26,8 @@ final class ShownPredecessors {
 
     private ShownPredecessors(Order demanded) {
         this.demanded = demanded;
-        this.on = demanded.dependencies();
-        this.place = new int[on.size()];
+        this.deps = demanded.dependencies();
+        this.place = new int[deps.size()];
         Arrays.fill(place, LACKING);
     }
 
@@ -36,21 +37,21 @@ final class ShownPredecessors {
      * @param demanded the order of changes that the rule demands, without a cycle
      */
     static @Nullable Verdict missing(Order demanded, PredecessorRule rule) {
-        Dependencies on = demanded.dependencies();
+        Dependencies deps = demanded.dependencies();
         Verdict found =
-                on.knowledge().opaque() ? ItemPredecessors.missing(on.history(), rule) : null;
-        if (!on.knowledge().shown()) {
+                deps.knowledge().opaque() ? ItemPredecessors.missing(deps.history(), rule) : null;
+        if (!deps.knowledge().shown()) {
             return found;
         }
         ShownPredecessors shown = new ShownPredecessors(demanded);
 
-        ClientOrder clients = on.clientOrder();
+        ClientOrder clients = deps.clientOrder();
         for (int client = 0; found == null && client < clients.clients(); client++) {
-            int[] reads = clients.select(client, on::shows);
+            int[] reads = clients.select(client, deps::shows);
             if (reads.length > 0 && !shown.fitOneView(reads, rule)) {
                 found = rule == PredecessorRule.EARLIER_CHANGES && !clients.anyOpen()
-                        ? shown.ofWriters(reads)
-                        : shown.ofOrder(reads);
+                        ? shown.breachOfWriterOrder(reads)
+                        : shown.breachOfOrder(reads);
                 found = found == null ? shown.acrossLists(reads) : found;
             }
         }
@@ -66,11 +67,11 @@ final class ShownPredecessors {
         return view.sorted() != null;
     }
 
-    private @Nullable Verdict ofWriters(int[] reads) {
+    private @Nullable Verdict breachOfWriterOrder(int[] reads) {
         for (int read : reads) {
             mark(read);
-            for (int change : on.shown(read)) {
-                int before = on.previousChange(change);
+            for (int change : deps.shown(read)) {
+                int before = deps.previousChange(change);
                 if (before >= 0 && place[before] > place[change]) {
                     return breach(read, change, before);
                 }
@@ -80,29 +81,29 @@ final class ShownPredecessors {
         return null;
     }
 
-    private @Nullable Verdict ofOrder(int[] reads) {
+    private @Nullable Verdict breachOfOrder(int[] reads) {
         int[] sorted = Objects.requireNonNull(demanded.sorted());
         Incidence in = demanded.byEnd();
         // By operation, the change up to it that comes last in the read, or is lacking.
         int[] last = new int[demanded.size()];
         for (int read : reads) {
             mark(read);
-            int left = on.shown(read).length;
-            for (int at = 0; left > 0; at++) {
-                int now = sorted[at];
-                last[now] = lastBefore(now, in, last);
-                if (!demanded.isJunction(now)
-                        && on.isChange(now)
-                        && on.object(now) == on.object(read)) {
-                    if (last[now] >= 0 && place[last[now]] > place[now]) {
-                        return breach(read, now, last[now]);
+            int remaining = deps.shown(read).length;
+            for (int at = 0; remaining > 0; at++) {
+                int node = sorted[at];
+                last[node] = lastBefore(node, in, last);
+                if (!demanded.isJunction(node)
+                        && deps.isChange(node)
+                        && deps.object(node) == deps.object(read)) {
+                    if (last[node] >= 0 && place[last[node]] > place[node]) {
+                        return breach(read, node, last[node]);
                     }
-                    last[now] = now;
-                    left -= place[now] == LACKING ? 0 : 1;
+                    last[node] = node;
+                    remaining -= place[node] == LACKING ? 0 : 1;
                 }
             }
             unmark(read);
-            if (work > STEPS) {
+            if (work > MAX_STEPS) {
                 return Verdict.unknown(
                         "Undecided: it takes too long to work out what each read should have shown.");
             }
@@ -110,32 +111,32 @@ final class ShownPredecessors {
         return null;
     }
 
-    private int lastBefore(int now, Incidence in, int[] last) {
-        int found = demanded.previous(now) < 0 ? Dependencies.NONE : last[demanded.previous(now)];
-        for (int at = in.begin(now); at < in.end(now); at++) {
+    private int lastBefore(int node, Incidence in, int[] last) {
+        int found = demanded.previous(node) < 0 ? Dependencies.NONE : last[demanded.previous(node)];
+        for (int at = in.begin(node); at < in.end(node); at++) {
             int candidate = last[demanded.from(in.edge(at))];
             found = candidate >= 0 && (found < 0 || place[candidate] > place[found])
                     ? candidate
                     : found;
         }
-        work += 1L + in.end(now) - in.begin(now);
+        work += 1L + in.end(node) - in.begin(node);
         return found;
     }
 
     private @Nullable Verdict acrossLists(int[] reads) {
-        Order order = demanded.with(ReadsOfGrowingObjects.listed(on, reads));
+        Order order = demanded.with(ReadsOfGrowingObjects.listed(deps, reads));
         return order.sorted() == null ? Witness.circular(order) : null;
     }
 
     private void mark(int read) {
-        int[] shown = on.shown(read);
+        int[] shown = deps.shown(read);
         for (int at = 0; at < shown.length; at++) {
-            place[shown[at]] = on.inOrder(on.object(read)) ? at : 0;
+            place[shown[at]] = deps.inOrder(deps.object(read)) ? at : 0;
         }
     }
 
     private void unmark(int read) {
-        for (int change : on.shown(read)) {
+        for (int change : deps.shown(read)) {
             place[change] = LACKING;
         }
     }

@@ -20,8 +20,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out which change each operation saw: by the value, if only one change wrote it; otherwise
- * by the version, if the run recorded versions.
+ * Computes the data of {@link Dependencies}. It keeps the operations that constrain an order, and
+ * finds the <i>source</i> of each, the change that it saw: by the value, if only one change wrote
+ * it; otherwise by the version. It notes why a source is uncertain, and orders the changes by their
+ * versions.
  */
 final class SourceFinder {
     final Dossier run;
@@ -52,9 +54,9 @@ final class SourceFinder {
     // What becomes the Knowledge.
     private boolean opaque;
     private int severalValues = Source.NONE;
-    private @Nullable String ofReads;
-    private @Nullable String ofChanges;
-    private @Nullable String ofRefusals;
+    private @Nullable String readDoubt;
+    private @Nullable String changeDoubt;
+    private @Nullable String refusalDoubt;
 
     private SourceFinder(
             Dossier run, VersionOrder versions, boolean byStore, Map<Integer, Integer> chosen) {
@@ -101,7 +103,7 @@ final class SourceFinder {
         int several =
                 severalValues < 0 ? severalValues : kept.indexOf(history.operation(severalValues));
         return new Knowledge(
-                byStore, shown.length > 0, opaque, several, ofReads, ofChanges, ofRefusals);
+                byStore, shown.length > 0, opaque, several, readDoubt, changeDoubt, refusalDoubt);
     }
 
     private void keepConstraining() {
@@ -159,21 +161,21 @@ final class SourceFinder {
     }
 
     /**
-     * A client cannot notice that it reads an older change than the one that it knows if both left the same value, as two
-     * deletions do. So such a read counts as one of the latter.
+     * A client cannot notice that it reads an older change than the one that it knows if both left
+     * the same value, as two deletions do. So such a read counts as a read of the known change.
      */
     private void countAsKnown(List<SessionStep> session) {
         Map<Integer, Integer> latest = new LinkedHashMap<>();
         for (SessionStep step : session) {
-            int now = step.place();
-            if (!step.operation().ok() || !byObject.get(object.get(now)).repeats()) {
+            int current = step.place();
+            if (!step.operation().ok() || !byObject.get(object.get(current)).repeats()) {
                 continue;
             }
-            Integer before = latest.get(object.get(now));
-            if (step.answer() && knownFrom(now) >= 0 && (before == null || replaces(now, before))) {
-                latest.put(object.get(now), now);
+            Integer before = latest.get(object.get(current));
+            if (step.answer() && knownFrom(current) >= 0 && (before == null || replaces(current, before))) {
+                latest.put(object.get(current), current);
             } else if (!step.answer() && step.operation().isRead() && before != null) {
-                source[now] = seenAfter(knownFrom(before), now);
+                source[current] = seenAfter(knownFrom(before), current);
             }
         }
     }
@@ -184,14 +186,14 @@ final class SourceFinder {
     }
 
     /** Of two overlapping operations, a client goes on from the one with the newer change. */
-    private boolean replaces(int now, int before) {
-        return kept.get(before).precedesInSession(kept.get(now))
+    private boolean replaces(int current, int before) {
+        return kept.get(before).precedesInSession(kept.get(current))
                 || !versions.precedes(
-                        versions.version(kept.get(knownFrom(now))),
+                        versions.version(kept.get(knownFrom(current))),
                         versions.version(kept.get(knownFrom(before))));
     }
 
-    /** The change that a read saw whose client knew this one. */
+    /** The source of a read, given that its client already knew the change {@code known}. */
     private int seenAfter(int known, int read) {
         Operation operation = kept.get(read);
         Version version = versions.version(kept.get(known));
@@ -208,7 +210,7 @@ final class SourceFinder {
         return underWay >= 0 ? underWay : source[read];
     }
 
-    /** Siblings are no single list or set, so they tell only if one of them was never written. */
+    /** False for siblings (concurrent values) that were all written, since they are not one list or set whose changes could be named. */
     private static boolean mayShowChanges(Operation read, Elements elements) {
         return !(read.value() instanceof Value.Siblings siblings
                 && siblings.values().stream().allMatch(value -> elements.shown(value) != null));
@@ -236,7 +238,7 @@ final class SourceFinder {
             boolean tells = operation.ok() && command.answers() && !byStore;
             opaque |= tells;
             return tells
-                    ? unknown(operation, operation.text() + " does not tell which changes it saw.")
+                    ? doubt(operation, operation.text() + " does not tell which changes it saw.")
                     : Source.NONE;
         }
         Value expected = Effect.expected(operation);
@@ -255,7 +257,7 @@ final class SourceFinder {
         if (expected == null || (!operation.ok() && operation.version().equals(Version.NONE))) {
             return byStore && operation.ok() && !operation.version().equals(Version.NONE)
                     ? changes.ofVersion(versions.version(operation))
-                    : unknown(operation, "It is not known what " + operation.text() + " found.");
+                    : doubt(operation, "It is not known what " + operation.text() + " found.");
         }
         return sourceOfValue(operation, expected, changes);
     }
@@ -281,13 +283,13 @@ final class SourceFinder {
         opaque |= !byStore && !changes.register();
         if (value instanceof Value.Siblings) {
             severalValues = severalValues < 0 ? operation.id() : severalValues;
-            return unknown(
+            return doubt(
                     operation,
                     operation.text()
                             + ": this promise only covers objects with one value at a time.");
         }
 
-        return unknown(
+        return doubt(
                 operation,
                 changes.register()
                         ? operation.text() + " may have seen "
@@ -303,27 +305,25 @@ final class SourceFinder {
         int found = changes.ofVersion(version);
         return found >= 0
                 ? found
-                : unknown(read, "It is not known which change " + read.text() + " saw.");
+                : doubt(read, "It is not known which change " + read.text() + " saw.");
     }
 
-    private int unknown(Operation operation, String why) {
+    private int doubt(Operation operation, String why) {
         Integer source = chosen.get(operation.id());
         if (source != null) {
             return byId.getOrDefault(source, source);
         }
         if (byStore || operation.isRead()) {
-            ofReads = ofReads == null ? why : ofReads;
+            readDoubt = readDoubt == null ? why : readDoubt;
         } else if (Operations.isRefused(operation)) {
-            ofRefusals = ofRefusals == null ? why : ofRefusals;
+            refusalDoubt = refusalDoubt == null ? why : refusalDoubt;
         } else {
-            ofChanges = ofChanges == null ? why : ofChanges;
+            changeDoubt = changeDoubt == null ? why : changeDoubt;
         }
         return Source.UNKNOWN;
     }
 
-    /**
-     * Drops changes of unknown outcome that no operation saw, since they may never have happened.
-     */
+    /** Drops changes of unknown outcome that no operation saw, since they may never have happened. */
     private void dropUnseen() {
         boolean[] seen = new boolean[kept.size()];
         for (int i = 0; i < source.length; i++) {
@@ -340,14 +340,14 @@ final class SourceFinder {
                 }
             }
         }
-        int[] moved = new int[kept.size()];
-        List<Operation> left = new ArrayList<>();
-        for (int i = 0; i < moved.length; i++) {
+        int[] newIndex = new int[kept.size()];
+        List<Operation> remaining = new ArrayList<>();
+        for (int i = 0; i < newIndex.length; i++) {
             boolean stays = kept.get(i).ok() || seen[i];
-            moved[i] = stays ? left.size() : Source.UNKNOWN;
+            newIndex[i] = stays ? remaining.size() : Source.UNKNOWN;
             if (stays) {
-                int at = left.size();
-                left.add(kept.get(i));
+                int at = remaining.size();
+                remaining.add(kept.get(i));
                 object.set(at, object.get(i));
                 change[at] = change[i];
                 source[at] = source[i];
@@ -356,33 +356,30 @@ final class SourceFinder {
                 }
             }
         }
-        object.cut(left.size());
-        source = Arrays.copyOf(source, left.size());
-        change = Arrays.copyOf(change, left.size());
+        object.cut(remaining.size());
+        source = Arrays.copyOf(source, remaining.size());
+        change = Arrays.copyOf(change, remaining.size());
         for (int i = 0; i < source.length; i++) {
-            source[i] = source[i] >= 0 ? moved[source[i]] : source[i];
-            if (source[i] == Source.SHOWN && left.size() < moved.length) {
-                shown[i] = Arrays.stream(shown[i]).map(from -> moved[from]).toArray();
+            source[i] = source[i] >= 0 ? newIndex[source[i]] : source[i];
+            if (source[i] == Source.SHOWN && remaining.size() < newIndex.length) {
+                shown[i] = Arrays.stream(shown[i]).map(from -> newIndex[from]).toArray();
             }
         }
         kept.clear();
-        kept.addAll(left);
+        kept.addAll(remaining);
     }
 
-    /**
-     * A conditional change of unknown outcome did take effect if an operation saw it. What it found
-     * before is uncertain.
-     */
+    /** A conditional change of unknown outcome did take effect if an operation saw it. What it found before is uncertain. */
     private void doubtUnknownChanges() {
         for (int i = 0; i < source.length; i++) {
             Operation operation = kept.get(i);
             if (!operation.ok() && source[i] == Source.UNKNOWN) {
-                unknown(operation, "It is not known what " + operation.text() + " found.");
+                doubt(operation, "It is not known what " + operation.text() + " found.");
             }
         }
     }
 
-    /** A change without a version of its own has the version under which a read saw it. */
+    /** Fills {@link #storeOrder}. A change without a version of its own has the version under which a read saw it. */
     private void orderByVersions() {
         Version[] known = new Version[kept.size()];
         Arrays.fill(known, Version.NONE);

@@ -15,7 +15,7 @@ final class TransitiveClosure {
     private final WorkBudget work;
 
     /** By node, a bit for each node that comes after it. */
-    private final long[][] later;
+    private final long[][] successors;
 
     /** By node, the last edge that ends there; and by edge, the one before it with the same end. */
     private final int[] lastEdge;
@@ -23,20 +23,20 @@ final class TransitiveClosure {
     private final IntList previousEdge = new IntList();
     private final IntList start = new IntList();
     private final IntList waiting = new IntList();
-    private final IntList gained = new IntList();
+    private final IntList gainedWords = new IntList();
 
     TransitiveClosure(int size, WorkBudget work) {
         this.words = (size + Long.SIZE - 1) / Long.SIZE;
         this.work = work;
-        this.later = new long[size][];
+        this.successors = new long[size][];
         this.lastEdge = new int[size];
-        Arrays.fill(later, NOTHING);
+        Arrays.fill(successors, NOTHING);
         Arrays.fill(lastEdge, NONE);
         work.spend(size);
     }
 
     boolean before(int from, int to) {
-        return later[from].length > 0 && (later[from][to / Long.SIZE] & 1L << to) != 0;
+        return successors[from].length > 0 && (successors[from][to / Long.SIZE] & 1L << to) != 0;
     }
 
     /** Adds an edge that closes no cycle. This is quickest if no edge ends at {@code from} yet. */
@@ -60,14 +60,14 @@ final class TransitiveClosure {
         start.add(from);
     }
 
-    /** The words in which {@code from} gains successors. Its predecessors can gain no others. */
+    /** Finds the 64-bit words of its row in which {@code from} gains successors. Its predecessors can gain no others. */
     private void findGains(int from, int to) {
-        gained.cut(0);
+        gainedWords.cut(0);
         long[] known = row(from);
-        long[] more = later[to];
+        long[] more = successors[to];
         for (int word = 0; word < more.length; word++) {
             if ((more[word] & ~known[word]) != 0) {
-                gained.add(word);
+                gainedWords.add(word);
             }
         }
         work.spend(more.length);
@@ -75,18 +75,18 @@ final class TransitiveClosure {
 
     private void extend(int node, int other) {
         long[] row = row(node);
-        for (int at = 0; at < gained.size(); at++) {
-            row[gained.get(at)] |= later[other][gained.get(at)];
+        for (int at = 0; at < gainedWords.size(); at++) {
+            row[gainedWords.get(at)] |= successors[other][gainedWords.get(at)];
         }
         row[other / Long.SIZE] |= 1L << other;
-        work.spend(1 + gained.size());
+        work.spend(1 + gainedWords.size());
         waiting.add(node);
     }
 
     private long[] row(int node) {
-        if (later[node].length == 0) {
-            later[node] = new long[words];
+        if (successors[node].length == 0) {
+            successors[node] = new long[words];
         }
-        return later[node];
+        return successors[node];
     }
 }

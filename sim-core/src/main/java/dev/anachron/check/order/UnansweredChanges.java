@@ -18,8 +18,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Guesses which unanswered changes of a register took effect, and with which versions, by replaying the answered
- * operations in the store's order. If a model holds with this guess, it holds. A violation proves nothing.
+ * Guesses which unanswered changes of a register took effect, and with which versions, by replaying
+ * the answered operations in the store's order. A model that holds for the guessed history also
+ * holds for the real one. A violation in the guessed history proves nothing.
  */
 final class UnansweredChanges {
     /** The run in which each unanswered change of a register either has a version or has failed. */
@@ -29,7 +30,7 @@ final class UnansweredChanges {
     private final Map<@Nullable Value, List<Operation>> unplaced = new LinkedHashMap<>();
 
     /** The values that an answer shows the register to have had. */
-    private final Set<@Nullable Value> shown = new LinkedHashSet<>();
+    private final Set<@Nullable Value> observedValues = new LinkedHashSet<>();
 
     private final Map<Integer, Operation> guesses;
     private Value held = Value.NIL;
@@ -57,7 +58,7 @@ final class UnansweredChanges {
             if (operation.ok() && !operation.version().equals(Version.NONE)) {
                 answered.computeIfAbsent(operation.version(), _ -> new ArrayList<>())
                         .add(operation);
-                shown.add(operation.isRead() ? operation.value() : Effect.expected(operation));
+                observedValues.add(operation.isRead() ? operation.value() : Effect.expected(operation));
             } else if (!operation.ok() && operation.mayChange()) {
                 unplaced.computeIfAbsent(Effect.of(operation), _ -> new ArrayList<>())
                         .add(operation);
@@ -66,17 +67,17 @@ final class UnansweredChanges {
                         operation.part(operation.command(), Outcome.FAIL, Value.NIL));
             }
         }
-        answered.forEach((version, here) -> {
+        answered.forEach((version, atVersion) -> {
             Operation change =
-                    here.stream().filter(Operation::mayChange).findFirst().orElse(null);
-            Operation read = here.stream().filter(Operation::isRead).findFirst().orElse(null);
+                    atVersion.stream().filter(Operation::mayChange).findFirst().orElse(null);
+            Operation read = atVersion.stream().filter(Operation::isRead).findFirst().orElse(null);
             if (change != null) {
                 execute(change, version);
             } else if (read != null) {
-                reach(read.value(), version);
+                placeChangeTo(read.value(), version);
             } else {
                 Map.Entry<Version, List<Operation>> next = answered.higherEntry(version);
-                reach(refusing(here, next == null ? List.of() : next.getValue()), version);
+                placeChangeTo(valueThatRefuses(atVersion, next == null ? List.of() : next.getValue()), version);
             }
             last = version;
         });
@@ -85,13 +86,13 @@ final class UnansweredChanges {
     /** Executes a change, after the unanswered ones that its condition needs. */
     private void execute(Operation change, Version version) {
         if (!change.command().matches(held)) {
-            reach(Effect.expected(change), new Version(version.epoch(), version.position() - 1));
+            placeChangeTo(Effect.expected(change), new Version(version.epoch(), version.position() - 1));
         }
         held = change.command().appliedTo(held);
     }
 
     /** Gives the version to an unanswered change that leaves this value, if there is one. */
-    private void reach(@Nullable Value value, Version version) {
+    private void placeChangeTo(@Nullable Value value, Version version) {
         List<Operation> changes = unplaced.get(value);
         if (changes != null && !changes.isEmpty() && last.compareTo(version) < 0) {
             Operation change = changes.removeFirst();
@@ -104,7 +105,7 @@ final class UnansweredChanges {
      * A value that an unanswered change can leave now, and that fails these conditions. The best is one that the next
      * change expects. The worst is one that other answers show, since its change is needed there.
      */
-    private @Nullable Value refusing(List<Operation> refusals, List<Operation> next) {
+    private @Nullable Value valueThatRefuses(List<Operation> refusals, List<Operation> next) {
         List<@Nullable Value> expected = next.stream().map(Effect::expected).toList();
         return unplaced.values().stream()
                 .flatMap(changes -> changes.stream().limit(1))
@@ -114,7 +115,7 @@ final class UnansweredChanges {
                                 || refusal.command().matches(change.command().appliedTo(held))))
                 .map(change -> change.command().appliedTo(held))
                 .min(Comparator.comparing((Value value) -> !expected.contains(value))
-                        .thenComparing(shown::contains))
+                        .thenComparing(observedValues::contains))
                 .orElse(null);
     }
 }

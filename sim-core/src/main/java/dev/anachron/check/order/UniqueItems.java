@@ -31,12 +31,12 @@ final class UniqueItems {
     static final long WORK = 1_000_000_000;
 
     /** Longer histories would take too much memory, since every pair of operations needs one bit. */
-    private static final int OPERATIONS = 20_000;
+    private static final int MAX_OPERATIONS = 20_000;
 
-    private static final int ROUNDS = 50;
+    private static final int MAX_ROUNDS = 50;
 
     private final Serialization goal;
-    private final Dependencies on;
+    private final Dependencies deps;
     private final List<Item> items;
     private final int[] reads;
     private final int[] sorted;
@@ -70,7 +70,7 @@ final class UniqueItems {
             int[] sorted,
             WorkBudget work) {
         this.goal = goal;
-        this.on = goal.order().dependencies();
+        this.deps = goal.order().dependencies();
         this.items = items;
         this.reads = reads;
         this.sorted = sorted;
@@ -81,28 +81,28 @@ final class UniqueItems {
 
     /** Prepares the search; null if the operations include others than those of such sets. */
     static @Nullable UniqueItems of(Serialization goal, WorkBudget work) {
-        Dependencies on = goal.order().dependencies();
+        Dependencies deps = goal.order().dependencies();
         int[] sorted = goal.order().sorted();
-        if (sorted == null || goal.order().size() > OPERATIONS) {
+        if (sorted == null || goal.order().size() > MAX_OPERATIONS) {
             return null;
         }
         Map<ItemOfSet, Item> items = new LinkedHashMap<>();
-        BitSet[] shown = new BitSet[on.size()];
+        BitSet[] shown = new BitSet[deps.size()];
         IntList reads = new IntList();
-        for (int i = 0; i < on.size(); i++) {
+        for (int i = 0; i < deps.size(); i++) {
             if (!goal.has(i)) {
                 continue;
             }
-            Operation operation = on.operation(i);
+            Operation operation = deps.operation(i);
             Command command = operation.command();
             if (command instanceof Command.Insert insert) {
-                Item item = item(items, on.object(i), insert.item());
+                Item item = item(items, deps.object(i), insert.item());
                 if (item.insertion >= 0) {
                     return null;
                 }
                 item.insertion = i;
             } else if (command instanceof Command.Remove remove) {
-                Item item = item(items, on.object(i), remove.item());
+                Item item = item(items, deps.object(i), remove.item());
                 if (item.removal >= 0) {
                     return null;
                 }
@@ -115,7 +115,7 @@ final class UniqueItems {
                 reads.add(i);
                 shown[i] = new BitSet();
                 for (Value value : Value.items(operation.value())) {
-                    shown[i].set(item(items, on.object(i), value).number);
+                    shown[i].set(item(items, deps.object(i), value).number);
                 }
             }
         }
@@ -136,16 +136,16 @@ final class UniqueItems {
         if (!known.cycle) {
             return null;
         }
-        WorkBudget onProof = new WorkBudget(WORK);
-        int[] provingPlaces = needed(
-                reads.length, onProof, kept -> hasCycle(selected(reads, kept), items, onProof));
+        WorkBudget proofBudget = new WorkBudget(WORK);
+        int[] provingPlaces = minimalSubset(
+                reads.length, proofBudget, kept -> hasCycle(selected(reads, kept), items, proofBudget));
         int[] proving = selected(reads, provingPlaces);
-        int[] provingItems = needed(
-                items.size(), onProof, kept -> hasCycle(proving, selected(items, kept), onProof));
-        if (onProof.exhausted()) {
+        int[] provingItems = minimalSubset(
+                items.size(), proofBudget, kept -> hasCycle(proving, selected(items, kept), proofBudget));
+        if (proofBudget.exhausted()) {
             return Verdict.invalid(
                     "No order of the changes explains the answers.",
-                    Witness.evidence(on, on.select(goal::has)));
+                    Witness.evidence(deps, deps.select(goal::has)));
         }
         Set<Integer> named = new TreeSet<>();
         for (Item item : selected(items, provingItems)) {
@@ -165,10 +165,10 @@ final class UniqueItems {
         named.remove(Dependencies.NONE);
         return Verdict.invalid(
                 Arrays.stream(proving)
-                                .mapToObj(read -> on.operation(read).text())
+                                .mapToObj(read -> deps.operation(read).text())
                                 .collect(Collectors.joining(", and "))
                         + ": no order of the changes gives that.",
-                Witness.evidence(on, named.stream().mapToInt(i -> i).toArray()));
+                Witness.evidence(deps, named.stream().mapToInt(i -> i).toArray()));
     }
 
     /** The change that alone puts a read before its client's later reads; {@link Dependencies#NONE} for none. */
@@ -176,17 +176,17 @@ final class UniqueItems {
         Order order = goal.order();
         Incidence out = order.byStart();
         int change = Integer.MAX_VALUE;
-        IntList open = new IntList();
-        open.add(read);
-        while (open.size() > 0) {
-            int node = open.removeLast();
+        IntList toVisit = new IntList();
+        toVisit.add(read);
+        while (toVisit.size() > 0) {
+            int node = toVisit.removeLast();
             for (int at = out.begin(node); at < out.end(node); at++) {
                 int next = order.to(out.edge(at));
                 if (order.isJunction(next)) {
-                    open.add(next);
-                } else if (!on.isChange(next)) {
+                    toVisit.add(next);
+                } else if (!deps.isChange(next)) {
                     return Dependencies.NONE;
-                } else if (on.operation(next).ok()) {
+                } else if (deps.operation(next).ok()) {
                     change = Math.min(change, next);
                 }
             }
@@ -194,9 +194,9 @@ final class UniqueItems {
         return change == Integer.MAX_VALUE ? Dependencies.NONE : change;
     }
 
-    private boolean hasCycle(int[] some, List<Item> few, WorkBudget onProof) {
-        Known tried = new Known(onProof);
-        tried.saturate(some, few);
+    private boolean hasCycle(int[] someReads, List<Item> someItems, WorkBudget proofBudget) {
+        Known tried = new Known(proofBudget);
+        tried.saturate(someReads, someItems);
         return tried.cycle;
     }
 
@@ -209,21 +209,20 @@ final class UniqueItems {
     }
 
     /**
-     * A few of the numbers below {@code size} that are enough for a proof. Each is found by binary
-     * search: the last one without which the numbers before it, and those already found, prove
-     * nothing. The result means nothing once the work is exhausted.
+     * A small subset of the indexes below {@code size} that still {@code proves} the violation,
+     * found by one binary search per member. The result means nothing once the work is exhausted.
      */
-    private static int[] needed(int size, WorkBudget work, Predicate<int[]> proves) {
+    private static int[] minimalSubset(int size, WorkBudget work, Predicate<int[]> proves) {
         IntList found = new IntList();
         int end = size;
         while (end > 0 && !work.exhausted() && !proves.test(found.toArray())) {
             int without = -1;
             while (end - without > 1 && !work.exhausted()) {
                 int middle = (without + end) >>> 1;
-                int[] some = IntStream.concat(
+                int[] someReads = IntStream.concat(
                                 IntStream.range(0, middle), Arrays.stream(found.toArray()))
                         .toArray();
-                if (proves.test(some)) {
+                if (proves.test(someReads)) {
                     end = middle;
                 } else {
                     without = middle;
@@ -235,10 +234,7 @@ final class UniqueItems {
         return found.toArray();
     }
 
-    /**
-     * Whether a serialization was found. If not, there may still be one. Call {@link #refuted}
-     * first.
-     */
+    /** Whether a serialization was found. If not, there may still be one. Call {@link #refuted} first. */
     boolean fits() {
         known.pass(reads, items, true);
         return !known.cycle && !work.exhausted();
@@ -255,29 +251,29 @@ final class UniqueItems {
             this.order = new TransitiveClosure(goal.order().size(), work);
             Incidence out = goal.order().byStart();
             for (int i = sorted.length - 1; i >= 0; i--) {
-                int now = sorted[i];
-                comesBefore(now, goal.order().next(now));
-                for (int at = out.begin(now); at < out.end(now); at++) {
+                int current = sorted[i];
+                comesBefore(current, goal.order().next(current));
+                for (int at = out.begin(current); at < out.end(current); at++) {
                     int next = goal.order().to(out.edge(at));
                     // Edges from a change to a read that shows it are added later, read by read.
-                    boolean saw = Math.max(now, next) < on.size()
-                            && !on.clientOrder().precedes(now, next)
-                            && on.saw(next, now);
-                    comesBefore(now, saw ? Dependencies.NONE : next);
+                    boolean saw = Math.max(current, next) < deps.size()
+                            && !deps.clientOrder().precedes(current, next)
+                            && deps.saw(next, current);
+                    comesBefore(current, saw ? Dependencies.NONE : next);
                 }
             }
         }
 
-        private void comesBefore(int now, int next) {
-            if (next >= 0 && goal.passes(now) && goal.passes(next)) {
-                order.add(now, next);
+        private void comesBefore(int current, int next) {
+            if (next >= 0 && goal.passes(current) && goal.passes(next)) {
+                order.add(current, next);
             }
         }
 
         /** Adds all edges that follow from these reads and items. */
-        void saturate(int[] some, List<Item> few) {
+        void saturate(int[] someReads, List<Item> someItems) {
             int rounds = 0;
-            while (!cycle && rounds < ROUNDS && pass(some, few, false)) {
+            while (!cycle && rounds < MAX_ROUNDS && pass(someReads, someItems, false)) {
                 rounds++;
             }
         }
@@ -288,45 +284,45 @@ final class UniqueItems {
          * @param choose whether to choose an order where two are possible
          * @return whether an edge was new
          */
-        boolean pass(int[] some, List<Item> few, boolean choose) {
-            boolean more = false;
+        boolean pass(int[] someReads, List<Item> someItems, boolean choose) {
+            boolean anyNew = false;
             Map<Integer, List<Item>> byObject = new LinkedHashMap<>();
-            few.forEach(item -> byObject.computeIfAbsent(item.object, _ -> new ArrayList<>())
+            someItems.forEach(item -> byObject.computeIfAbsent(item.object, _ -> new ArrayList<>())
                     .add(item));
-            for (int read : some) {
-                List<Item> ofObject = byObject.getOrDefault(on.object(read), List.of());
+            for (int read : someReads) {
+                List<Item> ofObject = byObject.getOrDefault(deps.object(read), List.of());
                 work.spend(ofObject.size());
                 for (Item item : ofObject) {
                     if (!cycle && !work.exhausted()) {
-                        more |= shown[read].get(item.number)
-                                ? shown(read, item, choose)
-                                : lacking(read, item, choose);
+                        anyNew |= shown[read].get(item.number)
+                                ? addShowing(read, item, choose)
+                                : addLacking(read, item, choose);
                     }
                 }
             }
-            return more;
+            return anyNew;
         }
 
         /** Adds the edges of a read that shows the item; returns whether one was new. */
-        private boolean shown(int read, Item item, boolean choose) {
+        private boolean addShowing(int read, Item item, boolean choose) {
             int in = item.insertion;
             int out = item.removal;
             if (in < 0) {
                 cycle = true;
                 return false;
             }
-            boolean more = add(in, read);
+            boolean anyNew = add(in, read);
             if (out < 0 || before(read, out) || before(out, in)) {
-                return more;
+                return anyNew;
             }
             if (before(out, read)) {
-                return add(out, in) || more;
+                return add(out, in) || anyNew;
             }
-            return ((choose || before(in, out)) && add(read, out)) || more;
+            return ((choose || before(in, out)) && add(read, out)) || anyNew;
         }
 
         /** Adds the edges of a read that lacks the item; returns whether one was new. */
-        private boolean lacking(int read, Item item, boolean choose) {
+        private boolean addLacking(int read, Item item, boolean choose) {
             int in = item.insertion;
             int out = item.removal;
             if (in < 0 || before(read, in)) {

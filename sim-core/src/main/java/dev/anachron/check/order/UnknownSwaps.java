@@ -50,14 +50,14 @@ final class UnknownSwaps {
         return any ? new UnknownSwaps(history).impossible() : new LinkedHashSet<>();
     }
 
-    /** A change that may have taken effect can have made others possible. */
+    /** Follows each possible change to the conditional changes that its value enables. Those never reached are impossible. */
     private Set<Integer> impossible() {
         while (!possible.isEmpty() && !doubtful.isEmpty()) {
             Operation change = possible.remove();
-            Value left = Effect.of(change);
-            List<Operation> enabled = left == null
+            Value written = Effect.of(change);
+            List<Operation> enabled = written == null
                     ? null
-                    : doubtful.remove(new Held(change.command().key(), left));
+                    : doubtful.remove(new Held(change.command().key(), written));
             if (enabled != null) {
                 possible.addAll(enabled);
             }

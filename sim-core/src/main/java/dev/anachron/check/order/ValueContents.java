@@ -12,15 +12,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The contents of objects of any type, as whole values. Each copy and comparison is work, except
- * the first copy for each change: one pass costs no more than it cost the store.
+ * {@link Contents} for objects of any type: it numbers whole values, and applies commands to them.
+ * Each copy and comparison is charged to the work budget, except the first copy for each change,
+ * which the store also had to make.
  */
 final class ValueContents implements Contents {
     /** Comparing takes less time than copying and hashing, and no memory. */
     private static final int COMPARISONS_PER_UNIT = 8;
 
     private final Serialization goal;
-    private final Dependencies on;
+    private final Dependencies deps;
     private final boolean unknownSwaps;
     private final WorkBudget work;
     private final BitSet applied = new BitSet();
@@ -35,7 +36,7 @@ final class ValueContents implements Contents {
      */
     ValueContents(Serialization goal, boolean unknownSwaps, WorkBudget work) {
         this.goal = goal;
-        this.on = goal.order().dependencies();
+        this.deps = goal.order().dependencies();
         this.unknownSwaps = unknownSwaps;
         this.work = work;
         number(Value.NIL);
@@ -50,12 +51,12 @@ final class ValueContents implements Contents {
         if (goal.growth().appends()) {
             work.spend(size(value(held)) / COMPARISONS_PER_UNIT);
         }
-        return goal.growth().reaches(value(held), on.operation(read));
+        return goal.growth().reaches(value(held), deps.operation(read));
     }
 
     @Override
     public boolean allows(int held, int operation) {
-        Operation next = on.operation(operation);
+        Operation next = deps.operation(operation);
         int size = size(value(held));
         Command command = next.command();
         if (next.isRead() && next.ok() && goal.judges(operation)) {
@@ -71,7 +72,7 @@ final class ValueContents implements Contents {
 
     @Override
     public int after(int held, int operation) {
-        Value after = on.operation(operation).isRead() ? null : step(value(held), operation);
+        Value after = deps.operation(operation).isRead() ? null : step(value(held), operation);
         if (after == null) {
             return held;
         }
@@ -82,10 +83,10 @@ final class ValueContents implements Contents {
 
     /** The value after an operation; null if the operation cannot come next. */
     private @Nullable Value step(Value before, int i) {
-        Operation next = on.operation(i);
+        Operation next = deps.operation(i);
         if (goal.judges(i)) {
             return SingleCopy.step(
-                    on.kind(on.object(i)), before, next.command(), next.ok() ? next.value() : null);
+                    deps.kind(deps.object(i)), before, next.command(), next.ok() ? next.value() : null);
         }
         Command command = next.command();
         if (!command.conditional()) {

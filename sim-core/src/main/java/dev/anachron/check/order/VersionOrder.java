@@ -33,7 +33,7 @@ public final class VersionOrder {
 
     private final boolean leaderless;
     private final Deletions deletions = new Deletions(this::precedes);
-    private final Map<Integer, Version> separated = new LinkedHashMap<>();
+    private final Map<Integer, Version> renumbered = new LinkedHashMap<>();
 
     private VersionOrder(boolean leaderless) {
         this.leaderless = leaderless;
@@ -61,20 +61,20 @@ public final class VersionOrder {
             }
         }
         if (!order.leaderless) {
-            order.separated.putAll(LogGenerations.separate(run.history()));
+            order.renumbered.putAll(LogGenerations.separate(run.history()));
         }
         return order;
     }
 
     /** Whether a log lost entries and used their versions again. */
     boolean wentBack() {
-        return !separated.isEmpty();
+        return !renumbered.isEmpty();
     }
 
     /** An operation's version for comparisons, not for messages; see {@link LogGenerations}. */
     Version version(Operation operation) {
         return wentBack()
-                ? separated.getOrDefault(operation.id(), operation.version())
+                ? renumbered.getOrDefault(operation.id(), operation.version())
                 : operation.version();
     }
 

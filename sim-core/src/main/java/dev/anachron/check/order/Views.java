@@ -41,20 +41,20 @@ public final class Views {
     private static final String TOOK_TOO_LONG =
             "Undecided: working out what follows from the reads took too long.";
 
-    private static final int ROUNDS = 40;
-    private static final int EDGES = 40_000_000;
+    private static final int MAX_ROUNDS = 40;
+    private static final int MAX_EDGES = 40_000_000;
     /** The operations times chains of all searches together, which bounds their time. */
-    private static final long SEARCHED = 1_000_000_000;
+    private static final long MAX_SEARCH_SIZE = 1_000_000_000;
 
     /** In place of a number of pasts: the read cannot be right in any view. */
     private static final int IMPOSSIBLE = -1;
 
-    private final Dependencies on;
+    private final Dependencies deps;
     private final Order changes;
     private final Clocks clocks;
     private final Writers writers;
-    private final int width;
-    private final int[] nothing;
+    private final int chainCount;
+    private final int[] emptyPast;
     /** By operation, its place in an order of all changes that fits the edges found so far. */
     private int[] rank;
     /** By place in the session, the past of the operation. */
@@ -77,19 +77,13 @@ public final class Views {
     /** By operation, one more than {@link #ownBefore}; 0 until that is asked. Only for an open client. */
     private int[] knownBefore = {};
 
-    private long searched;
+    private long searchSize;
     /** By place in the session, the past of a read when it was last judged. */
-    private int[][] judged = {};
+    private int[][] judgedPasts = {};
 
-    /**
-     * By place in the session, the first operation after the change that the read saw, when it was
-     * last judged.
-     */
+    /** By place in the session, the first operation after the change that the read saw, when it was last judged. */
     private int[] judgedSince = {};
-    /**
-     * The edges found: each change in {@code before} comes before the one that the read at the same
-     * index saw.
-     */
+    /** The edges found: each change in {@code before} comes before the one that the read at the same index saw. */
     private final IntList before = new IntList();
 
     private final IntList reads = new IntList();
@@ -103,14 +97,14 @@ public final class Views {
      * @param sorted the operations of the order, topologically sorted
      */
     public Views(Order changes, int[] sorted, Clocks clocks) {
-        this.on = changes.dependencies();
+        this.deps = changes.dependencies();
         this.changes = changes;
         this.clocks = clocks;
-        this.writers = on.writers();
-        this.width = on.chains().length;
-        this.nothing = new int[width];
-        this.index = new int[on.size()];
-        this.isOwn = new boolean[width];
+        this.writers = deps.writers();
+        this.chainCount = deps.chains().length;
+        this.emptyPast = new int[chainCount];
+        this.index = new int[deps.size()];
+        this.isOwn = new boolean[chainCount];
         this.rank = ranks(sorted);
     }
 
@@ -122,55 +116,55 @@ public final class Views {
      */
     public @Nullable Verdict missing(IntFunction<Order> known) {
         // Reads that show several changes determine the order so far that pasts are not needed.
-        int[] everyClient = IntStream.range(0, on.clientOrder().clients()).toArray();
-        return on.knowledge().shown()
+        int[] everyClient = IntStream.range(0, deps.clientOrder().clients()).toArray();
+        return deps.knowledge().shown()
                 ? missingBySaturation(known, everyClient)
                 : missingByPasts(known);
     }
 
     private @Nullable Verdict missingBySaturation(IntFunction<Order> known, int[] clients) {
-        Verdict open = null;
+        Verdict undecided = null;
         for (int client : clients) {
-            Verdict missing = on.clientOrder().isOpen(client) && searched > SEARCHED
+            Verdict missing = deps.clientOrder().isOpen(client) && searchSize > MAX_SEARCH_SIZE
                     ? Verdict.unknown(TOOK_TOO_LONG)
                     : saturated(known.apply(client), client);
             if (missing != null && missing.status() == Status.INVALID) {
                 return missing;
             }
-            open = open == null ? missing : open;
+            undecided = undecided == null ? missing : undecided;
         }
-        return open;
+        return undecided;
     }
 
     /** Without a cycle there is a view, unless overlapping reads of registers leave a choice. */
     private @Nullable Verdict saturated(Order order, int client) {
-        ClientOrder clients = on.clientOrder();
-        int[] binding = Reads.binding(on, client);
+        ClientOrder clients = deps.clientOrder();
+        int[] binding = Reads.binding(deps, client);
         boolean choice = clients.isOpen(client) && binding.length > 0;
-        ReadsOfGrowingObjects.around(order, clients.select(client, on::shows));
-        Saturation.Outcome outcome = new Saturation(order, binding, choice).run(ROUNDS, EDGES);
+        ReadsOfGrowingObjects.around(order, clients.select(client, deps::shows));
+        Saturation.Outcome outcome = new Saturation(order, binding, choice).run(MAX_ROUNDS, MAX_EDGES);
         if (outcome == Saturation.Outcome.CIRCULAR) {
             return Witness.circular(order);
         } else if (!choice) {
             return outcome == Saturation.Outcome.OPEN ? Verdict.unknown(TOOK_TOO_LONG) : null;
         }
-        searched += (long) on.size() * width;
+        searchSize += (long) deps.size() * chainCount;
         InterleavingSearch search =
                 new InterleavingSearch(order, i -> clients.isAnswerOf(client, i));
-        return switch (search.run(InterleavingSearch.budget(on, InterleavingSearch.STEPS))) {
+        return switch (search.run(InterleavingSearch.budget(deps, InterleavingSearch.STEPS))) {
             case FITS -> null;
             case OPEN -> Verdict.unknown(TOOK_TOO_LONG);
             case NONE ->
                 Verdict.invalid(
                         "No order of the changes gives all that "
-                                + on.operation(binding[0]).client().owner() + " read.",
-                        Witness.evidence(on, on.select(order::within)));
+                                + deps.operation(binding[0]).client().owner() + " read.",
+                        Witness.evidence(deps, deps.select(order::within)));
         };
     }
 
     private @Nullable Verdict missingByPasts(IntFunction<Order> known) {
-        ClientOrder clients = on.clientOrder();
-        boolean open = false;
+        ClientOrder clients = deps.clientOrder();
+        boolean undecided = false;
         int[] firstEdge = new int[clients.clients() + 1];
         IntList doubted = new IntList();
         int broken = Dependencies.NONE;
@@ -186,15 +180,15 @@ public final class Views {
                 } else if (result == SearchResult.NONE) {
                     broken = client;
                 } else {
-                    open = true;
+                    undecided = true;
                 }
             }
             firstEdge[judgedClients] = before.size();
         }
         // Usually one order fits the edges of all clients. If not, each is checked by itself.
-        boolean together = ordered(0, before.size());
+        boolean together = fitsOneOrder(0, before.size());
         for (int client = 0; !together && client < judgedClients; client++) {
-            if (!ordered(firstEdge[client], firstEdge[client + 1])) {
+            if (!fitsOneOrder(firstEdge[client], firstEdge[client + 1])) {
                 if (!clients.isOpen(client)) {
                     return broken(known.apply(client), client);
                 }
@@ -205,22 +199,22 @@ public final class Views {
             return broken(known.apply(broken), broken);
         }
         Verdict missing = missingBySaturation(known, doubted.toArray());
-        return missing == null && open ? Verdict.unknown(TOOK_TOO_LONG) : missing;
+        return missing == null && undecided ? Verdict.unknown(TOOK_TOO_LONG) : missing;
     }
 
     private Verdict broken(Order order, int client) {
-        new Saturation(order, Reads.binding(on, client), false)
+        new Saturation(order, Reads.binding(deps, client), false)
                 .run(Integer.MAX_VALUE, Integer.MAX_VALUE);
         return Witness.circular(order);
     }
 
     /** More work than any history of ordinary shape needs. */
     private long budget() {
-        return 64L * on.size() + 50_000_000;
+        return 64L * deps.size() + 50_000_000;
     }
 
     private int[] ranks(int[] sorted) {
-        int[] ranks = new int[on.size()];
+        int[] ranks = new int[deps.size()];
         for (int i = 0; i < sorted.length; i++) {
             if (sorted[i] < ranks.length) {
                 ranks[sorted[i]] = i;
@@ -229,10 +223,7 @@ public final class Views {
         return ranks;
     }
 
-    /**
-     * Finds the past of each operation of a session. Whether the edges found form a cycle is
-     * checked later, by {@link #ordered}.
-     */
+    /** Finds the past of each operation of a session. Whether the edges found form a cycle is checked later, by {@link #fitsOneOrder}. */
     private SearchResult judge(int client) {
         lineUp(client);
         for (int at = 0; at < session.length; at++) {
@@ -241,7 +232,7 @@ public final class Views {
             }
         }
         pasts = new int[session.length][];
-        judged = new int[session.length][];
+        judgedPasts = new int[session.length][];
         judgedSince = new int[session.length];
         work = 0;
         startPasts();
@@ -249,8 +240,8 @@ public final class Views {
         while (changed) {
             changed = false;
             for (int at = 0; at < session.length; at++) {
-                if (on.binds(session[at])) {
-                    int raised = demand(at);
+                if (deps.binds(session[at])) {
+                    int raised = applyRead(at);
                     if (raised == IMPOSSIBLE) {
                         return SearchResult.NONE;
                     }
@@ -266,28 +257,28 @@ public final class Views {
 
     /** Puts a client's operations in the order of their answers, but an own change before the read that saw it. */
     private void lineUp(int client) {
-        ClientOrder clients = on.clientOrder();
+        ClientOrder clients = deps.clientOrder();
         int[] answers = clients.answers(client);
         for (int chain : connections) {
             isOwn[chain] = false;
         }
         connections = Arrays.stream(answers)
-                .filter(operation -> on.place(operation) == 1)
-                .map(on::chain)
+                .filter(operation -> deps.place(operation) == 1)
+                .map(deps::chain)
                 .toArray();
         for (int chain : connections) {
             isOwn[chain] = true;
         }
-        knownBefore = new int[connections.length > 1 ? on.size() : 0];
+        knownBefore = new int[connections.length > 1 ? deps.size() : 0];
         for (int answer : answers) {
             index[answer] = Dependencies.NONE;
         }
         session = new int[answers.length];
         int placed = 0;
         for (int answer : answers) {
-            int source = on.source(answer);
+            int source = deps.source(answer);
             if (source >= 0
-                    && isOwn[on.chain(source)]
+                    && isOwn[deps.chain(source)]
                     && index[source] < 0
                     && !clients.precedes(answer, source)) {
                 index[source] = placed;
@@ -300,7 +291,7 @@ public final class Views {
         }
     }
 
-    /** The length of the shortest beginning of {@link #session} with all that comes before an operation. */
+    /** How many operations at the start of {@link #session} it takes to include all of them that precede this operation. */
     private int ownBefore(int operation) {
         if (knownBefore.length > 0 && knownBefore[operation] > 0) {
             return knownBefore[operation] - 1;
@@ -310,7 +301,7 @@ public final class Views {
             int place = clocks.before(operation, chain);
             length = place == 0
                     ? length
-                    : Math.max(length, index[on.chains()[chain][place - 1]] + 1);
+                    : Math.max(length, index[deps.chains()[chain][place - 1]] + 1);
         }
         if (knownBefore.length > 0) {
             knownBefore[operation] = length + 1;
@@ -320,25 +311,25 @@ public final class Views {
 
     /** As {@link #ownBefore}, but with the change itself. */
     private int ownUpTo(int change) {
-        return isOwn[on.chain(change)] ? index[change] + 1 : ownBefore(change);
+        return isOwn[deps.chain(change)] ? index[change] + 1 : ownBefore(change);
     }
 
     /** Starts with the past that follows from the changes that the session saw. */
     private void startPasts() {
-        int[] past = new int[width];
+        int[] past = new int[chainCount];
         Map<Integer, Integer> byObject = new LinkedHashMap<>();
         lastRead = new int[session.length];
         for (int at = 0; at < session.length; at++) {
-            Integer last = on.binds(session[at]) ? byObject.put(on.object(session[at]), at) : null;
+            Integer last = deps.binds(session[at]) ? byObject.put(deps.object(session[at]), at) : null;
             lastRead[at] = last == null ? Dependencies.NONE : last;
-            past = learnt(past, on.source(session[at]));
-            past = on.isChange(session[at]) ? withPast(past, session[at]) : past;
+            past = learnt(past, deps.source(session[at]));
+            past = deps.isChange(session[at]) ? withPast(past, session[at]) : past;
             pasts[at] = past;
         }
     }
 
     private int[] learnt(int[] past, int source) {
-        if (source < 0 || isOwn[on.chain(source)] || clocks.covered(past, source)) {
+        if (source < 0 || isOwn[deps.chain(source)] || clocks.covered(past, source)) {
             return past;
         }
         int[] more = past.clone();
@@ -350,7 +341,7 @@ public final class Views {
     private int[] withPast(int[] past, int change) {
         int[] more = past;
         int[] before = clocks.vector(change);
-        for (int chain = 0; chain < width; chain++) {
+        for (int chain = 0; chain < chainCount; chain++) {
             if (more[chain] < before[chain] && !isOwn[chain]) {
                 more = more == past ? past.clone() : more;
                 more[chain] = before[chain];
@@ -365,27 +356,27 @@ public final class Views {
      * @return how many pasts grew, or {@link #IMPOSSIBLE}
      */
     @SuppressWarnings("ReferenceEquality") // the very same object is meant
-    private int demand(int at) {
+    private int applyRead(int at) {
         int read = session[at];
-        int source = on.source(read);
-        if (judged[at] == pasts[at] && (source < 0 || isFirstAfter(judgedSince[at], source))) {
+        int source = deps.source(read);
+        if (judgedPasts[at] == pasts[at] && (source < 0 || isFirstAfter(judgedSince[at], source))) {
             return 0;
         }
         if (source >= 0 && ownUpTo(source) > at) {
             return IMPOSSIBLE;
         }
         int since = source < 0 ? 0 : firstAfter(source, at);
-        judged[at] = pasts[at];
+        judgedPasts[at] = pasts[at];
         judgedSince[at] = since;
         int raised = 0;
-        int object = on.object(read);
-        int sourceChain = source < 0 ? Dependencies.NONE : on.chain(source);
-        int[] settled = source < 0 ? nothing : clocks.vector(source);
+        int object = deps.object(read);
+        int sourceChain = source < 0 ? Dependencies.NONE : deps.chain(source);
+        int[] settled = source < 0 ? emptyPast : clocks.vector(source);
         work += writers.end(object) - writers.begin(object);
         for (int slot = writers.begin(object); slot < writers.end(object); slot++) {
             int chain = writers.chain(slot);
             int last =
-                    lastInPast(at, slot, chain == sourceChain ? on.place(source) : settled[chain]);
+                    lastInPast(at, slot, chain == sourceChain ? deps.place(source) : settled[chain]);
             if (last < 0 || wasOverwritten(last, lastRead[at])) {
                 continue;
             }
@@ -401,10 +392,10 @@ public final class Views {
 
     /** Whether an earlier read already puts a change before the one that it saw, which needs no second edge. */
     private boolean wasOverwritten(int change, int at) {
-        int chain = on.chain(change);
+        int chain = deps.chain(change);
         return at >= 0
-                && change != on.source(session[at])
-                && (isOwn[chain] ? index[change] < at : pasts[at][chain] >= on.place(change));
+                && change != deps.source(session[at])
+                && (isOwn[chain] ? index[change] < at : pasts[at][chain] >= deps.place(change));
     }
 
     /**
@@ -415,12 +406,12 @@ public final class Views {
         int chain = writers.chain(slot);
         int known = isOwn[chain] ? ownPlace(chain, at) : pasts[at][chain];
         int place = known <= settled ? 0 : writers.placeUpTo(slot, known);
-        return place <= settled ? Dependencies.NONE : on.chains()[chain][place - 1];
+        return place <= settled ? Dependencies.NONE : deps.chains()[chain][place - 1];
     }
 
     /** How many operations of an own chain come before an index of {@link #session}. */
     private int ownPlace(int chain, int at) {
-        int[] all = on.chains()[chain];
+        int[] all = deps.chains()[chain];
         return connections.length == 1
                 ? at
                 : BinarySearch.first(0, all.length, i -> index[all[i]] >= at);
@@ -428,27 +419,24 @@ public final class Views {
 
     /** The first operation of the session that comes after the change, by its index. */
     private int firstAfter(int change, int at) {
-        int chain = on.chain(change);
+        int chain = deps.chain(change);
         if (isOwn[chain]) {
             return index[change];
         }
-        return BinarySearch.first(0, at, i -> pasts[i][chain] >= on.place(change));
+        return BinarySearch.first(0, at, i -> pasts[i][chain] >= deps.place(change));
     }
 
     /** Whether no earlier operation of the session comes after the change by now. */
     private boolean isFirstAfter(int at, int change) {
-        int chain = on.chain(change);
-        return at == 0 || isOwn[chain] || pasts[at - 1][chain] < on.place(change);
+        int chain = deps.chain(change);
+        return at == 0 || isOwn[chain] || pasts[at - 1][chain] < deps.place(change);
     }
 
-    /**
-     * Adds a change and its past to the pasts of some of the session's operations. False if the
-     * change comes after one of these.
-     */
+    /** Adds a change and its past to the pasts of some of the session's operations. False if the change comes after one of these. */
     @SuppressWarnings("ReferenceEquality") // the very same object is meant
     private boolean raise(int from, int until, int change) {
         raisedNow = 0;
-        boolean isOwnChange = isOwn[on.chain(change)];
+        boolean isOwnChange = isOwn[deps.chain(change)];
         if (ownUpTo(change) > from) {
             return false;
         }
@@ -461,19 +449,19 @@ public final class Views {
                 pasts[at++] = more;
                 work++;
             }
-            work += width;
+            work += chainCount;
             raisedNow++;
         }
         return true;
     }
 
     private boolean has(int[] past, int change, boolean isOwnChange) {
-        if (!isOwnChange && past[on.chain(change)] < on.place(change)) {
+        if (!isOwnChange && past[deps.chain(change)] < deps.place(change)) {
             return false;
         }
         int[] changePast = clocks.vector(change);
-        for (int chain = 0; chain < width; chain++) {
-            if (past[chain] < changePast[chain] && !isOwn[chain] && chain != on.chain(change)) {
+        for (int chain = 0; chain < chainCount; chain++) {
+            if (past[chain] < changePast[chain] && !isOwn[chain] && chain != deps.chain(change)) {
                 return false;
             }
         }
@@ -482,29 +470,29 @@ public final class Views {
 
     private void merge(int[] past, int change, boolean isOwnChange) {
         int[] changePast = clocks.vector(change);
-        for (int chain = 0; chain < width; chain++) {
-            if (past[chain] < changePast[chain] && !isOwn[chain] && chain != on.chain(change)) {
+        for (int chain = 0; chain < chainCount; chain++) {
+            if (past[chain] < changePast[chain] && !isOwn[chain] && chain != deps.chain(change)) {
                 past[chain] = changePast[chain];
             }
         }
         if (!isOwnChange) {
-            past[on.chain(change)] = Math.max(past[on.chain(change)], on.place(change));
+            past[deps.chain(change)] = Math.max(past[deps.chain(change)], deps.place(change));
         }
     }
 
     /** Whether some order of changes fits these edges. */
-    private boolean ordered(int from, int until) {
+    private boolean fitsOneOrder(int from, int until) {
         boolean fits = true;
         for (int edge = from; edge < until; edge++) {
-            fits &= rank[before.get(edge)] < rank[on.source(reads.get(edge))];
+            fits &= rank[before.get(edge)] < rank[deps.source(reads.get(edge))];
         }
         if (fits) {
             return true;
         }
-        Order edges = Order.empty(on);
+        Order edges = Order.empty(deps);
         for (int edge = from; edge < until; edge++) {
             int read = reads.get(edge);
-            edges.add(before.get(edge), on.source(read), read);
+            edges.add(before.get(edge), deps.source(read), read);
         }
         int[] sorted = changes.with(edges).sorted();
         if (sorted != null) {

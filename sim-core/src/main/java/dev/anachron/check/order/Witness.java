@@ -23,18 +23,18 @@ import java.util.stream.Collectors;
 /** Explains a breach: a few operations that contradict each other, and a sentence that says why. */
 public final class Witness {
     private final Order order;
-    private final Dependencies on;
+    private final Dependencies deps;
     private final OperationWords words;
     private final SortedSet<Integer> named = new TreeSet<>();
-    private final Deque<Integer> open = new ArrayDeque<>();
+    private final Deque<Integer> edgesToJustify = new ArrayDeque<>();
 
     private final IntFunction<List<PathStep>> outsideSteps;
 
     private Witness(Order order, IntFunction<List<PathStep>> outsideSteps) {
         this.order = order;
         this.outsideSteps = outsideSteps;
-        this.on = order.dependencies();
-        this.words = on.history().words();
+        this.deps = order.dependencies();
+        this.words = deps.history().words();
     }
 
     /** The verdict on an order with a cycle. */
@@ -54,27 +54,27 @@ public final class Witness {
     /**
      * The verdict on a read that cannot include all of some changes.
      *
-     * @param ways for each change, the steps from it to the read
+     * @param paths for each change, the steps from it to the read
      * @param grounds further operations that the proof needs
      */
-    static Verdict lacking(Dependencies on, List<List<PathStep>> ways, int[] grounds) {
-        Witness witness = new Witness(Order.empty(on), edge -> List.of());
-        ways.forEach(way -> way.forEach(witness::name));
+    static Verdict lacking(Dependencies deps, List<List<PathStep>> paths, int[] grounds) {
+        Witness witness = new Witness(Order.empty(deps), edge -> List.of());
+        paths.forEach(path -> path.forEach(witness::name));
         for (int ground : grounds) {
             witness.named.add(ground);
         }
-        return witness.verdict(ways.stream().map(witness::tell).collect(Collectors.joining("; "))
+        return witness.verdict(paths.stream().map(witness::describe).collect(Collectors.joining("; "))
                 + ": the answer lacks "
-                + ways.stream()
-                        .map(way -> witness.brief(way.getFirst().from()))
+                + paths.stream()
+                        .map(path -> witness.brief(path.getFirst().from()))
                         .collect(Collectors.joining(" or "))
                 + ".");
     }
 
     private Verdict cycle(List<PathStep> cycle) {
-        List<PathStep> reasoned = cycle.stream().filter(this::reasoned).toList();
+        List<PathStep> reasoned = cycle.stream().filter(this::hasReason).toList();
         cycle.forEach(this::name);
-        reasoned.forEach(step -> open.add(step.edge()));
+        reasoned.forEach(step -> edgesToJustify.add(step.edge()));
         String sentence = reasoned.size() == 1
                 ? oneRead(cycle, reasoned.getFirst())
                 : reasoned.isEmpty() ? wholeCycle(cycle) : severalReads(cycle);
@@ -90,32 +90,30 @@ public final class Witness {
     private Verdict verdict(String sentence) {
         return Verdict.invalid(
                 sentence,
-                named.stream().map(operation -> evidence(on, operation)).toList());
+                named.stream().map(operation -> evidence(deps, operation)).toList());
     }
 
-    private boolean reasoned(PathStep step) {
+    /** Whether a read demands this step: its answer would be wrong if the step were reversed. */
+    private boolean hasReason(PathStep step) {
         return step.edge() >= 0 && order.why(step.edge()) >= 0;
     }
 
-    /**
-     * Names the operations that explain the edges of the cycle, then those that explain the edges
-     * between these, and so on.
-     */
+    /** Adds to the evidence the operations that explain the edges of the cycle, then those that explain their edges, and so on. */
     private void justify() {
         SortedSet<Integer> done = new TreeSet<>();
-        while (!open.isEmpty()) {
-            int edge = open.remove();
+        while (!edgesToJustify.isEmpty()) {
+            int edge = edgesToJustify.remove();
             if (done.add(edge)) {
                 int read = order.why(edge);
                 named.add(read);
-                if (on.source(read) >= 0) {
-                    named.add(on.source(read));
+                if (deps.source(read) >= 0) {
+                    named.add(deps.source(read));
                 }
                 nameMiddle(edge);
-                for (PathStep step : on.shows(read) ? stepsToLackingRead(edge) : reason(edge)) {
+                for (PathStep step : deps.shows(read) ? stepsToLackingRead(edge) : reason(edge)) {
                     name(step);
-                    if (reasoned(step)) {
-                        open.add(step.edge());
+                    if (hasReason(step)) {
+                        edgesToJustify.add(step.edge());
                     }
                 }
             }
@@ -125,18 +123,18 @@ public final class Witness {
     /** If a read lacks a change that came before it, the steps from the change to the read. */
     private List<PathStep> stepsToLackingRead(int edge) {
         int read = order.why(edge);
-        return order.from(edge) == read ? way(order.to(edge), read, edge) : List.of();
+        return order.from(edge) == read ? pathBefore(order.to(edge), read, edge) : List.of();
     }
 
     /** If a list gained an element in its middle, names the later read that shows it. */
     private void nameMiddle(int edge) {
         int read = order.why(edge);
-        for (int later = read + 1; on.shows(read) && later < on.size(); later++) {
-            boolean same = on.shows(later)
-                    && on.object(later) == on.object(read)
-                    && on.clientOrder().precedes(read, later);
-            if (same && order.from(edge) != read && on.saw(later, order.to(edge))) {
-                if (!on.showsPrefix(read, later)) {
+        for (int later = read + 1; deps.shows(read) && later < deps.size(); later++) {
+            boolean same = deps.shows(later)
+                    && deps.object(later) == deps.object(read)
+                    && deps.clientOrder().precedes(read, later);
+            if (same && order.from(edge) != read && deps.saw(later, order.to(edge))) {
+                if (!deps.showsPrefix(read, later)) {
                     named.add(later);
                 }
                 return;
@@ -150,24 +148,24 @@ public final class Witness {
      */
     private List<PathStep> reason(int edge) {
         int read = order.why(edge);
-        int source = on.source(read);
+        int source = deps.source(read);
         List<PathStep> steps = outsideSteps.apply(edge);
-        if (on.shows(read) || !steps.isEmpty()) {
+        if (deps.shows(read) || !steps.isEmpty()) {
             return steps;
         }
         if (order.from(edge) != read) {
-            return way(order.from(edge), read, edge);
+            return pathBefore(order.from(edge), read, edge);
         }
-        return source >= 0 ? way(source, order.to(edge), edge) : List.of();
+        return source >= 0 ? pathBefore(source, order.to(edge), edge) : List.of();
     }
 
-    private List<PathStep> way(int from, int to, int edge) {
+    private List<PathStep> pathBefore(int from, int to, int edge) {
         return Objects.requireNonNullElse(Cycle.path(order, from, to, edge), List.of());
     }
 
-    /** {@code c1 read x → nil, after it had read y → 1, which c2 wrote after it had read x → 1}. */
+    /** Words a cycle that one read causes: {@code c1 read x → nil, after it had read y → 1, which c2 wrote after it had read x → 1}. */
     private String oneRead(List<PathStep> cycle, PathStep step) {
-        List<PathStep> back = turned(cycle, step);
+        List<PathStep> back = restOfCycle(cycle, step);
         int read = order.why(step.edge());
         List<PathStep> story = new ArrayList<>();
         if (step.from() == read) {
@@ -177,25 +175,25 @@ public final class Witness {
             story.addAll(back);
             story.addAll(reason(step.edge()));
         }
-        if (on.shows(read)) {
-            return tell(story)
+        if (deps.shows(read)) {
+            return describe(story)
                     + (step.from() == read
                             ? ": " + brief(step.to()) + " is not in it."
                             : ": yet " + text(read) + ".");
         }
         int newer = step.from() == read ? step.to() : step.from();
-        String telling = story.isEmpty() ? text(read) : tell(story);
+        String telling = story.isEmpty() ? text(read) : describe(story);
         return telling + ": "
-                + (on.source(read) >= 0
-                        ? valueLeftBy(on.source(read)) + " had been overwritten by "
+                + (deps.source(read) >= 0
+                        ? valueLeftBy(deps.source(read)) + " had been overwritten by "
                                 + valueLeftBy(newer)
-                        : on.operation(newer).client().owner() + " had changed "
-                                + on.operation(newer).command().key() + " before")
+                        : deps.operation(newer).client().owner() + " had changed "
+                                + deps.operation(newer).command().key() + " before")
                 + ".";
     }
 
-    /** The cycle without one step, from the end of this step to its start. */
-    private static List<PathStep> turned(List<PathStep> cycle, PathStep without) {
+    /** The cycle without one step, from the end of that step to its start. */
+    private static List<PathStep> restOfCycle(List<PathStep> cycle, PathStep without) {
         int at = cycle.indexOf(without);
         List<PathStep> turned = new ArrayList<>(cycle.subList(at + 1, cycle.size()));
         turned.addAll(cycle.subList(0, at));
@@ -203,19 +201,19 @@ public final class Witness {
     }
 
     private String wholeCycle(List<PathStep> cycle) {
-        return tell(cycle) + ": this is a cycle.";
+        return describe(cycle) + ": this is a cycle.";
     }
 
     private String severalReads(List<PathStep> cycle) {
         String reasons = cycle.stream()
-                .map(step -> reasoned(step) ? reasonTold(step) : tell(List.of(step)))
+                .map(step -> hasReason(step) ? describeReason(step) : describe(List.of(step)))
                 .collect(Collectors.joining("; "));
         return reasons + ": no order allows all of this.";
     }
 
-    private String reasonTold(PathStep step) {
+    private String describeReason(PathStep step) {
         List<PathStep> reason = reason(step.edge());
-        String telling = reason.isEmpty() ? text(order.why(step.edge())) : tell(reason);
+        String telling = reason.isEmpty() ? text(order.why(step.edge())) : describe(reason);
         if (order.from(step.edge()) == order.why(step.edge()) && !reason.isEmpty()) {
             telling = text(order.why(step.edge())) + ", while " + telling;
         }
@@ -223,27 +221,27 @@ public final class Witness {
     }
 
     /** Tells the steps in one sentence, from the last to the first. */
-    private String tell(List<PathStep> way) {
-        PathStep last = way.getLast();
+    private String describe(List<PathStep> path) {
+        PathStep last = path.getLast();
         StringBuilder text = new StringBuilder(text(last.to()));
-        for (int i = way.size() - 1; i >= 0; i--) {
-            PathStep step = way.get(i);
-            Operation before = on.operation(step.from());
-            if (reasoned(step)) {
+        for (int i = path.size() - 1; i >= 0; i--) {
+            PathStep step = path.get(i);
+            Operation before = deps.operation(step.from());
+            if (hasReason(step)) {
                 text.append(", which comes after ").append(brief(step.from())).append(" since ");
                 text.append(text(order.why(step.edge())));
             } else if (shows(step)) {
                 text.append(", which shows ").append(brief(step.from()));
-            } else if (on.source(step.to()) == step.from()) {
+            } else if (deps.source(step.to()) == step.from()) {
                 text.append(
-                        on.operation(step.to()).isRead()
+                        deps.operation(step.to()).isRead()
                                 ? ", which " + before.client().owner() + " " + pastVerb(before)
                                 : ", which found " + brief(step.from()));
             } else if (ownOrder(step)) {
                 text.append(" after it had ").append(pastPerfect(before));
             } else {
                 text.append(
-                                on.history().circumstances().leaderless()
+                                deps.history().circumstances().leaderless()
                                         ? ", which the store counts as newer than "
                                         : ", which the store applied after ")
                         .append(brief(step.from()));
@@ -254,13 +252,13 @@ public final class Witness {
 
     /** Whether the step leads to an answer that includes a change, perhaps among others. */
     private boolean shows(PathStep step) {
-        return on.source(step.to()) == Source.UNKNOWN
-                ? Answers.reads(on, step.to())
-                        && on.isChange(step.from())
-                        && on.object(step.from()) == on.object(step.to())
-                        && !on.knowledge().byStore()
+        return deps.source(step.to()) == Source.UNKNOWN
+                ? Answers.reads(deps, step.to())
+                        && deps.isChange(step.from())
+                        && deps.object(step.from()) == deps.object(step.to())
+                        && !deps.knowledge().byStore()
                         && !ownOrder(step)
-                : on.shows(step.to()) && on.saw(step.to(), step.from());
+                : deps.shows(step.to()) && deps.saw(step.to(), step.from());
     }
 
     /**
@@ -268,11 +266,11 @@ public final class Witness {
      * one client in reverse; operations are numbered in the order of their invocation.
      */
     private boolean ownOrder(PathStep step) {
-        return on.clientOrder().precedes(step.from(), step.to())
+        return deps.clientOrder().precedes(step.from(), step.to())
                 || (step.from() < step.to()
-                        && on.operation(step.from())
+                        && deps.operation(step.from())
                                 .client()
-                                .equals(on.operation(step.to()).client()));
+                                .equals(deps.operation(step.to()).client()));
     }
 
     /** {@code read x → 1}, {@code written x=1}. */
@@ -294,29 +292,29 @@ public final class Witness {
     }
 
     private String text(int operation) {
-        return words.text(on.operation(operation));
+        return words.text(deps.operation(operation));
     }
 
     private String brief(int operation) {
-        Operation named = on.operation(operation);
+        Operation named = deps.operation(operation);
         return named.client().owner() + "'s " + words.command(named);
     }
 
     /** {@code x=1}: the value that a change left. */
     private String valueLeftBy(int change) {
-        Operation operation = on.operation(change);
+        Operation operation = deps.operation(change);
         Value written = Effect.of(operation);
         return written == null ? brief(change) : operation.command().key() + "=" + written.text();
     }
 
     /** The operations as evidence. */
-    public static List<Evidence> evidence(Dependencies on, int[] operations) {
+    public static List<Evidence> evidence(Dependencies deps, int[] operations) {
         return Arrays.stream(operations)
-                .mapToObj(operation -> evidence(on, operation))
+                .mapToObj(operation -> evidence(deps, operation))
                 .toList();
     }
 
-    static Evidence evidence(Dependencies on, int operation) {
-        return TimedEvidence.of(on.operation(operation), on.history().words());
+    static Evidence evidence(Dependencies deps, int operation) {
+        return TimedEvidence.of(deps.operation(operation), deps.history().words());
     }
 }

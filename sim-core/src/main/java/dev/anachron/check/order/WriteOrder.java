@@ -17,9 +17,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The writes to a store without a leader, with everything that its nodes recorded about them, for
- * measurements and explanations. A write counts from the time at which its coordinator had enough
- * replicas. Models are judged by the {@link VersionOrder} instead.
+ * Collects the writes to a store without a leader from the trace, and tells which of two is newer,
+ * for measurements and explanations. A write counts from the time at which its coordinator had
+ * enough replicas. Models are judged by the {@link VersionOrder} instead.
  */
 public final class WriteOrder {
     private static final Question<WriteOrder> QUESTION = part -> of(part.trace());
@@ -76,17 +76,14 @@ public final class WriteOrder {
             switch (event) {
                 case Invoked invoked -> calls.add(invoked);
                 case Completed completed -> calls.add(completed);
-                case Noted noted -> see(noted, calls, writes);
+                case Noted noted -> recordFact(noted, calls, writes);
                 default -> {}
             }
         });
         return new WriteOrder(writes, calls);
     }
 
-    /**
-     * Stores with a log or a leader record something else before the first write, so the first fact
-     * decides.
-     */
+    /** Decides by the first relevant fact, since stores with a log or a leader record something else before the first write. */
     private static boolean mayBeLeaderless(Trace trace) {
         return trace.of(Noted.class)
                 .filter(noted -> !(noted.fact() instanceof Fact.Served
@@ -97,8 +94,8 @@ public final class WriteOrder {
                 .isPresent();
     }
 
-    /** A coordinator may ask others before it gives a version, but a write begins with its client. */
-    private static void see(Noted noted, InvocationTimes calls, Map<Version, Write> writes) {
+    /** Records a write or its commit. A write begins with its client's call, since the coordinator may give the version later. */
+    private static void recordFact(Noted noted, InvocationTimes calls, Map<Version, Write> writes) {
         if (noted.fact() instanceof Fact.Written written) {
             writes.computeIfAbsent(
                     written.version(),

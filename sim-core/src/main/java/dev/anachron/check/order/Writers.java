@@ -4,8 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Which chains change which object. A <i>slot</i> is a pair of an object and a chain that changes
- * it. The slots of one object have consecutive numbers.
+ * An index of the changes of each object, by <i>chain</i>: the operations of one connection, in
+ * order. A <i>slot</i> is a pair of an object and a chain that changes it. The slots of one object
+ * have consecutive numbers.
  */
 public final class Writers {
 
@@ -17,10 +18,7 @@ public final class Writers {
 
     /** By slot, how many of its changes the last lookup found. */
     private final int[] hint;
-    /**
-     * By slot, the place that the last lookup returned and the place of the next change. Lookups
-     * between the two return the same place.
-     */
+    /** By slot, the place that the last lookup returned and the place of the next change. Lookups between the two return the same place. */
     private final int[] since;
 
     private final int[] until;
@@ -98,12 +96,12 @@ public final class Writers {
     /** The place in the chain of the change that {@link #lastUpTo} gives; 0 if there is none. */
     int placeUpTo(int slot, int place) {
         if (place < since[slot] || place >= until[slot]) {
-            look(slot, place);
+            seek(slot, place);
         }
         return since[slot];
     }
 
-    private void look(int slot, int place) {
+    private void seek(int slot, int place) {
         int[] ofSlot = places[slot];
         int at = hint[slot];
         while (at < ofSlot.length && ofSlot[at] <= place) {

@@ -18,38 +18,38 @@ final class Additions {
     private Additions() {}
 
     /** Two reads of which neither contains the other as a prefix; null if there are none. */
-    static @Nullable Verdict apart(Dependencies on) {
+    static @Nullable Verdict apart(Dependencies deps) {
         List<List<Integer>> reads = new ArrayList<>();
-        for (int object = 0; object < on.objects(); object++) {
+        for (int object = 0; object < deps.objects(); object++) {
             reads.add(new ArrayList<>());
         }
-        for (int i = 0; i < on.size(); i++) {
-            if (on.operation(i).isRead() && on.growsOnly(on.object(i)) && size(value(on, i)) > 0) {
-                reads.get(on.object(i)).add(i);
+        for (int i = 0; i < deps.size(); i++) {
+            if (deps.operation(i).isRead() && deps.growsOnly(deps.object(i)) && size(value(deps, i)) > 0) {
+                reads.get(deps.object(i)).add(i);
             }
         }
         for (List<Integer> ofObject : reads) {
-            ofObject.sort(Comparator.comparingInt(read -> size(value(on, read))));
+            ofObject.sort(Comparator.comparingInt(read -> size(value(deps, read))));
             for (int i = 1; i < ofObject.size(); i++) {
                 int shorter = ofObject.get(i - 1);
                 int longer = ofObject.get(i);
-                if (!begins(value(on, shorter), value(on, longer))) {
-                    return broken(on, Math.min(shorter, longer), Math.max(shorter, longer));
+                if (!isPrefix(value(deps, shorter), value(deps, longer))) {
+                    return broken(deps, Math.min(shorter, longer), Math.max(shorter, longer));
                 }
             }
         }
         return null;
     }
 
-    private static Value value(Dependencies on, int read) {
-        return on.operation(read).value();
+    private static Value value(Dependencies deps, int read) {
+        return deps.operation(read).value();
     }
 
     private static int size(Value value) {
         return Value.items(value).size();
     }
 
-    private static boolean begins(Value shorter, Value longer) {
+    private static boolean isPrefix(Value shorter, Value longer) {
         return longer instanceof Value.Items set
                 ? set.union(Value.Items.of(shorter)).equals(set)
                 : Value.Listing.of(longer)
@@ -58,14 +58,14 @@ final class Additions {
                         .equals(Value.Listing.of(shorter).values());
     }
 
-    private static Verdict broken(Dependencies on, int left, int right) {
-        Operation first = on.operation(left);
-        Operation second = on.operation(right);
+    private static Verdict broken(Dependencies deps, int left, int right) {
+        Operation first = deps.operation(left);
+        Operation second = deps.operation(right);
         return Verdict.invalid(
                 first.text() + " and " + second.text() + ", while "
                         + first.command().key()
                         + " was only added to: no order of the additions begins with the one and with the"
                         + " other.",
-                Witness.evidence(on, new int[] {left, right}));
+                Witness.evidence(deps, new int[] {left, right}));
     }
 }

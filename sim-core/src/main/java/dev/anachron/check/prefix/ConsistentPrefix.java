@@ -35,43 +35,43 @@ public final class ConsistentPrefix extends OrderChecker {
     }
 
     @Override
-    public Verdict settled(Dependencies on, Verdict first) {
-        return AmbiguousReads.settle(on, first, on.knowledge().ofReads(), Serialization::ofPrefix);
+    public Verdict settled(Dependencies deps, Verdict first) {
+        return AmbiguousReads.settle(deps, first, deps.knowledge().ofReads(), Serialization::ofPrefix);
     }
 
     @Override
-    public Verdict decide(Dependencies on) {
-        boolean log = !on.history().circumstances().leaderless();
-        Order order = log ? Order.ofChanges(on).withStore() : Order.ofChanges(on);
+    public Verdict decide(Dependencies deps) {
+        boolean hasLog = !deps.history().circumstances().leaderless();
+        Order order = hasLog ? Order.ofChanges(deps).withStore() : Order.ofChanges(deps);
         if (order.sorted() == null) {
             return Witness.circular(order);
         }
-        Verdict apart = Additions.apart(on);
+        Verdict apart = Additions.apart(deps);
         if (apart != null) {
             return apart;
         }
-        if (on.knowledge().shown()) {
-            if (Clocks.tooLarge(on)) {
+        if (deps.knowledge().shown()) {
+            if (Clocks.tooLarge(deps)) {
                 return Verdict.unknown("Undecided: it takes too long to compare each read with the"
                         + " changes of so many writers.");
             }
-            ReadsOfGrowingObjects.between(order, ReadsOfGrowingObjects.reads(on));
+            ReadsOfGrowingObjects.between(order, ReadsOfGrowingObjects.reads(deps));
             if (order.sorted() == null) {
                 return Witness.circular(order);
             }
         }
-        boolean several = on.knowledge().byStore() || on.knowledge().opaque();
-        String doubt = several ? on.knowledge().ofReads() : null;
-        if (on.knowledge().shown() && Testable.byContents(on)) {
+        boolean mayBeUncertain = deps.knowledge().byStore() || deps.knowledge().opaque();
+        String doubt = mayBeUncertain ? deps.knowledge().ofReads() : null;
+        if (deps.knowledge().shown() && Testable.byContents(deps)) {
             return Reads.kept(
                     doubt, true, "All that was read is a beginning of one order of changes.");
         }
-        return on.knowledge().byStore() && Testable.byTwoChanges(on)
+        return deps.knowledge().byStore() && Testable.byTwoChanges(deps)
                 ? Reads.kept(doubt, true, "All changes fit one order that keeps each client's.")
                 : Reads.kept(
                         doubt,
                         false,
-                        on.knowledge().shown()
+                        deps.knowledge().shown()
                                 ? "whatever was read could have been a beginning."
                                 : "a register that is read alone does not show a prefix.");
     }

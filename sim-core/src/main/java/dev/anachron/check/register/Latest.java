@@ -8,27 +8,27 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the latest of all operations up to some moment. */
+/** Finds the latest operation by one time, among those whose other time has passed: the write that began last, of all that had ended by 2 s. */
 final class Latest {
-    private final long[] at;
+    private final long[] cutoffNanos;
     private final Operation[] latest;
 
     /**
-     * Prepares the search.
+     * Indexes the operations.
      *
-     * @param moment the time by which the operations are selected
-     * @param what the time by which the latest one is determined
+     * @param cutoffTime the time of an operation that {@link #upTo} compares with its argument
+     * @param rankTime the time that decides which operation is the latest
      */
     Latest(
             List<Operation> operations,
-            ToLongFunction<Operation> moment,
-            ToLongFunction<Operation> what) {
+            ToLongFunction<Operation> cutoffTime,
+            ToLongFunction<Operation> rankTime) {
         latest = operations.toArray(new Operation[0]);
-        Arrays.sort(latest, Comparator.comparingLong(moment));
-        at = new long[latest.length];
+        Arrays.sort(latest, Comparator.comparingLong(cutoffTime));
+        cutoffNanos = new long[latest.length];
         for (int i = 0; i < latest.length; i++) {
-            at[i] = moment.applyAsLong(latest[i]);
-            if (i > 0 && what.applyAsLong(latest[i - 1]) > what.applyAsLong(latest[i])) {
+            cutoffNanos[i] = cutoffTime.applyAsLong(latest[i]);
+            if (i > 0 && rankTime.applyAsLong(latest[i - 1]) > rankTime.applyAsLong(latest[i])) {
                 latest[i] = latest[i - 1];
             }
         }
@@ -37,7 +37,7 @@ final class Latest {
     /** The latest operation up to and including that moment; null if there is none. */
     @Nullable
     Operation upTo(long nanos) {
-        int count = BinarySearch.first(0, at.length, i -> at[i] > nanos);
+        int count = BinarySearch.first(0, cutoffNanos.length, i -> cutoffNanos[i] > nanos);
         return count == 0 ? null : latest[count - 1];
     }
 }

@@ -12,7 +12,7 @@ import dev.anachron.history.OperationWords;
 
 import java.util.Collection;
 
-/** Judges each read of each register separately. Objects that are not registers are skipped. */
+/** The base class of the checkers {@link Regular} and {@link Safe}. It judges each read of each register separately, and skips other objects. */
 public abstract class ReadsOfRegisters extends AbstractChecker {
     /** The verdict on a history without registers. */
     public static final Verdict NOT_JUDGED = Verdict.untested(
@@ -23,7 +23,7 @@ public abstract class ReadsOfRegisters extends AbstractChecker {
         super(name, promise);
     }
 
-    /** Whether the promise restricts the read. */
+    /** Whether the promise covers this read, so that its value must be checked. */
     abstract boolean binds(Register register, Operation read);
 
     @Override

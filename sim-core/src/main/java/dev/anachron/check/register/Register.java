@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An object that is only read, written and deleted. Its writes are all that may have happened; one
+ * Tells whether a read of one register returned an overwritten or unwritten value. A register is an
+ * object that is only read, written and deleted. Every write that may have happened counts, and one
  * of unknown outcome never ends.
  */
 final class Register {
@@ -30,7 +31,7 @@ final class Register {
     private final @Nullable Value firstWritten;
 
     /** By value, the first failed write. */
-    private final Map<Value, Operation> refused;
+    private final Map<Value, Operation> failedWrites;
 
     /**
      * The reason why a read is wrong.
@@ -77,9 +78,9 @@ final class Register {
         }
     }
 
-    private Register(List<Operation> reads, List<Operation> writes, Map<Value, Operation> refused) {
+    private Register(List<Operation> reads, List<Operation> writes, Map<Value, Operation> failedWrites) {
         this.reads = reads;
-        this.refused = refused;
+        this.failedWrites = failedWrites;
         this.firstWritten = writes.isEmpty() ? null : value(writes.getFirst());
         this.endedBy = new Latest(
                 writes.stream().filter(Operation::ok).toList(),
@@ -94,8 +95,8 @@ final class Register {
     }
 
     /**
-     * Whether an object is only read, written and deleted. Conditional commands without an effect do not count, but even a
-     * failed addition shows that the object is none.
+     * Whether an object is only read, written and deleted. Conditional commands without an effect
+     * do not count, but even a failed addition shows that the object is no register.
      */
     static boolean is(List<Operation> operations) {
         for (Operation operation : operations) {
@@ -117,19 +118,19 @@ final class Register {
         }
         List<Operation> reads = new ArrayList<>();
         List<Operation> writes = new ArrayList<>();
-        Map<Value, Operation> refused = new LinkedHashMap<>();
+        Map<Value, Operation> failedWrites = new LinkedHashMap<>();
         for (Operation operation : operations) {
             if (operation.isRead()) {
                 if (operation.ok()) {
                     reads.add(operation);
                 }
             } else if (operation.outcome() == Outcome.FAIL) {
-                refused.putIfAbsent(value(operation), operation);
+                failedWrites.putIfAbsent(value(operation), operation);
             } else {
                 writes.add(operation);
             }
         }
-        return new Register(reads, writes, refused);
+        return new Register(reads, writes, failedWrites);
     }
 
     /** The reads that returned. */
@@ -160,7 +161,7 @@ final class Register {
         Latest writers = writersOf.get(value);
         Operation source = writers == null ? null : writers.upTo(read.returnedNanos());
         if (source == null && !value.equals(Value.NIL)) {
-            return new Breach(read, null, null, refused.get(value));
+            return new Breach(read, null, null, failedWrites.get(value));
         }
         Operation ended = endedBy.upTo(read.invokedNanos() - 1);
         boolean current = ended == null

@@ -27,8 +27,8 @@ import dev.anachron.check.order.Witness;
  * for certain are added, then a search with a budget looks for an order.
  */
 public final class Sequential extends OrderChecker {
-    private static final int ROUNDS = 40;
-    private static final int EDGES = 40_000_000;
+    private static final int MAX_ROUNDS = 40;
+    private static final int MAX_EDGES = 40_000_000;
 
     private final long budget;
 
@@ -55,67 +55,64 @@ public final class Sequential extends OrderChecker {
     }
 
     @Override
-    public Verdict settled(Dependencies on, Verdict first) {
+    public Verdict settled(Dependencies deps, Verdict first) {
         return AmbiguousReads.settle(
-                on, first, on.knowledge().doubt(), Serialization::ofAll, budget);
+                deps, first, deps.knowledge().doubt(), Serialization::ofAll, budget);
     }
 
     @Override
-    public Verdict decide(Dependencies on) {
-        int several = on.knowledge().severalValues();
-        if (several >= 0) {
+    public Verdict decide(Dependencies deps) {
+        int readWithSiblings = deps.knowledge().severalValues();
+        if (readWithSiblings >= 0) {
             return Verdict.invalid(
-                    on.operation(several).text()
+                    deps.operation(readWithSiblings).text()
                             + ": in one order of all operations an object has one value at a time.",
-                    Witness.evidence(on, new int[] {several}));
+                    Witness.evidence(deps, new int[] {readWithSiblings}));
         }
-        Verdict asStored = decide(on, Order.causal(on).withStore());
-        boolean broken = asStored.status() == Status.INVALID && on.knowledge().byStore();
-        return broken ? decide(on, Order.causal(on).withSums()) : asStored;
+        Verdict asStored = decide(deps, Order.causal(deps).withStore());
+        boolean broken = asStored.status() == Status.INVALID && deps.knowledge().byStore();
+        return broken ? decide(deps, Order.causal(deps).withSums()) : asStored;
     }
 
-    private Verdict decide(Dependencies on, Order order) {
-        ReadsOfGrowingObjects.around(order, ReadsOfGrowingObjects.reads(on));
-        Saturation saturation = new Saturation(order, Reads.binding(on), true);
-        Saturation.Outcome outcome = saturation.run(ROUNDS, EDGES);
+    private Verdict decide(Dependencies deps, Order order) {
+        ReadsOfGrowingObjects.around(order, ReadsOfGrowingObjects.reads(deps));
+        Saturation saturation = new Saturation(order, Reads.binding(deps), true);
+        Saturation.Outcome outcome = saturation.run(MAX_ROUNDS, MAX_EDGES);
         if (outcome == Saturation.Outcome.CIRCULAR) {
             return Witness.circular(order);
         }
         InterleavingSearch search = new InterleavingSearch(order, any -> true);
-        return switch (search.run(InterleavingSearch.budget(on, budget))) {
-            case FITS -> kept(on, saturation.clocks());
+        return switch (search.run(InterleavingSearch.budget(deps, budget))) {
+            case FITS -> kept(deps, saturation.clocks());
             case NONE ->
                 Verdict.invalid(
                         "No order of all operations keeps that of every client and gives what they read ("
                                 + search.steps() + " steps tried).",
-                        Witness.evidence(on, Reads.telling(on)));
+                        Witness.evidence(deps, Reads.telling(deps)));
             case OPEN ->
                 Verdict.unknown("Undecided: the search for an order had used up its budget after "
                         + search.steps() + " steps.");
         };
     }
 
-    /**
-     * The verdict on a linearizable run, which needs no search. It does not say whether the history
-     * could have broken the model.
-     */
+    /** The verdict on a linearizable run, which needs no search. It is "untested" if no read could have broken the model. */
     public static Verdict ofLinearizable(Dossier run) {
-        Dependencies on = Dependencies.of(run);
-        if (Clocks.tooLarge(on)) {
+        Dependencies deps = Dependencies.of(run);
+        if (Clocks.tooLarge(deps)) {
             return Verdict.unknown(""); // it follows from the other verdict
         }
-        Order order = Order.causal(on);
+        Order order = Order.causal(deps);
         int[] sorted = order.sorted();
         String reason = "It follows from linearizable, which holds.";
-        return sorted != null && !Testable.byPast(on, Reads.telling(on), Clocks.of(order, sorted))
+        return sorted != null && !Testable.byPast(deps, Reads.telling(deps), Clocks.of(order, sorted))
                 ? Verdict.untested(reason)
                 : Verdict.valid(reason);
     }
 
-    private static Verdict kept(Dependencies on, Clocks clocks) {
+    private static Verdict kept(Dependencies deps, Clocks clocks) {
         return Reads.allFit(
-                on,
-                reads -> Testable.byPast(on, reads, clocks),
+                deps,
+                reads -> Testable.byPast(deps, reads, clocks),
                 "fit one order of all operations.");
     }
 }

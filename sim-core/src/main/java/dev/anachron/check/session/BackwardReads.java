@@ -19,8 +19,9 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The verdict on monotonic reads in one shard, and the numbers of all reads that went back. One
- * proof decides the verdict. Only then are the other reads counted, by versions and by answers.
+ * Judges monotonic reads in one shard, and lists the ids of all reads that <i>went back</i>: they
+ * returned something older than their client had read before. One proof decides the verdict. Only
+ * after a violation are the other such reads collected, by versions and by answers.
  */
 record BackwardReads(Verdict verdict, List<Integer> reads) {
     private static final Dossier.Question<BackwardReads> QUESTION = BackwardReads::find;
@@ -30,23 +31,23 @@ record BackwardReads(Verdict verdict, List<Integer> reads) {
     }
 
     private static BackwardReads find(Dossier part) {
-        Dependencies on = Dependencies.of(part);
+        Dependencies deps = Dependencies.of(part);
         ReadsGoBack versions = new ReadsGoBack(part, Operation::isRead);
-        Verdict byValue = OrderChecker.byVersionsAndAnswers(on, SeenBySession::monotonicReads);
+        Verdict byValue = OrderChecker.byVersionsAndAnswers(deps, SeenBySession::monotonicReads);
         Verdict proof = versions.verdict("no client read the same object twice.", byValue);
         if (proof.status() != Status.INVALID) {
             return new BackwardReads(proof, List.of());
         }
-        SortedMap<Integer, BackwardRead> all = byAnswers(part, on);
+        SortedMap<Integer, BackwardRead> all = byAnswers(part, deps);
         versions.found().forEach(read -> all.put(read.read().id(), read));
         return versions.proveViolation(byValue)
                 ? new BackwardReads(versions.invalid(all.size()), List.copyOf(all.keySet()))
                 : counted(proof, all, part);
     }
 
-    private static SortedMap<Integer, BackwardRead> byAnswers(Dossier part, Dependencies on) {
+    private static SortedMap<Integer, BackwardRead> byAnswers(Dossier part, Dependencies deps) {
         // Without a leader, a wrong clock can make another client's later change the older one.
-        boolean byStore = on.knowledge().byStore();
+        boolean byStore = deps.knowledge().byStore();
         VersionOrder order = VersionOrder.of(part);
         boolean byNumbers = byStore && order.leaderless();
         // If the store reversed two changes, reads that alternate between them go back only by its
@@ -56,7 +57,7 @@ record BackwardReads(Verdict verdict, List<Integer> reads) {
                 && !(byStore && later.ok() && order.precedes(later.version(), earlier.version()));
         SortedMap<Integer, BackwardRead> all = new TreeMap<>();
         for (History object : part.byObject()) {
-            if (!on.versionsGiveSums() || part.kind(object) instanceof ObjectKind.Register) {
+            if (!deps.versionsGiveSums() || part.kind(object) instanceof ObjectKind.Register) {
                 OlderAnswers.in(object, part.kind(object), older)
                         .forEach(read -> all.put(read.read().id(), read));
             }
@@ -64,7 +65,7 @@ record BackwardReads(Verdict verdict, List<Integer> reads) {
         return all;
     }
 
-    /** Keeps the words of the proof if it names the only read that went back. */
+    /** Combines the proof with the reads that went back. Its sentence stays if it names the only such read; otherwise a new one counts them. */
     private static BackwardReads counted(
             Verdict proof, SortedMap<Integer, BackwardRead> all, Dossier part) {
         List<Operation> named = ProofRoles.operations(proof.evidence(), part);

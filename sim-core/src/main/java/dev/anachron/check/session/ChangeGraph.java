@@ -13,8 +13,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which changes of a register must not be newer than which others. Edges lead through the moments of
- * a client, so their number stays linear. A change may reach itself that way, which is harmless.
+ * A graph of "is not newer than" between the changes of a register, in which {@link
+ * OverlappingAnswers} looks for a cycle. Edges pass through helper nodes, one per moment of a
+ * client, so their number stays linear. Only a cycle through two changes counts.
  */
 final class ChangeGraph {
     private static final int NONE = -1;
@@ -40,21 +41,21 @@ final class ChangeGraph {
 
     /** A growing set of changes. */
     final class Past {
-        private @Nullable Node now;
+        private @Nullable Node latest;
 
         void add(int change, int operation) {
             Node next = new Node(NONE);
             link(node(change), next, operation);
-            if (now != null) {
-                link(now, next, NONE);
+            if (latest != null) {
+                link(latest, next, NONE);
             }
-            now = next;
+            latest = next;
         }
 
         /** No change in the set so far is newer than this one. */
         void comesBefore(int change, int operation) {
-            if (now != null) {
-                link(now, node(change), operation);
+            if (latest != null) {
+                link(latest, node(change), operation);
             }
         }
     }
@@ -82,11 +83,11 @@ final class ChangeGraph {
         Deque<Node> finished = new ArrayDeque<>();
         changes.values().forEach(change -> visit(change, finished));
         for (Node root : finished) {
-            List<Node> tied =
+            List<Node> changesOnCycle =
                     component(root).stream().filter(node -> node.change != NONE).toList();
-            if (tied.size() > 1) {
-                List<Integer> operations = path(tied.get(0), tied.get(1));
-                operations.addAll(path(tied.get(1), tied.get(0)));
+            if (changesOnCycle.size() > 1) {
+                List<Integer> operations = path(changesOnCycle.get(0), changesOnCycle.get(1));
+                operations.addAll(path(changesOnCycle.get(1), changesOnCycle.get(0)));
                 return operations;
             }
         }
@@ -94,35 +95,35 @@ final class ChangeGraph {
     }
 
     private static void visit(Node start, Deque<Node> finished) {
-        Deque<Map.Entry<Node, Iterator<Edge>>> open = new ArrayDeque<>();
-        enter(start, open);
-        while (!open.isEmpty()) {
-            Iterator<Edge> edges = open.element().getValue();
+        Deque<Map.Entry<Node, Iterator<Edge>>> pending = new ArrayDeque<>();
+        enter(start, pending);
+        while (!pending.isEmpty()) {
+            Iterator<Edge> edges = pending.element().getValue();
             if (edges.hasNext()) {
-                enter(edges.next().to(), open);
+                enter(edges.next().to(), pending);
             } else {
-                finished.push(open.pop().getKey());
+                finished.push(pending.pop().getKey());
             }
         }
     }
 
-    private static void enter(Node node, Deque<Map.Entry<Node, Iterator<Edge>>> open) {
+    private static void enter(Node node, Deque<Map.Entry<Node, Iterator<Edge>>> pending) {
         if (!node.visited) {
             node.visited = true;
-            open.push(Map.entry(node, node.out.iterator()));
+            pending.push(Map.entry(node, node.out.iterator()));
         }
     }
 
     /** The nodes that reach this one and belong to no earlier component. */
     private static List<Node> component(Node root) {
         List<Node> found = new ArrayList<>();
-        Queue<Node> open = new ArrayDeque<>(List.of(root));
-        while (!open.isEmpty()) {
-            Node node = open.remove();
+        Queue<Node> pending = new ArrayDeque<>(List.of(root));
+        while (!pending.isEmpty()) {
+            Node node = pending.remove();
             if (!node.placed) {
                 node.placed = true;
                 found.add(node);
-                open.addAll(node.in);
+                pending.addAll(node.in);
             }
         }
         return found;
@@ -130,11 +131,11 @@ final class ChangeGraph {
 
     private static List<Integer> path(Node from, Node to) {
         Map<Node, Edge> reachedBy = new LinkedHashMap<>();
-        Queue<Edge> open = new ArrayDeque<>(from.out);
+        Queue<Edge> pending = new ArrayDeque<>(from.out);
         while (!reachedBy.containsKey(to)) {
-            Edge edge = open.remove();
+            Edge edge = pending.remove();
             if (!edge.to().equals(from) && reachedBy.putIfAbsent(edge.to(), edge) == null) {
-                open.addAll(edge.to().out);
+                pending.addAll(edge.to().out);
             }
         }
         List<Integer> operations = new ArrayList<>();

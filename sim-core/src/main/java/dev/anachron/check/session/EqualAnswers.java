@@ -70,11 +70,12 @@ final class EqualAnswers {
                         : hasItems(read, seen, known, ownChanges));
     }
 
+    /** Whether the additions that a read missed total zero, so that a new enough version has the same sum. */
     private boolean cancelOut(Operation read, Version seen, Operation known) {
-        Map.Entry<Version, Long> then = sums.floorEntry(seen);
-        NavigableMap<Version, Operation> again = additions.get(then == null ? 0 : then.getValue());
+        Map.Entry<Version, Long> sumAtRead = sums.floorEntry(seen);
+        NavigableMap<Version, Operation> sameSum = additions.get(sumAtRead == null ? 0 : sumAtRead.getValue());
         Map.Entry<Version, Operation> next =
-                again == null ? null : again.ceilingEntry(order.seen(known));
+                sameSum == null ? null : sameSum.ceilingEntry(order.seen(known));
         return next != null && !read.precedes(next.getValue()) && !read.value().equals(Value.NIL);
     }
 
@@ -82,7 +83,7 @@ final class EqualAnswers {
     private boolean hasItems(
             Operation read, Version seen, Operation known, List<Operation> ownChanges) {
         Value.Items shown = Value.Items.of(read.value());
-        Set<Value> judged = new LinkedHashSet<>();
+        Set<Value> checkedItems = new LinkedHashSet<>();
         boolean beforeKnown = false;
         for (int at = ownChanges.size() - 1; at >= 0; at--) {
             Operation change = ownChanges.get(at);
@@ -92,19 +93,19 @@ final class EqualAnswers {
             beforeKnown |= change.id() == known.id();
             switch (change.command()) {
                 case Command.Insert insert -> {
-                    if (judged.add(insert.item()) && !shown.has(insert.item())) {
+                    if (checkedItems.add(insert.item()) && !shown.has(insert.item())) {
                         return false;
                     }
                 }
                 case Command.Remove remove -> {
-                    if (judged.add(remove.item()) && shown.has(remove.item())) {
+                    if (checkedItems.add(remove.item()) && shown.has(remove.item())) {
                         return false;
                     }
                 }
                 default -> {
-                    return !judged.isEmpty()
+                    return !checkedItems.isEmpty()
                             && change.command() instanceof Command.Delete
-                            && judged.containsAll(shown.items());
+                            && checkedItems.containsAll(shown.items());
                 }
             }
         }

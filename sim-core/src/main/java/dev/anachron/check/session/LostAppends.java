@@ -16,8 +16,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds reads that lack something of a list or a text, although they do not tell which appends they
- * saw. If clients only append, no item or character can become rarer than the reader knew it.
+ * Finds violations of monotonic reads and read your writes in lists and texts whose reads do not
+ * tell which appends they saw. If clients only append, no item or character can become rarer: after
+ * [a, a], a read of [a] is wrong.
  */
 final class LostAppends {
     private LostAppends() {}
@@ -38,30 +39,30 @@ final class LostAppends {
      *
      * @param ofOwnChanges whether a client knows its own appends; otherwise it knows what it has read
      */
-    static @Nullable Verdict broken(Dependencies on, boolean ofOwnChanges) {
-        boolean[] judged = ambiguous(on);
-        for (int client = 0; client < on.clientOrder().clients(); client++) {
+    static @Nullable Verdict broken(Dependencies deps, boolean ofOwnChanges) {
+        boolean[] judged = ambiguous(deps);
+        for (int client = 0; client < deps.clientOrder().clients(); client++) {
             Map<Integer, Map<Object, Least>> byObject = new LinkedHashMap<>();
-            for (SessionStep step : on.steps(client)) {
-                int now = step.place();
-                if (!judged[on.object(now)]) {
+            for (SessionStep step : deps.steps(client)) {
+                int index = step.place();
+                if (!judged[deps.object(index)]) {
                     continue;
                 }
                 Map<Object, Least> known =
-                        byObject.computeIfAbsent(on.object(now), _ -> new LinkedHashMap<>());
-                Operation operation = on.operation(now);
+                        byObject.computeIfAbsent(deps.object(index), _ -> new LinkedHashMap<>());
+                Operation operation = deps.operation(index);
                 if (!step.answer()) {
                     Least lacking =
                             operation.isRead() ? lacking(known, counts(operation.value())) : null;
                     if (lacking != null) {
-                        return breach(on, lacking.since(), now);
+                        return breach(deps, lacking.since(), index);
                     }
                 } else if (ofOwnChanges && operation.command() instanceof Command.Append append) {
-                    learn(known, append.appliedTo(Value.NIL), now, Least::plus);
+                    learn(known, append.appliedTo(Value.NIL), index, Least::plus);
                 } else if (!ofOwnChanges
                         && operation.isRead()
                         && !(operation.value() instanceof Value.Siblings)) {
-                    learn(known, operation.value(), now, Least::greater);
+                    learn(known, operation.value(), index, Least::greater);
                 }
             }
         }
@@ -76,11 +77,11 @@ final class LostAppends {
     }
 
     /** By object, whether all changes append to the same type, and some read does not tell which it saw. */
-    private static boolean[] ambiguous(Dependencies on) {
-        boolean[] ambiguous = new boolean[on.objects()];
-        for (int i = 0; i < on.size(); i++) {
-            ambiguous[on.object(i)] |= on.source(i) == Source.UNKNOWN
-                    && Growth.of(on.kind(on.object(i))).appends();
+    private static boolean[] ambiguous(Dependencies deps) {
+        boolean[] ambiguous = new boolean[deps.objects()];
+        for (int i = 0; i < deps.size(); i++) {
+            ambiguous[deps.object(i)] |= deps.source(i) == Source.UNKNOWN
+                    && Growth.of(deps.kind(deps.object(i))).appends();
         }
         return ambiguous;
     }
@@ -102,20 +103,20 @@ final class LostAppends {
                 .orElse(null);
     }
 
-    private static Verdict breach(Dependencies on, int since, int read) {
-        boolean ofOwnChanges = on.isChange(since);
+    private static Verdict breach(Dependencies deps, int since, int read) {
+        boolean ofOwnChanges = deps.isChange(since);
         int[] named = IntStream.rangeClosed(0, read)
                 .filter(i -> i == since
                         || i == read
                         || (ofOwnChanges
-                                && on.isChange(i)
-                                && on.object(i) == on.object(read)
-                                && on.operation(i).precedesInSession(on.operation(read))))
+                                && deps.isChange(i)
+                                && deps.object(i) == deps.object(read)
+                                && deps.operation(i).precedesInSession(deps.operation(read))))
                 .toArray();
         return Verdict.invalid(
-                on.operation(read).text() + " lacks a part of what its client had "
+                deps.operation(read).text() + " lacks a part of what its client had "
                         + (ofOwnChanges ? "appended" : "read") + " by "
-                        + on.history().words().moment(on.operation(since).returnedNanos()) + ".",
-                Witness.evidence(on, named));
+                        + deps.history().words().moment(deps.operation(since).returnedNanos()) + ".",
+                Witness.evidence(deps, named));
     }
 }

@@ -52,23 +52,23 @@ public final class MonotonicWrites extends OrderChecker {
     }
 
     @Override
-    public Verdict settled(Dependencies on, Verdict first) {
-        String doubt = on.knowledge().ofSources();
-        if (!HiddenBreaches.possible(on)) {
-            return inEachRead(on, first, on.knowledge().ofReads());
+    public Verdict settled(Dependencies deps, Verdict first) {
+        String doubt = deps.knowledge().ofSources();
+        if (!HiddenBreaches.possible(deps)) {
+            return inEachRead(deps, first, deps.knowledge().ofReads());
         }
-        Verdict enough = AmbiguousReads.settle(on, first, doubt, Serialization::ofWritesAndReads);
-        if (enough.status() == Status.VALID) {
-            return enough;
+        Verdict sufficient = AmbiguousReads.settle(deps, first, doubt, Serialization::ofWritesAndReads);
+        if (sufficient.status() == Status.VALID) {
+            return sufficient;
         }
-        Verdict needed = inEachRead(on, first, doubt);
-        return SessionSearch.contests(needed) ? needed : first;
+        Verdict necessary = inEachRead(deps, first, doubt);
+        return SessionSearch.contests(necessary) ? necessary : first;
     }
 
-    private static Verdict inEachRead(Dependencies on, Verdict first, @Nullable String doubt) {
-        Verdict found = SessionSearch.settle(on, first, doubt, Guarantee.MONOTONIC_WRITES);
+    private static Verdict inEachRead(Dependencies deps, Verdict first, @Nullable String doubt) {
+        Verdict found = SessionSearch.settle(deps, first, doubt, Guarantee.MONOTONIC_WRITES);
         return Sessions.untestedUnless(
-                first.status() != Status.UNKNOWN || Sessions.changeTwice(on.history()),
+                first.status() != Status.UNKNOWN || Sessions.changeTwice(deps.history()),
                 found,
                 "no client made two changes.");
     }
@@ -79,18 +79,18 @@ public final class MonotonicWrites extends OrderChecker {
     }
 
     @Override
-    public Verdict decide(Dependencies on) {
-        Verdict early = LaterChanges.seen(on);
+    public Verdict decide(Dependencies deps) {
+        Verdict early = LaterChanges.seen(deps);
         if (early != null) {
             return early;
         }
-        Order order = Order.ofChanges(on).withStore();
+        Order order = Order.ofChanges(deps).withStore();
         if (order.sorted() == null) {
             return Witness.circular(order);
         }
-        RepeatedChange repeat = RepeatedChange.firstIn(on);
+        RepeatedChange repeat = RepeatedChange.firstIn(deps);
         if (repeat != null) {
-            return madeAgain(on, repeat);
+            return madeAgain(deps, repeat);
         }
 
         Propagation.Result propagation =
@@ -99,24 +99,24 @@ public final class MonotonicWrites extends OrderChecker {
         if (lacking != null) {
             return lacking;
         }
-        if (HiddenBreaches.possible(on)) {
-            return Reads.kept(on.knowledge().ofSources(), false, "");
+        if (HiddenBreaches.possible(deps)) {
+            return Reads.kept(deps.knowledge().ofSources(), false, "");
         }
-        Verdict inOrder = inOrder(on);
+        Verdict inOrder = inOrder(deps);
         return inOrder.status() == Status.VALID && !inOrder.tested() && propagation.tested()
                 ? Verdict.valid("No client saw a change without the earlier ones of its writer.")
                 : inOrder;
     }
 
     /** The verdict if no breach was found, by what is known about the order of changes. */
-    private static Verdict inOrder(Dependencies on) {
-        boolean pairs = Testable.byTwoChanges(on);
-        if (on.knowledge().byStore() && pairs) {
+    private static Verdict inOrder(Dependencies deps) {
+        boolean changedTwice = Testable.byTwoChanges(deps);
+        if (deps.knowledge().byStore() && changedTwice) {
             return Verdict.valid("The store put the changes of every client in its order.");
         }
-        if (on.knowledge().opaque() || on.knowledge().shown()) {
-            String doubt = on.knowledge().opaque() ? on.knowledge().ofReads() : null;
-            return pairs && on.knowledge().shown()
+        if (deps.knowledge().opaque() || deps.knowledge().shown()) {
+            String doubt = deps.knowledge().opaque() ? deps.knowledge().ofReads() : null;
+            return changedTwice && deps.knowledge().shown()
                     ? Reads.kept(
                             doubt, true, "No read showed the changes of a client in another order.")
                     : Reads.kept(
@@ -125,18 +125,18 @@ public final class MonotonicWrites extends OrderChecker {
                             "no read shows in which order a client changed an object.");
         }
         return Verdict.untested(
-                on.knowledge().byStore()
+                deps.knowledge().byStore()
                         ? "Nothing to judge: no client changed an object twice."
                         : "Nothing to judge: reads of single objects do not show the order of changes.");
     }
 
     /** The verdict on a change that the store applied again after a later one. */
-    private static Verdict madeAgain(Dependencies on, RepeatedChange repeat) {
-        Operation change = on.operation(repeat.change());
-        Operation later = on.operation(repeat.later());
-        Operation seen = on.operation(repeat.seen());
-        OperationWords words = on.history().words();
-        VersionNotation notation = on.notation();
+    private static Verdict madeAgain(Dependencies deps, RepeatedChange repeat) {
+        Operation change = deps.operation(repeat.change());
+        Operation later = deps.operation(repeat.later());
+        Operation seen = deps.operation(repeat.seen());
+        OperationWords words = deps.history().words();
+        VersionNotation notation = deps.notation();
         return Verdict.invalid(
                 words.text(change) + " took effect again after " + words.text(later) + " ("
                         + notation.named(later.version(), seen.version()) + "): " + words.text(seen)
@@ -144,6 +144,6 @@ public final class MonotonicWrites extends OrderChecker {
                         + notation.named(seen.version(), later.version())
                         + ", and its client had been told of "
                         + notation.text(change.version(), seen.version()) + ".",
-                Witness.evidence(on, new int[] {repeat.change(), repeat.later(), repeat.seen()}));
+                Witness.evidence(deps, new int[] {repeat.change(), repeat.later(), repeat.seen()}));
     }
 }

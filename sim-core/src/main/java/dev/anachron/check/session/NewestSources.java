@@ -7,49 +7,49 @@ import dev.anachron.history.Operation;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Of the changes that some reads of a register returned, the last one of each writer. */
+/** Remembers, for each writer of a register, the newest of its changes that a client has read. That exposes a later read of an older change. */
 final class NewestSources {
-    private final Dependencies on;
+    private final Dependencies deps;
 
     /** By writer, the read that returned this change. */
     private final Map<NodeId, Integer> reads = new LinkedHashMap<>();
 
-    NewestSources(Dependencies on) {
-        this.on = on;
+    NewestSources(Dependencies deps) {
+        this.deps = deps;
     }
 
     /** Whether the answers alone say that the first change is older than the second. */
-    static boolean isOlder(Dependencies on, int change, int other) {
-        return on.operation(change).precedesInSession(on.operation(other))
-                || (isContents(on, change) && !isContents(on, other));
+    static boolean isOlder(Dependencies deps, int change, int other) {
+        return deps.operation(change).precedesInSession(deps.operation(other))
+                || (isInitialContents(deps, change) && !isInitialContents(deps, other));
     }
 
-    private static boolean isContents(Dependencies on, int change) {
-        return on.operation(change).process() == Operation.BEFORE_ALL;
+    private static boolean isInitialContents(Dependencies deps, int change) {
+        return deps.operation(change).process() == Operation.BEFORE_ALL;
     }
 
     void add(int read) {
-        if (on.source(read) >= 0) {
+        if (deps.source(read) >= 0) {
             reads.merge(
-                    writer(on.source(read)),
+                    writer(deps.source(read)),
                     read,
-                    (before, now) -> on.source(before) < on.source(now) ? now : before);
+                    (before, now) -> deps.source(before) < deps.source(now) ? now : before);
         }
     }
 
     /** A read that returned a newer change than this one; {@link Dependencies#NONE} for none. */
     int after(int change) {
-        if (isContents(on, change)) {
+        if (isInitialContents(deps, change)) {
             return reads.values().stream()
-                    .filter(read -> isOlder(on, change, on.source(read)))
+                    .filter(read -> isOlder(deps, change, deps.source(read)))
                     .findFirst()
                     .orElse(Dependencies.NONE);
         }
         Integer read = reads.get(writer(change));
-        return read != null && isOlder(on, change, on.source(read)) ? read : Dependencies.NONE;
+        return read != null && isOlder(deps, change, deps.source(read)) ? read : Dependencies.NONE;
     }
 
     private NodeId writer(int change) {
-        return on.operation(change).client().owner();
+        return deps.operation(change).client().owner();
     }
 }

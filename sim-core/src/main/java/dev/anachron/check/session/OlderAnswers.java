@@ -22,24 +22,25 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds all reads of one object that went back, by their answers. A change explains a read only if
- * it began before the read ended. This uses real time, so it only counts the reads of a history
- * that is already known to violate monotonic reads.
+ * Finds all reads of one object whose answer is older than one that their client had read before.
+ * It needs no versions. A change explains a read only if it began before the read ended. This uses
+ * real time, so it only counts the reads of a history that is already known to violate monotonic
+ * reads.
  */
 final class OlderAnswers {
     private final BiPredicate<Operation, Operation> older;
 
     /** The changes that leave a value in a register, or put an item into a set, a list or a text. */
-    private final Map<Value, Writes> giving = new LinkedHashMap<>();
+    private final Map<Value, Writes> producers = new LinkedHashMap<>();
 
-    private final Map<Value, Writes> removing = new LinkedHashMap<>();
+    private final Map<Value, Writes> removers = new LinkedHashMap<>();
 
     /** The changes that may take away any item, or lower a sum. */
-    private final Writes clearing = new Writes();
+    private final Writes clearers = new Writes();
 
     private final NavigableSet<String> words = new TreeSet<>();
     private int longestWord;
-    private final boolean divisible;
+    private final boolean splitsUniquely;
     private final ObjectKind kind;
 
     /** A read, and how often it showed an item. */
@@ -65,7 +66,7 @@ final class OlderAnswers {
         this.kind = kind;
         this.older = older;
         object.operations().stream().filter(Operation::mayChange).forEach(this::add);
-        this.divisible = words.stream()
+        this.splitsUniquely = words.stream()
                 .noneMatch(word -> Objects.toString(words.higher(word), "").startsWith(word));
     }
 
@@ -82,7 +83,7 @@ final class OlderAnswers {
                 SessionStep.byClient(object.reads().toList()).values()) {
             Sight sight = new Sight();
             for (SessionStep step : session) {
-                Operation known = step.answer() ? null : answers.newer(sight, step.operation());
+                Operation known = step.answer() ? null : answers.readWithNewerAnswer(sight, step.operation());
                 if (known != null) {
                     found.add(new BackwardRead(known, step.operation()));
                 } else if (step.answer()) {
@@ -98,7 +99,7 @@ final class OlderAnswers {
         Value left = Effect.of(change);
         Value item = Operations.item(command);
         if (item != null) {
-            writesOf(command instanceof Command.Remove ? removing : giving, item)
+            writesOf(command instanceof Command.Remove ? removers : producers, item)
                     .add(change);
             if (kind.appends()
                     && item instanceof Value.Text text
@@ -107,9 +108,9 @@ final class OlderAnswers {
                 longestWord = Math.max(longestWord, text.content().length());
             }
         } else if (!(command instanceof Command.Add add && add.delta() >= 0)) {
-            clearing.add(change);
+            clearers.add(change);
             if (left != null) {
-                writesOf(giving, left).add(change);
+                writesOf(producers, left).add(change);
             }
         }
     }
@@ -126,7 +127,7 @@ final class OlderAnswers {
     }
 
     /** An earlier read with a newer answer; null for none. */
-    private @Nullable Operation newer(Sight sight, Operation read) {
+    private @Nullable Operation readWithNewerAnswer(Sight sight, Operation read) {
         return switch (kind) {
             case ObjectKind.Register _ -> newerValue(sight, read);
             case ObjectKind.Counter _ -> greaterSum(sight, read);
@@ -144,21 +145,21 @@ final class OlderAnswers {
 
     private @Nullable Operation newerValue(Sight sight, Operation read) {
         Operation source = sight.source;
-        boolean back = source != null;
+        boolean wentBack = source != null;
         for (Value sibling : Value.siblings(read.value())) {
             Value value = Effect.found(sibling);
-            Operation last = writesOf(giving, value).lastFor(read);
-            back &= last == null
+            Operation last = writesOf(producers, value).lastFor(read);
+            wentBack &= last == null
                     ? value.equals(Value.NIL)
                     : source != null && older.test(last, source);
         }
-        return back ? sight.newest : null;
+        return wentBack ? sight.newest : null;
     }
 
     private void learnValue(Sight sight, Operation read) {
         for (Value sibling : Value.siblings(read.value())) {
             Value value = Effect.found(sibling);
-            Writes writes = writesOf(giving, value);
+            Writes writes = writesOf(producers, value);
             Operation first =
                     value.equals(Value.NIL) || writes.lastFor(read) == null ? null : writes.first();
             if (first != null && (sight.source == null || sight.source.id() < first.id())) {
@@ -170,7 +171,7 @@ final class OlderAnswers {
 
     private @Nullable Operation greaterSum(Sight sight, Operation read) {
         if (read.value().equals(Value.NIL)) {
-            return writesOf(giving, Value.NIL).lastFor(read) == null ? sight.source : null;
+            return writesOf(producers, Value.NIL).lastFor(read) == null ? sight.source : null;
         }
         return onlyGrew(read)
                         && sight.newest != null
@@ -180,7 +181,7 @@ final class OlderAnswers {
     }
 
     private boolean onlyGrew(Operation read) {
-        return !(read.value() instanceof Value.Siblings) && clearing.lastFor(read) == null;
+        return !(read.value() instanceof Value.Siblings) && clearers.lastFor(read) == null;
     }
 
     private void learnSum(Sight sight, Operation read) {
@@ -203,11 +204,11 @@ final class OlderAnswers {
                 return item.getValue().read();
             }
         }
-        Operation returned = null;
+        Operation reappeared = null;
         for (Value item : shownCounts.keySet()) {
-            returned = returns(sight, item, read) ? sight.gone.get(item) : returned;
+            reappeared = reappears(sight, item, read) ? sight.gone.get(item) : reappeared;
         }
-        return returned;
+        return reappeared;
     }
 
     private void learnItems(Sight sight, Operation read) {
@@ -226,7 +227,7 @@ final class OlderAnswers {
         }
         shownCounts.forEach((item, count) -> {
             Shown before = sight.items.get(item);
-            if (!returns(sight, item, read) && (before == null || before.count() < count)) {
+            if (!reappears(sight, item, read) && (before == null || before.count() < count)) {
                 sight.items.put(item, new Shown(read, count));
             }
         });
@@ -237,22 +238,22 @@ final class OlderAnswers {
     }
 
     private boolean mayBeRemoved(Value item, Operation read) {
-        Operation insertion = writesOf(giving, item).first();
-        Operation removal = later(writesOf(removing, item).lastFor(read), clearing.lastFor(read));
+        Operation insertion = writesOf(producers, item).first();
+        Operation removal = later(writesOf(removers, item).lastFor(read), clearers.lastFor(read));
         return removal != null && (insertion == null || !older.test(removal, insertion));
     }
 
-    private boolean returns(Sight sight, Value item, Operation read) {
+    private boolean reappears(Sight sight, Value item, Operation read) {
         return sight.gone.containsKey(item) && staysOut(item, read);
     }
 
     /** Whether all insertions that a read can show are older than every removal of the item. */
     private boolean staysOut(Value item, Operation read) {
-        Operation insertion = writesOf(giving, item).lastFor(read);
-        Operation removal = writesOf(removing, item).first();
+        Operation insertion = writesOf(producers, item).lastFor(read);
+        Operation removal = writesOf(removers, item).first();
         return insertion != null
                 && removal != null
-                && clearing.lastFor(read) == null
+                && clearers.lastFor(read) == null
                 && older.test(insertion, removal);
     }
 
@@ -273,7 +274,7 @@ final class OlderAnswers {
     private List<Value> words(String text) {
         List<Value> found = new ArrayList<>();
         for (int at = 0; at < text.length(); ) {
-            String word = divisible
+            String word = splitsUniquely
                     ? words.floor(text.substring(at, Math.min(text.length(), at + longestWord)))
                     : null;
             int length = word != null && text.startsWith(word, at) ? word.length() : 1;

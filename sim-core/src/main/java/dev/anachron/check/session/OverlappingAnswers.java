@@ -25,11 +25,11 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 final class OverlappingAnswers {
-    private final Dependencies on;
+    private final Dependencies deps;
     private final ChangeGraph graph = new ChangeGraph();
 
-    private OverlappingAnswers(Dependencies on) {
-        this.on = on;
+    private OverlappingAnswers(Dependencies deps) {
+        this.deps = deps;
     }
 
     /**
@@ -37,20 +37,20 @@ final class OverlappingAnswers {
      *
      * @param ofOwnChanges whether a client knows its own changes; otherwise it knows what it has read
      */
-    static @Nullable Verdict broken(Dependencies on, boolean ofOwnChanges) {
-        if (!on.clientOrder().anyOpen()) {
+    static @Nullable Verdict broken(Dependencies deps, boolean ofOwnChanges) {
+        if (!deps.clientOrder().anyOpen()) {
             return null;
         }
-        for (int client = 0; client < on.clientOrder().clients(); client++) {
+        for (int client = 0; client < deps.clientOrder().clients(); client++) {
             Map<Integer, List<SessionStep>> byObject = new LinkedHashMap<>();
-            for (SessionStep step : on.steps(client)) {
-                if (on.isRegister(on.object(step.place()))) {
-                    byObject.computeIfAbsent(on.object(step.place()), _ -> new ArrayList<>())
+            for (SessionStep step : deps.steps(client)) {
+                if (deps.isRegister(deps.object(step.place()))) {
+                    byObject.computeIfAbsent(deps.object(step.place()), _ -> new ArrayList<>())
                             .add(step);
                 }
             }
             for (List<SessionStep> steps : byObject.values()) {
-                Verdict broken = new OverlappingAnswers(on).broken(steps, ofOwnChanges);
+                Verdict broken = new OverlappingAnswers(deps).broken(steps, ofOwnChanges);
                 if (broken != null) {
                     return broken;
                 }
@@ -63,17 +63,17 @@ final class OverlappingAnswers {
         ChangeGraph.Past read = graph.past();
         ChangeGraph.Past known = ofOwnChanges ? graph.past() : read;
         for (SessionStep step : steps) {
-            int now = step.place();
-            if (step.operation().isRead() && on.source(now) >= 0) {
+            int index = step.place();
+            if (step.operation().isRead() && deps.source(index) >= 0) {
                 if (step.answer()) {
-                    read.add(on.source(now), now);
+                    read.add(deps.source(index), index);
                 } else {
-                    known.comesBefore(on.source(now), now);
+                    known.comesBefore(deps.source(index), index);
                 }
-            } else if (on.isChange(now) && !step.answer()) {
-                read.comesBefore(now, now);
-            } else if (on.isChange(now) && ofOwnChanges) {
-                known.add(now, now);
+            } else if (deps.isChange(index) && !step.answer()) {
+                read.comesBefore(index, index);
+            } else if (deps.isChange(index) && ofOwnChanges) {
+                known.add(index, index);
             }
         }
         addWriters(graph.changes());
@@ -82,7 +82,7 @@ final class OverlappingAnswers {
     }
 
     private void addWriters(List<Integer> changes) {
-        List<Operation> operations = changes.stream().map(on::operation).toList();
+        List<Operation> operations = changes.stream().map(deps::operation).toList();
         for (List<SessionStep> writer : SessionStep.byClient(operations).values()) {
             ChangeGraph.Past written = graph.past();
             for (SessionStep step : writer) {
@@ -98,14 +98,14 @@ final class OverlappingAnswers {
 
     private Verdict broken(int[] proof) {
         List<String> reads = Arrays.stream(proof)
-                .mapToObj(on::operation)
+                .mapToObj(deps::operation)
                 .filter(Operation::isRead)
-                .map(read -> on.history().words().text(read) + " at "
-                        + on.history().words().moment(read.invokedNanos()))
+                .map(read -> deps.history().words().text(read) + " at "
+                        + deps.history().words().moment(read.invokedNanos()))
                 .toList();
         return Verdict.invalid(
                 Enumerations.all(reads) + ": in every order of the changes, one of these reads is"
                         + " older than what its client knew.",
-                Witness.evidence(on, proof));
+                Witness.evidence(deps, proof));
     }
 }

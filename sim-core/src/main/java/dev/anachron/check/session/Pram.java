@@ -27,24 +27,24 @@ public final class Pram extends OrderChecker {
     }
 
     @Override
-    public Verdict settled(Dependencies on, Verdict first) {
-        return AmbiguousReads.settle(on, first, on.knowledge().doubt(), Serialization::ofViews);
+    public Verdict settled(Dependencies deps, Verdict first) {
+        return AmbiguousReads.settle(deps, first, deps.knowledge().doubt(), Serialization::ofViews);
     }
 
     @Override
-    public Verdict decide(Dependencies on) {
-        Order order = Order.ofSessions(on).withSums();
+    public Verdict decide(Dependencies deps) {
+        Order order = Order.ofSessions(deps).withSums();
         int[] sorted = order.sorted();
         if (sorted == null) {
             return Witness.circular(order);
         }
         Views views = new Views(order, sorted, Clocks.of(order, sorted));
-        Verdict missing = views.missing(client -> Order.ofView(on, client).withSums());
-        return missing != null ? missing : kept(on);
+        Verdict missing = views.missing(client -> Order.ofView(deps, client).withSums());
+        return missing != null ? missing : kept(deps);
     }
 
-    private static Verdict kept(Dependencies on) {
+    private static Verdict kept(Dependencies deps) {
         return Reads.allFit(
-                on, reads -> Testable.bySession(on, reads), "each fit the order of every client.");
+                deps, reads -> Testable.bySession(deps, reads), "each fit the order of every client.");
     }
 }

@@ -21,8 +21,8 @@ public final class ReadYourWrites extends AbstractChecker {
 
     @Override
     public Verdict check(Dossier part) {
-        Dependencies on = Dependencies.of(part);
-        Verdict byValue = OrderChecker.byVersionsAndAnswers(on, SeenBySession::readYourWrites);
+        Dependencies deps = Dependencies.of(part);
+        Verdict byValue = OrderChecker.byVersionsAndAnswers(deps, SeenBySession::readYourWrites);
         return new ReadsGoBack(part, ReadYourWrites::wrote)
                 .verdict("no client read what it had written.", byValue);
     }

@@ -9,17 +9,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The part of a run whose versions can be compared. Without a leader, a compare-and-set may have
- * found an old value, so that the versions do not give every answer. They still say which of two
- * values of a register is newer.
+ * Selects the operations of a run whose versions {@link ReadsGoBack} can compare. Without a leader,
+ * a compare-and-set may have found an old value, so that the versions do not give every answer.
+ * They still say which of two values of a register is newer.
  */
 final class RegisterVersions {
     private RegisterVersions() {}
 
     /** The whole run, or else the changes of its registers and the reads that name one, with that change's version. */
     static Dossier of(Dossier part) {
-        Dependencies on = Dependencies.of(part);
-        if (on.knowledge().byStore()) {
+        Dependencies deps = Dependencies.of(part);
+        if (deps.knowledge().byStore()) {
             return part;
         }
         List<Operation> kept = new ArrayList<>();
@@ -27,14 +27,14 @@ final class RegisterVersions {
         boolean numbered = part.history().circumstances().leaderless()
                 && part.history().operations().stream()
                         .noneMatch(operation -> operation.value() instanceof Value.Siblings);
-        for (int i = 0; numbered && i < on.size(); i++) {
-            Operation operation = on.operation(i);
-            if (on.isRegister(on.object(i)) && on.isChange(i)) {
+        for (int i = 0; numbered && i < deps.size(); i++) {
+            Operation operation = deps.operation(i);
+            if (deps.isRegister(deps.object(i)) && deps.isChange(i)) {
                 kept.add(operation);
-            } else if (operation.isRead() && on.source(i) >= 0) {
+            } else if (operation.isRead() && deps.source(i) >= 0) {
                 // A refused compare-and-set can give a value a new number, but does not make it
                 // newer.
-                kept.add(operation.with(on.operation(on.source(i)).version()));
+                kept.add(operation.with(deps.operation(deps.source(i)).version()));
             }
         }
         return Dossier.of(part.history().with(kept));

@@ -36,19 +36,19 @@ final class SeenBySession {
 
     private record Written(int object, Value value) {}
 
-    private final Dependencies on;
+    private final Dependencies deps;
 
     /** How many changes leave each value; filled when it is first needed. */
     private final Map<Written, Integer> writeCounts = new LinkedHashMap<>();
 
-    /** By change, one more than the last read that was found to show it. */
-    private final int[] marks;
+    /** By change, 1 + the number of the last marked read that shows it; 0 for none. */
+    private final int[] lastShownBy;
 
     private boolean tested;
 
-    private SeenBySession(Dependencies on) {
-        this.on = on;
-        this.marks = new int[on.size()];
+    private SeenBySession(Dependencies deps) {
+        this.deps = deps;
+        this.lastShownBy = new int[deps.size()];
     }
 
     /** What one client knows of one object. */
@@ -61,17 +61,17 @@ final class SeenBySession {
         void learn(int operation);
     }
 
-    static Verdict monotonicReads(Dependencies on) {
+    static Verdict monotonicReads(Dependencies deps) {
         return settled(
-                on,
+                deps,
                 Guarantee.MONOTONIC_READS,
                 Sessions::readTwice,
                 "no client read the same object twice.");
     }
 
-    static Verdict readYourWrites(Dependencies on) {
+    static Verdict readYourWrites(Dependencies deps) {
         return settled(
-                on,
+                deps,
                 Guarantee.READ_YOUR_WRITES,
                 Sessions::readAfterChange,
                 "no client read what it had written.");
@@ -79,45 +79,45 @@ final class SeenBySession {
 
     /** The verdict of one pass or, if that leaves it open, of a search. */
     private static Verdict settled(
-            Dependencies on, Guarantee guarantee, Predicate<History> isTested, String untested) {
-        Verdict first = judge(on, guarantee == Guarantee.READ_YOUR_WRITES, untested);
+            Dependencies deps, Guarantee guarantee, Predicate<History> isTested, String untested) {
+        Verdict first = judge(deps, guarantee == Guarantee.READ_YOUR_WRITES, untested);
         if (first.status() != Status.UNKNOWN) {
             return first;
         }
-        Verdict searched = SessionSearch.settle(on, first, on.knowledge().ofReads(), guarantee);
-        return Sessions.untestedUnless(isTested.test(on.history()), searched, untested);
+        Verdict searched = SessionSearch.settle(deps, first, deps.knowledge().ofReads(), guarantee);
+        return Sessions.untestedUnless(isTested.test(deps.history()), searched, untested);
     }
 
-    private static Verdict judge(Dependencies on, boolean ofOwnChanges, String untested) {
-        boolean byStore = on.knowledge().byStore();
-        Verdict broken = Reads.thinAir(on);
-        broken = broken == null ? LaterChanges.seen(on) : broken;
-        SeenBySession seen = new SeenBySession(on);
+    private static Verdict judge(Dependencies deps, boolean ofOwnChanges, String untested) {
+        boolean byStore = deps.knowledge().byStore();
+        Verdict broken = Reads.thinAir(deps);
+        broken = broken == null ? LaterChanges.seen(deps) : broken;
+        SeenBySession seen = new SeenBySession(deps);
         if (broken == null && !byStore) {
-            broken = LostSight.broken(on, ofOwnChanges);
-            broken = broken == null ? LostAppends.broken(on, ofOwnChanges) : broken;
+            broken = LostSight.broken(deps, ofOwnChanges);
+            broken = broken == null ? LostAppends.broken(deps, ofOwnChanges) : broken;
         }
-        for (int client = 0; broken == null && client < on.clientOrder().clients(); client++) {
-            broken = seen.broken(on.steps(client), ofOwnChanges);
+        for (int client = 0; broken == null && client < deps.clientOrder().clients(); client++) {
+            broken = seen.broken(deps.steps(client), ofOwnChanges);
         }
         if (broken == null && !byStore) {
-            broken = OverlappingAnswers.broken(on, ofOwnChanges);
+            broken = OverlappingAnswers.broken(deps, ofOwnChanges);
         }
         return broken != null ? broken : seen.kept(untested);
     }
 
     private Verdict kept(String untested) {
         return Reads.kept(
-                on.knowledge().ofReads(),
+                deps.knowledge().ofReads(),
                 tested,
-                tested ? "None of " + Reads.count(Reads.telling(on)) + " violated it." : untested);
+                tested ? "None of " + Reads.count(Reads.telling(deps)) + " violated it." : untested);
     }
 
     private @Nullable Verdict broken(List<SessionStep> session, boolean ofOwnChanges) {
         Map<Integer, Sight> sights = new LinkedHashMap<>();
         for (SessionStep step : session) {
             Sight sight = sights.computeIfAbsent(
-                    on.object(step.place()),
+                    deps.object(step.place()),
                     _ -> ofOwnChanges ? new OwnChanges() : new EarlierReads());
             if (step.answer()) {
                 sight.learn(step.place());
@@ -132,59 +132,59 @@ final class SeenBySession {
     }
 
     private boolean tellsWhatItSaw(int operation) {
-        return on.binds(operation) || on.shows(operation);
+        return deps.binds(operation) || deps.shows(operation);
     }
 
     private boolean precedes(int earlier, int later) {
-        return on.operation(earlier).precedesInSession(on.operation(later));
+        return deps.operation(earlier).precedesInSession(deps.operation(later));
     }
 
-    /** The last change of a counter, a list or a set says little about its answer, so {@link ReadsGoBack} judges it. */
+    /** Whether {@link ReadsGoBack} judges this read instead: the last change of a counter, a list or a set says little about its answer. */
     private boolean leftToVersions(int read) {
-        return on.knowledge().byStore() && !on.isRegister(on.object(read));
+        return deps.knowledge().byStore() && !deps.isRegister(deps.object(read));
     }
 
-    /** Whether a read only counts as one of a newer change with the same value, which it need not have seen. */
+    /** Whether the read's source is merely a newer change with the same value, which the read need not have seen. */
     private boolean countsAsNewer(int read) {
-        int source = on.source(read);
-        return on.knowledge().byStore()
+        int source = deps.source(read);
+        return deps.knowledge().byStore()
                 && source >= 0
-                && ((on.reversed(source, read) && hasSeveralWriters(read))
-                        || (on.operation(read).version().equals(Version.NONE)
-                                && on.operation(read).value().equals(Value.NIL)));
+                && ((deps.reversed(source, read) && hasSeveralWriters(read))
+                        || (deps.operation(read).version().equals(Version.NONE)
+                                && deps.operation(read).value().equals(Value.NIL)));
     }
 
     /** If only one request wrote a value, a read of it saw that request, even if a retry got the newer version. */
     private boolean hasSeveralWriters(int read) {
         if (writeCounts.isEmpty()) {
-            for (int i = 0; i < on.size(); i++) {
-                Value left = on.isChange(i) ? Effect.of(on.operation(i)) : null;
+            for (int i = 0; i < deps.size(); i++) {
+                Value left = deps.isChange(i) ? Effect.of(deps.operation(i)) : null;
                 if (left != null) {
-                    writeCounts.merge(new Written(on.object(i), left), 1, Integer::sum);
+                    writeCounts.merge(new Written(deps.object(i), left), 1, Integer::sum);
                 }
             }
         }
-        Value value = Effect.found(on.operation(read).value());
+        Value value = Effect.found(deps.operation(read).value());
         return value.equals(Value.NIL)
-                || writeCounts.getOrDefault(new Written(on.object(read), value), 0) != 1;
+                || writeCounts.getOrDefault(new Written(deps.object(read), value), 0) != 1;
     }
 
     /** Whether a read returned what its client knew from an earlier operation, if there is one. */
     private boolean repeats(int read, int known) {
         return known >= 0
-                && on.operation(read).isRead()
-                && Effect.remains(on.operation(known), on.operation(read));
+                && deps.operation(read).isRead()
+                && Effect.remains(deps.operation(known), deps.operation(read));
     }
 
     private void mark(int read) {
-        for (int change : on.shown(read)) {
-            marks[change] = read + 1;
+        for (int change : deps.shown(read)) {
+            lastShownBy[change] = read + 1;
         }
     }
 
     /** For monotonic reads: the reads that were answered. */
     private final class EarlierReads implements Sight {
-        private final NewestSources newest = new NewestSources(on);
+        private final NewestSources newest = new NewestSources(deps);
 
         /** By the change that it returned, the first read. */
         private final Map<Integer, Integer> first = new LinkedHashMap<>();
@@ -209,25 +209,25 @@ final class SeenBySession {
 
         @Override
         public @Nullable Verdict judge(int read) {
-            if (!tellsWhatItSaw(read) || !on.operation(read).isRead()) {
+            if (!tellsWhatItSaw(read) || !deps.operation(read).isRead()) {
                 return null;
             }
             tested |= previous >= 0
-                    && (on.found(previous) || (on.missed(previous) && on.missed(read)));
+                    && (deps.found(previous) || (deps.missed(previous) && deps.missed(read)));
             if (leftToVersions(read)
                     || countsAsNewer(read)
-                    || (repeats(read, latest) && on.source(read) != on.source(latest))) {
+                    || (repeats(read, latest) && deps.source(read) != deps.source(latest))) {
                 skipped.add(read);
                 return null;
             }
-            int known = on.shows(read) ? showingMore(read) : newer(read);
+            int known = deps.shows(read) ? showingMore(read) : newerRead(read);
             return known < 0 ? null : broken(known, read);
         }
 
         private int showingMore(int read) {
             mark(read);
             for (Map.Entry<Integer, Integer> shown : shownBy.entrySet()) {
-                if (marks[shown.getKey()] != read + 1) {
+                if (lastShownBy[shown.getKey()] != read + 1) {
                     return shown.getValue();
                 }
             }
@@ -235,9 +235,9 @@ final class SeenBySession {
         }
 
         /** The earlier read that proves that this one is too old; {@link Dependencies#NONE} for none. */
-        private int newer(int read) {
-            int source = on.source(read);
-            boolean again = latest >= 0 && on.source(latest) == source;
+        private int newerRead(int read) {
+            int source = deps.source(read);
+            boolean again = latest >= 0 && deps.source(latest) == source;
             int last = again ? other : latest;
             int named = again ? otherSince : since;
             if (source == Source.INITIAL) {
@@ -252,7 +252,7 @@ final class SeenBySession {
 
         @Override
         public void learn(int read) {
-            if (!tellsWhatItSaw(read) || !on.operation(read).isRead()) {
+            if (!tellsWhatItSaw(read) || !deps.operation(read).isRead()) {
                 return;
             }
             previous = read;
@@ -260,13 +260,13 @@ final class SeenBySession {
                 return;
             }
             if (!repeats(read, latest)) {
-                for (int change : on.shown(read)) {
+                for (int change : deps.shown(read)) {
                     shownBy.put(change, read);
                 }
             }
-            first.putIfAbsent(on.source(read), read);
+            first.putIfAbsent(deps.source(read), read);
             newest.add(read);
-            if (latest >= 0 && on.source(read) == on.source(latest) && !on.shows(read)) {
+            if (latest >= 0 && deps.source(read) == deps.source(latest) && !deps.shows(read)) {
                 latest = Math.max(latest, read);
             } else if (read > latest) {
                 other = latest;
@@ -293,25 +293,25 @@ final class SeenBySession {
         /** By the change that it returned, a read that one of these changes follows. */
         private final Map<Integer, Integer> replaced = new LinkedHashMap<>();
 
-        private final NewestSources newest = new NewestSources(on);
+        private final NewestSources newest = new NewestSources(deps);
 
         /** The change that began last. */
         private int ownChange = Dependencies.NONE;
 
         @Override
         public @Nullable Verdict judge(int read) {
-            if (ownChange < 0 || on.isChange(read) || !tellsWhatItSaw(read)) {
+            if (ownChange < 0 || deps.isChange(read) || !tellsWhatItSaw(read)) {
                 return null;
             }
             tested = true;
-            if (on.shows(read)) {
+            if (deps.shows(read)) {
                 return lacksOwn(read);
             }
             if (leftToVersions(read) || repeats(read, ownChange)) {
                 return null;
             }
-            int source = on.source(read);
-            if (source == Source.INITIAL || NewestSources.isOlder(on, source, ownChange)) {
+            int source = deps.source(read);
+            if (source == Source.INITIAL || NewestSources.isOlder(deps, source, ownChange)) {
                 return broken(ownChange, read);
             }
             int newer = newest.after(source);
@@ -322,7 +322,7 @@ final class SeenBySession {
         private @Nullable Verdict lacksOwn(int read) {
             mark(read);
             for (int at = changes.size() - 1; at >= 0; at--) {
-                if (marks[changes.get(at)] != read + 1) {
+                if (lastShownBy[changes.get(at)] != read + 1) {
                     return broken(changes.get(at), read);
                 }
             }
@@ -331,15 +331,15 @@ final class SeenBySession {
 
         @Override
         public void learn(int operation) {
-            if (on.isChange(operation)) {
+            if (deps.isChange(operation)) {
                 changes.add(operation);
                 ownChange = Math.max(ownChange, operation);
                 while (!reads.isEmpty() && precedes(reads.element(), operation)) {
                     int read = reads.remove();
-                    replaced.put(on.source(read), read);
+                    replaced.put(deps.source(read), read);
                     newest.add(read);
                 }
-            } else if (on.source(operation) >= 0) {
+            } else if (deps.source(operation) >= 0) {
                 reads.add(operation);
             }
         }
@@ -347,19 +347,19 @@ final class SeenBySession {
 
     private Verdict broken(int before, int ownChange, int read) {
         Verdict back = broken(ownChange, read);
-        Operation replaced = on.operation(before);
+        Operation replaced = deps.operation(before);
         return Verdict.invalid(
                 back.reason() + " Before that, at "
-                        + on.history().words().moment(replaced.returnedNanos()) + ", "
-                        + on.history().words().text(replaced) + ".",
-                Witness.evidence(on, new int[] {before, ownChange, read}));
+                        + deps.history().words().moment(replaced.returnedNanos()) + ", "
+                        + deps.history().words().text(replaced) + ".",
+                Witness.evidence(deps, new int[] {before, ownChange, read}));
     }
 
     private Verdict broken(int known, int read) {
-        OperationWords words = on.history().words();
+        OperationWords words = deps.history().words();
         return Verdict.invalid(
-                new BackwardRead(on.operation(known), on.operation(read))
+                new BackwardRead(deps.operation(known), deps.operation(read))
                         .sentence(words::text, 1, words),
-                Witness.evidence(on, new int[] {known, read}));
+                Witness.evidence(deps, new int[] {known, read}));
     }
 }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** Whether some client made the two operations that a session guarantee relates, whatever their answers. */
+/** Tells whether some client made the two operations that a session guarantee relates. If none did, the history does not test the guarantee. */
 public final class Sessions {
     private Sessions() {}
 
@@ -33,7 +33,7 @@ public final class Sessions {
         return follows(history, Sessions::change, Sessions::change, false);
     }
 
-    /** Any answer counts as a read, and a conditional change or a dequeue is both at once. */
+    /** Whether some client changed something after a read. Any answer counts as a read; a conditional change or a dequeue is both. */
     static boolean changeAfterRead(History history) {
         return follows(history, operation -> operation.command().answers(), Sessions::change, false)
                 || history.operations().stream()
@@ -43,7 +43,7 @@ public final class Sessions {
                                 command.conditional() || command instanceof Command.Dequeue);
     }
 
-    /** A search finds an order even if no answer could have broken the guarantee. */
+    /** Turns a valid verdict into "untested" unless {@code tested}, since a search succeeds even if nothing could have gone wrong. */
     static Verdict untestedUnless(boolean tested, Verdict verdict, String reason) {
         return tested || verdict.status() != Status.VALID
                 ? verdict
@@ -58,6 +58,7 @@ public final class Sessions {
         return !operation.isRead() && operation.outcome() != Outcome.FAIL;
     }
 
+    /** Whether a client began a {@code second} operation after its {@code first} one was answered. */
     static boolean follows(
             History history,
             Predicate<Operation> first,

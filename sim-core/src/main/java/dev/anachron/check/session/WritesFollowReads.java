@@ -26,30 +26,30 @@ public final class WritesFollowReads extends OrderChecker {
 
     /** The order in which each change follows what its client had read, and whether any change does. */
     private static final class DemandedOrder {
-        private final Dependencies on;
+        private final Dependencies deps;
         private final Order order;
         private final boolean tested;
 
-        DemandedOrder(Dependencies on) {
-            this.on = on;
-            this.order = Order.empty(on).withStore().withShown();
-            for (int[] chain : on.chains()) {
-                follow(chain);
+        DemandedOrder(Dependencies deps) {
+            this.deps = deps;
+            this.order = Order.empty(deps).withStore().withShown();
+            for (int[] chain : deps.chains()) {
+                linkChain(chain);
             }
             order.withReadsOfOpenClients();
             this.tested = changesAfterFinding();
-            if (!on.knowledge().byStore()) {
-                order.withObjects(on::isRegister);
+            if (!deps.knowledge().byStore()) {
+                order.withObjects(deps::isRegister);
             }
         }
 
         private boolean changesAfterFinding() {
-            for (int client = 0; client < on.clientOrder().clients(); client++) {
+            for (int client = 0; client < deps.clientOrder().clients(); client++) {
                 boolean found = false;
-                for (int step : on.clientOrder().steps(client)) {
+                for (int step : deps.clientOrder().steps(client)) {
                     if (step < 0) {
-                        found |= !on.isChange(~step) && on.found(~step);
-                    } else if (found && on.isChange(step) && on.operation(step).ok()) {
+                        found |= !deps.isChange(~step) && deps.found(~step);
+                    } else if (found && deps.isChange(step) && deps.operation(step).ok()) {
                         return true;
                     }
                 }
@@ -57,19 +57,16 @@ public final class WritesFollowReads extends OrderChecker {
             return false;
         }
 
-        /**
-         * Adds edges from each read to the next, and from the last read to each change, so that not
-         * every pair needs an edge.
-         */
-        private void follow(int[] chain) {
+        /** Adds edges from each read to the next, and from the last read to each change, so that not every pair needs an edge. */
+        private void linkChain(int[] chain) {
             int lastRead = chain.length == 0
                     ? Dependencies.NONE
-                    : on.lastUpTo(on.after(chain[0]), i -> !on.isChange(i));
+                    : deps.lastUpTo(deps.after(chain[0]), i -> !deps.isChange(i));
             IntList sources = new IntList();
             IntList readers = new IntList();
             for (int operation : chain) {
-                if (on.source(operation) >= 0) {
-                    order.add(on.source(operation), operation, Order.GIVEN);
+                if (deps.source(operation) >= 0) {
+                    order.add(deps.source(operation), operation, Order.GIVEN);
                 }
                 if (lastRead >= 0) {
                     order.add(lastRead, operation, Order.GIVEN);
@@ -77,12 +74,12 @@ public final class WritesFollowReads extends OrderChecker {
                 for (int i = 0; i < sources.size(); i++) {
                     order.add(sources.get(i), operation, readers.get(i));
                 }
-                if (!on.isChange(operation)) {
+                if (!deps.isChange(operation)) {
                     lastRead = operation;
                     sources.cut(0);
                     readers.cut(0);
-                } else if (on.source(operation) >= 0) {
-                    sources.add(on.source(operation));
+                } else if (deps.source(operation) >= 0) {
+                    sources.add(deps.source(operation));
                     readers.add(operation);
                 }
             }
@@ -90,24 +87,24 @@ public final class WritesFollowReads extends OrderChecker {
     }
 
     /** The simplest breach: a change that the store keeps before the one that its client had read. */
-    private static @Nullable Verdict reversed(Dependencies on) {
-        int[] lastRead = new int[on.objects()];
-        for (int client = 0; client < on.clientOrder().clients(); client++) {
+    private static @Nullable Verdict reversed(Dependencies deps) {
+        int[] lastRead = new int[deps.objects()];
+        for (int client = 0; client < deps.clientOrder().clients(); client++) {
             Arrays.fill(lastRead, Dependencies.NONE);
-            for (int step : on.clientOrder().steps(client)) {
+            for (int step : deps.clientOrder().steps(client)) {
                 int operation = step < 0 ? ~step : step;
-                int object = on.object(operation);
+                int object = deps.object(operation);
                 int read = lastRead[object];
-                if (step < 0 && !on.isChange(operation)) {
-                    lastRead[object] = on.source(operation) >= 0 ? operation : Dependencies.NONE;
+                if (step < 0 && !deps.isChange(operation)) {
+                    lastRead[object] = deps.source(operation) >= 0 ? operation : Dependencies.NONE;
                 } else if (step >= 0
                         && read >= 0
-                        && on.isChange(operation)
-                        && on.operation(operation).ok()
-                        && on.reversed(on.source(read), operation)) {
-                    Order order = Order.empty(on);
-                    order.add(operation, on.source(read), Order.GIVEN);
-                    order.add(on.source(read), read, Order.GIVEN);
+                        && deps.isChange(operation)
+                        && deps.operation(operation).ok()
+                        && deps.reversed(deps.source(read), operation)) {
+                    Order order = Order.empty(deps);
+                    order.add(operation, deps.source(read), Order.GIVEN);
+                    order.add(deps.source(read), read, Order.GIVEN);
                     order.add(read, operation, Order.GIVEN);
                     return Witness.circular(order);
                 }
@@ -137,14 +134,14 @@ public final class WritesFollowReads extends OrderChecker {
     }
 
     @Override
-    public Verdict settled(Dependencies on, Verdict first) {
-        Verdict chosen = AmbiguousReads.choose(on, first, this::decide, false);
+    public Verdict settled(Dependencies deps, Verdict first) {
+        Verdict chosen = AmbiguousReads.choose(deps, first, this::decide, false);
         if (first.status() != Status.UNKNOWN) {
             return chosen;
         }
         Verdict written = SessionSearch.settle(
-                on, chosen, on.knowledge().ofSources(), Guarantee.WRITTEN_VALUES);
-        boolean tested = Sessions.changeAfterRead(on.history());
+                deps, chosen, deps.knowledge().ofSources(), Guarantee.WRITTEN_VALUES);
+        boolean tested = Sessions.changeAfterRead(deps.history());
         return tested && !SessionSearch.contests(written)
                 ? chosen
                 : Sessions.untestedUnless(tested, written, UNTESTED);
@@ -156,12 +153,12 @@ public final class WritesFollowReads extends OrderChecker {
     }
 
     @Override
-    public Verdict decide(Dependencies on) {
-        Verdict reversed = reversed(on);
+    public Verdict decide(Dependencies deps) {
+        Verdict reversed = reversed(deps);
         if (reversed != null) {
             return reversed;
         }
-        DemandedOrder demanded = new DemandedOrder(on);
+        DemandedOrder demanded = new DemandedOrder(deps);
         if (demanded.order.sorted() == null) {
             return Witness.circular(demanded.order);
         }
@@ -174,7 +171,7 @@ public final class WritesFollowReads extends OrderChecker {
         }
         boolean tested = demanded.tested || propagation.tested();
         return Reads.kept(
-                on.knowledge().ofSources(),
+                deps.knowledge().ofSources(),
                 tested,
                 tested ? "Every change comes after what its client had read." : UNTESTED);
     }
