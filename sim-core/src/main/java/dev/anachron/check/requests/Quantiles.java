@@ -60,12 +60,12 @@ public final class Quantiles {
         }
         Quantiles other = new Quantiles(samples);
         long[] merged = new long[nanos.length + other.nanos.length];
-        int next = 0;
-        int added = 0;
+        int ownIndex = 0;
+        int otherIndex = 0;
         for (int at = 0; at < merged.length; at++) {
-            boolean ownFirst = added == other.nanos.length
-                    || (next < nanos.length && ranksBefore(next, other, added));
-            merged[at] = ownFirst ? nanos[next++] : other.nanos[added++];
+            boolean ownFirst = otherIndex == other.nanos.length
+                    || (ownIndex < nanos.length && ranksBefore(ownIndex, other, otherIndex));
+            merged[at] = ownFirst ? nanos[ownIndex++] : other.nanos[otherIndex++];
         }
         return new Quantiles(merged, answers + other.answers);
     }
@@ -113,7 +113,7 @@ public final class Quantiles {
         return at(50);
     }
 
-    /** Whether a percentile is more than the greatest of this many samples: a p99 needs 100. Tables and charts show no other. */
+    /** Whether there are enough samples for a percentile to differ from the maximum: a p99 needs 100. Tables and charts show no other. */
     public static boolean exists(double percentile, double samples) {
         return samples * (100 - percentile) >= 100 - 1e-6;
     }

@@ -19,7 +19,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * What became of the requests of one kind that were due in the measuring window. Each is in exactly one class.
+ * Counts what became of the requests of one kind that were due in the measuring window, and holds
+ * their latencies, for measures and reports. Each request is in exactly one of the first five
+ * groups.
  *
  * @param answered those that succeeded
  * @param timedOut those that their client gave up after its {@code timeout}
@@ -38,19 +40,19 @@ public record RequestAccount(
         long pending,
         Quantiles sent,
         Quantiles due) {
-    /** Fewer operations have no typical latency. */
+    /** With fewer operations than this, there is no typical latency. */
     public static final int FEWEST = 5;
 
-    /** Under overload, the slowest requests are still pending at the end. */
+    /** If at least one request in this many is pending at the end, the pending ones may be a backlog of overload. */
     private static final int MANY_PENDING_ONE_IN = 10;
 
-    private static final double FAR_LONGER = 1.5;
+    private static final double OVERDUE_FACTOR = 1.5;
 
     /** With only reads and writes, kinds and measures divide the requests in the same way, and share their accounts. */
     private static final Dossier.Retained<Boolean> ONLY_READS_AND_WRITES =
             RequestAccount::hasOnlyReadsAndWrites;
 
-    /** @param clients the name of a client, group or region; empty for all */
+    /** The key of the account of one kind. {@code clients} names a client, group or region, or is empty for all. */
     private record OfKind(OperationKind kind, String clients)
             implements Dossier.Retained<RequestAccount> {
         @Override
@@ -129,7 +131,7 @@ public record RequestAccount(
         List<Operation> abandoned = new ArrayList<>();
         List<Operation> refused = new ArrayList<>();
         List<Sample> samples = new ArrayList<>();
-        List<Operation> open = new ArrayList<>();
+        List<Operation> unended = new ArrayList<>();
         for (Operation request : candidates(run, clients)) {
             if (!clients.test(request.client())
                     || !commands.test(request.command())
@@ -138,7 +140,7 @@ public record RequestAccount(
                 continue;
             }
             if (RequestWaits.isPending(request, run)) {
-                open.add(request);
+                unended.add(request);
                 continue;
             }
             Sample sample = RequestWaits.sample(request, run);
@@ -152,9 +154,9 @@ public record RequestAccount(
             }
         }
         Quantiles ended = new Quantiles(samples);
-        List<Operation> overdue = overdue(open, ended.answered(), samples.size(), run);
+        List<Operation> overdue = overdue(unended, ended.answered(), samples.size(), run);
         abandoned.addAll(overdue);
-        int pending = open.size() - overdue.size();
+        int pending = unended.size() - overdue.size();
         Quantiles sent = ended.plus(overdue.stream()
                 .map(operation -> RequestWaits.sample(operation, run))
                 .toList());
@@ -170,7 +172,7 @@ public record RequestAccount(
                 sent.plus(SkippedRequests.estimates(run, commands, clients)));
     }
 
-    /** A result has the account of each client, which should not take a pass over all operations. */
+    /** The operations to examine: only those of one client if just one matches, which saves a pass over the whole history. */
     private static List<Operation> candidates(Dossier run, Predicate<NodeId> clients) {
         List<NodeId> some =
                 run.byClient().keySet().stream().filter(clients).limit(2).toList();
@@ -181,19 +183,19 @@ public record RequestAccount(
 
     /** The open operations that waited far longer than any answer of their kind took; all of them if they are a growing backlog. */
     private static List<Operation> overdue(
-            List<Operation> open, Quantiles took, int ended, Dossier run) {
-        if (open.isEmpty() || took.count() < FEWEST) {
+            List<Operation> unended, Quantiles answerTimes, int ended, Dossier run) {
+        if (unended.isEmpty() || answerTimes.count() < FEWEST) {
             return List.of();
         }
 
-        boolean backlog = open.size() > FEWEST
-                && MANY_PENDING_ONE_IN * open.size() >= ended + open.size()
-                && RequestWaits.waitNanos(open.getFirst(), run.endNanos())
-                        > FAR_LONGER * took.meanMillis() * SimTime.MILLI;
-        return open.stream()
+        boolean backlog = unended.size() > FEWEST
+                && MANY_PENDING_ONE_IN * unended.size() >= ended + unended.size()
+                && RequestWaits.waitNanos(unended.getFirst(), run.endNanos())
+                        > OVERDUE_FACTOR * answerTimes.meanMillis() * SimTime.MILLI;
+        return unended.stream()
                 .filter(operation -> backlog
                         || RequestWaits.waitNanos(operation, run.endNanos())
-                                > FAR_LONGER * took.max().nanos())
+                                > OVERDUE_FACTOR * answerTimes.max().nanos())
                 .toList();
     }
 

@@ -39,14 +39,14 @@ final class SkippedRequests {
                     >= warmNanos.computeIfAbsent(
                             request.client(), client -> warmNanos(client, run))) {
                 Operation busy = busyWith(request, run);
-                Sample like = estimate(
+                Sample similar = estimate(
                         request.atNanos(),
                         sent.computeIfAbsent(
                                 request.client(), client -> examples(client, commands, run)),
                         run);
                 long lateNanos =
                         busy == null ? 0 : restOfMissedWaitNanos(busy, request.atNanos(), run);
-                samples.add(new Sample(Math.max(like.nanos(), lateNanos), like.over()));
+                samples.add(new Sample(Math.max(similar.nanos(), lateNanos), similar.over()));
             }
         }
         return samples;
@@ -69,7 +69,7 @@ final class SkippedRequests {
         return next == 0 ? null : all.get(next - 1);
     }
 
-    /** A wait within the deadline says nothing about other kinds: local reads stay quick beside distant writes. */
+    /** How long the busy request still took after {@code dueNanos}; 0 if it met its deadline, since local reads stay quick beside distant writes. */
     private static long restOfMissedWaitNanos(Operation busy, long dueNanos, Dossier run) {
         long waitNanos = RequestWaits.waitNanos(busy, run.endNanos());
         return waitNanos < ClientDeadline.nanos(busy, run.load())
@@ -92,12 +92,12 @@ final class SkippedRequests {
 
     private static Sample estimate(long dueNanos, List<Operation> sent, Dossier run) {
         int next = BinarySearch.firstIndex(sent, operation -> operation.invokedNanos() > dueNanos);
-        long leftNanos = next == 0
+        long remainingNanos = next == 0
                 ? 0
                 : Math.min(sent.get(next - 1).returnedNanos(), run.endNanos()) - dueNanos;
-        Sample like = sent.isEmpty()
+        Sample similar = sent.isEmpty()
                 ? new Sample(0, true)
                 : RequestWaits.sample(sent.get(Math.min(next, sent.size() - 1)), run);
-        return new Sample(Math.max(leftNanos, like.nanos()), like.over());
+        return new Sample(Math.max(remainingNanos, similar.nanos()), similar.over());
     }
 }

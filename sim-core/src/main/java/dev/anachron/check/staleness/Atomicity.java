@@ -55,9 +55,9 @@ public final class Atomicity {
     }
 
     /**
-     * The least time Δ for which the register is linearizable if every read counts as called by Δ
-     * earlier; exact. {@link SimTime#NEVER} if there is no such time, since a value was read before
-     * its write was called.
+     * The least time Δ for which the register is linearizable if every read counts as called Δ
+     * earlier. {@link SimTime#NEVER} if there is no such time, since a value was read before its
+     * write was called.
      *
      * <p>If each of two values must come before the other, the reads of one of them must count as
      * called before the first return of the other. The smaller of the two shifts is what this
@@ -75,36 +75,33 @@ public final class Atomicity {
             return SimTime.NEVER;
         }
         long delta = 0;
-        long demanded = demanded(0);
-        while (demanded > delta) {
-            delta = demanded;
-            demanded = demanded(delta);
+        long required = requiredShift(0);
+        while (required > delta) {
+            delta = required;
+            required = requiredShift(delta);
         }
         return delta;
     }
 
-    /**
-     * The greatest shift that any conflict demands if reads already count as called this much
-     * earlier; 0 if there is no conflict.
-     */
-    private long demanded(long earlierNanos) {
+    /** The greatest shift that any conflict demands if reads already count as called this much earlier; 0 without a conflict. */
+    private long requiredShift(long earlierNanos) {
         List<Cluster> inOrder = clusters.inOrder();
         Cluster[] farthest = new Cluster[inOrder.size()];
         long most = 0;
-        @Nullable Cluster reaching = null;
+        @Nullable Cluster latestCalled = null;
         for (int i = 0; i < farthest.length; i++) {
             Cluster cluster = inOrder.get(i);
             long lastCall = cluster.lastCallNanos(earlierNanos);
             if (cluster.firstReturnNanos() < lastCall) {
-                if (reaching != null
-                        && cluster.firstReturnNanos() < reaching.lastCallNanos(earlierNanos)) {
-                    most = Math.max(most, demanded(cluster, reaching));
+                if (latestCalled != null
+                        && cluster.firstReturnNanos() < latestCalled.lastCallNanos(earlierNanos)) {
+                    most = Math.max(most, requiredShift(cluster, latestCalled));
                 }
-                if (reaching == null || reaching.lastCallNanos(earlierNanos) < lastCall) {
-                    reaching = cluster;
+                if (latestCalled == null || latestCalled.lastCallNanos(earlierNanos) < lastCall) {
+                    latestCalled = cluster;
                 }
             }
-            farthest[i] = reaching == null ? cluster : reaching;
+            farthest[i] = latestCalled == null ? cluster : latestCalled;
         }
         for (Cluster cluster : inOrder) {
             long lastCall = cluster.lastCallNanos(earlierNanos);
@@ -112,13 +109,13 @@ public final class Atomicity {
             if (before > 0
                     && cluster.firstReturnNanos()
                             < farthest[before - 1].lastCallNanos(earlierNanos)) {
-                most = Math.max(most, demanded(cluster, farthest[before - 1]));
+                most = Math.max(most, requiredShift(cluster, farthest[before - 1]));
             }
         }
         return most;
     }
 
-    private static long demanded(Cluster left, Cluster right) {
+    private static long requiredShift(Cluster left, Cluster right) {
         return Math.min(
                 left.earlierBy(right.firstReturnNanos()), right.earlierBy(left.firstReturnNanos()));
     }

@@ -15,8 +15,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values of one register, each with its write and the reads that return it (Gibbons and Korach,
- * "Testing shared memories", 1997), in the order in which clients first knew them.
+ * Groups the operations of one register for {@link Atomicity}. A <i>cluster</i> is the write of a
+ * value with the reads that return it (Gibbons and Korach, "Testing shared memories", 1997).
+ * Clusters are sorted by their first returned operation.
  */
 final class Clusters {
     /** A register without operations. */
@@ -54,9 +55,7 @@ final class Clusters {
                     : Math.max(writeNanos, readNanos - earlierNanos);
         }
 
-        /**
-         * The time by which reads must count as earlier so that none is called after {@code nanos}.
-         */
+        /** The time by which reads must count as earlier so that none is called after {@code nanos}. */
         long earlierBy(long nanos) {
             return writeNanos > nanos ? SimTime.NEVER : Math.max(0, readNanos - nanos);
         }
@@ -74,10 +73,7 @@ final class Clusters {
         byValue.put(Value.NIL, initial);
     }
 
-    /**
-     * The values of a register; null if a value was written twice, or if there are other commands
-     * than reads and writes.
-     */
+    /** The clusters of a register; null if a value was written twice, or if there are other commands than reads and writes. */
     static @Nullable Clusters of(List<Operation> operations) {
         Clusters clusters = new Clusters();
         for (Operation operation : operations) {

@@ -14,12 +14,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * From when on a reader may expect each write. Retries that had no effect and conditional commands that changed nothing
- * are not writes.
+ * Knows when each write was committed, and so which committed writes a read missed. {@link
+ * Staleness} measures with it. Retries that had no effect and conditional commands that changed
+ * nothing are not writes.
  */
 public abstract sealed class CommitTimes permits LoggedCommits, LeaderlessCommits {
 
-    /** The question has a class of its own, since threads could block each other if the initialisation of CommitTimes needed its subclasses. */
+    /** Holds the question in a class of its own: threads could deadlock if initialising CommitTimes needed its subclasses. */
     private static final class Choice {
         static final Dossier.Retained<CommitTimes> QUESTION =
                 part -> WriteOrder.of(part).leaderless()
@@ -49,7 +50,7 @@ public abstract sealed class CommitTimes permits LoggedCommits, LeaderlessCommit
         return judge(read).commits().get();
     }
 
-    /** The commit of a write that the history shows a read to lack, if a disk that went back has confused the versions. */
+    /** The commit of a write that a read is known to lack, for runs in which a disk went back in time and versions were reused. */
     abstract Missed lostWithDisk(Operation write);
 
     /** The commits of an operation's object, as they were when it ended; null if there were none. */

@@ -21,8 +21,9 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
- * The changes of one object in logs that have diverged. Within an epoch the log decides. Of two epochs, the write that was
- * committed later is the newer one.
+ * Finds the commits of one object that a read missed, if the logs of the nodes have diverged.
+ * Within an epoch the log decides. Of two epochs, the write that was committed later is the newer
+ * one.
  */
 final class DivergedLogs extends ObjectCommits {
     /** The versions with which clients were told that their writes were done. */
@@ -39,10 +40,10 @@ final class DivergedLogs extends ObjectCommits {
     private static final class Entries {
         private final List<Commit> commits;
 
-        /** For each place, the last commit up to there. */
+        /** By index, the latest commit time up to there. */
         private final List<Long> latestNanos = new ArrayList<>();
 
-        /** For each place, the first commit from there on. */
+        /** By index, the earliest commit time from there on. */
         private final List<Long> earliestNanos = new ArrayList<>();
 
         Entries(List<Commit> commits) {
@@ -58,7 +59,7 @@ final class DivergedLogs extends ObjectCommits {
             }
         }
 
-        /** Adds the writes after a position that were committed within a time. Only the two ends of that stretch need a look. */
+        /** Adds to {@code parts} the writes after a position that were committed in a time range. Only the two ends of that range need filtering. */
         void addBetween(long position, long fromNanos, long beforeNanos, List<Missed> parts) {
             if (commits.isEmpty()
                     || latestNanos.get(commits.size() - 1) < fromNanos

@@ -21,7 +21,7 @@ record Execution(Commit commit, @Nullable Operation call, long executedNanos, in
         return call == null ? executedNanos : call.invokedNanos();
     }
 
-    /** A request that leaves in the instant of an answer can be in that answer only if its way took no time. */
+    /** Whether the read can show this change. One called in the instant of the read's answer counts only if its way took no time. */
     boolean mayBeShownBy(Operation read) {
         if (call == null || beganNanos() != read.returnedNanos()) {
             return beganNanos() <= read.returnedNanos();

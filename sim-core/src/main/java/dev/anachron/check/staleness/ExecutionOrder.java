@@ -19,7 +19,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Puts the changes of one object into the store's order, and finds the call behind each. */
+/**
+ * Turns the writes or log entries of one object into {@link Execution}s: it puts them into the
+ * store's order, finds the client's call behind each, and marks those that no read must show.
+ */
 final class ExecutionOrder {
     private record Call(NodeId client, long beganNanos, Command command) {
         static Call of(WriteOrder.Write write) {
@@ -30,7 +33,8 @@ final class ExecutionOrder {
     private ExecutionOrder() {}
 
     /**
-     * Without a leader, a retry may replace its first execution, so a read must show an addition only once.
+     * The executions in a store without a leader. A read must show a retried addition or append
+     * only once.
      *
      * @param writes from the oldest to the newest
      */
@@ -63,8 +67,8 @@ final class ExecutionOrder {
     }
 
     /**
-     * No read must show an unacknowledged entry that a later leader has discarded or that is a rival, nor a word twice
-     * that was appended by one call.
+     * The executions in a store with a log. No read must show an unacknowledged entry that was
+     * discarded or is a rival, nor the repetition of an append.
      *
      * @param rivals other changes with the versions of the commits
      */
@@ -84,13 +88,13 @@ final class ExecutionOrder {
         for (Commit commit : acrossEpochs(byVersion)) {
             Operation acknowledged = calls.acknowledged(commit);
             Operation call = acknowledged != null ? acknowledged : calls.latest(commit);
-            boolean binding = acknowledged != null
+            boolean mustBeShown = acknowledged != null
                     || !(discarded.test(commit.entry()) || optional.contains(commit));
-            if (binding && call != null && commit.command() instanceof Command.Append) {
-                binding = appended.add(call.id());
+            if (mustBeShown && call != null && commit.command() instanceof Command.Append) {
+                mustBeShown = appended.add(call.id());
             }
             all.add(new Execution(
-                    binding ? commit : new Commit(commit.entry(), SimTime.NEVER, commit.command()),
+                    mustBeShown ? commit : new Commit(commit.entry(), SimTime.NEVER, commit.command()),
                     call,
                     commit.atNanos(),
                     all.size()));
@@ -112,7 +116,7 @@ final class ExecutionOrder {
         return placed.stream().map(Placed::commit).toList();
     }
 
-    /** An entry does not name its call, but an answer names its entry. */
+    /** Finds the call behind a log entry. An entry does not name its call, but an acknowledged call has the entry's version. */
     private static final class Calls {
         private final Map<List<Object>, Operation> byEntry = new LinkedHashMap<>();
         private final Map<Command, List<Operation>> answered = new LinkedHashMap<>();
@@ -137,15 +141,15 @@ final class ExecutionOrder {
         /** The latest equal call without an answer; else the entry repeats an answered one. */
         @Nullable
         Operation latest(Commit commit) {
-            Operation open = latest(unanswered, commit);
-            return open != null ? open : latest(answered, commit);
+            Operation withoutAnswer = latest(unanswered, commit);
+            return withoutAnswer != null ? withoutAnswer : latest(answered, commit);
         }
 
         private static @Nullable Operation latest(
                 Map<Command, List<Operation>> calls, Commit commit) {
             List<Operation> equal = calls.getOrDefault(commit.command(), List.of());
-            int begun = firstIndex(equal, operation -> operation.invokedNanos() > commit.atNanos());
-            return begun == 0 ? null : equal.get(begun - 1);
+            int begunCount = firstIndex(equal, operation -> operation.invokedNanos() > commit.atNanos());
+            return begunCount == 0 ? null : equal.get(begunCount - 1);
         }
     }
 }

@@ -12,16 +12,20 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Some changes of one object by rank, for questions about a read's time. Their calls and commits need not be in that order. */
+/**
+ * An index over executed changes of one object, in the store's order. It finds the last change that
+ * a read may show, and those committed before a read began. The times of calls and commits need not
+ * follow that order.
+ */
 final class Executions {
     static final Executions NONE = new Executions(List.of());
 
     private final List<Execution> all;
 
-    /** For each place, the first call from there on. */
+    /** By index, the earliest call time from there on. */
     private final long[] firstCallNanos;
 
-    /** For each place, the first commit from there on. */
+    /** By index, the earliest commit time from there on. */
     private final long[] firstCommitNanos;
 
     Executions(List<Execution> byRank) {

@@ -20,11 +20,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The changes of one object in a store that keeps concurrent writes side by side. A read lacks each committed write that it
- * neither shows nor has replaced. The numbers of versions play no part, since they may come from clocks.
+ * Finds the commits that a read missed, in a store that keeps concurrent writes side by side as
+ * <i>siblings</i>. A read lacks each committed write that it does not show, unless a write that it
+ * shows has replaced that one. The numbers of versions play no part, since they may come from
+ * clocks.
  */
 final class KeptSiblings extends NoLeader {
-    /** For each place of the commits, the first call from there on. */
+    /** By index of the commits, the earliest call time from there on. */
     private final long[] firstCallNanos;
 
     /** The deletions in the order in which they were made, also those that were not committed. */
@@ -76,7 +78,7 @@ final class KeptSiblings extends NoLeader {
         return write.what().client().owner();
     }
 
-    /** A client's next write may replace one without naming it, and then so does a write that replaces the next one. */
+    /** Whether {@code newer} covers a later write of the older one's client, which may have replaced the older one without naming it. */
     private boolean replacesSuccessor(WriteOrder.Write newer, WriteOrder.Write older) {
         WriteOrder.Write next = nextOfClient.get(older.version());
         while (next != null && next.beganNanos() <= older.committedNanos()) {
@@ -131,7 +133,7 @@ final class KeptSiblings extends NoLeader {
         return BinarySearch.first(from, to, place -> firstCallNanos[place] > nanos);
     }
 
-    /** Beside other siblings a deletion has no value, so a read may have one that replaces none of them. */
+    /** Whether a shown sibling or a hidden deletion replaces the write. A deletion is invisible beside siblings that it does not replace. */
     private boolean isReplaced(
             WriteOrder.Write write, List<WriteOrder.Write> shown, Operation read) {
         if (shown.stream()

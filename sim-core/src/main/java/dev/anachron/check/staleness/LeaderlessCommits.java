@@ -42,7 +42,7 @@ final class LeaderlessCommits extends CommitTimes {
             if (ofObject.stream().anyMatch(write -> write.what().past() != null)) {
                 byKey.put(key, new KeptSiblings(part.kind(key), ofObject, order, object));
             } else if (!ofObject.isEmpty()) {
-                ofObject.sort((left, right) -> order.compare(left.version(), right.version()));
+                ofObject.sort((stored, right) -> order.compare(stored.version(), right.version()));
                 byKey.put(key, new NoLeader(part.kind(key), ofObject, order, object));
             }
         }
@@ -61,11 +61,11 @@ final class LeaderlessCommits extends CommitTimes {
     }
 
     private static boolean wasRefused(WriteOrder.Write write) {
-        Value left = write.what().value();
+        Value stored = write.what().value();
         return (write.command() instanceof Command.CompareAndSet swap
-                        && !swap.value().equals(left))
+                        && !swap.value().equals(stored))
                 || (write.command() instanceof Command.PutIfAbsent put
-                        && !put.value().equals(left));
+                        && !put.value().equals(stored));
     }
 
     /** A commit names only a version, and concerns the write that got this version last. */
@@ -74,13 +74,13 @@ final class LeaderlessCommits extends CommitTimes {
         part.trace().of(Noted.class).forEach(noted -> {
             if (noted.fact() instanceof Fact.Written written) {
                 latest.put(written.version(), written.command());
-            } else if (noted.fact() instanceof Fact.Acknowledged enough) {
-                Command command = latest.get(enough.version());
+            } else if (noted.fact() instanceof Fact.Acknowledged acknowledged) {
+                Command command = latest.get(acknowledged.version());
                 if (command != null) {
                     commitsByCommand
                             .computeIfAbsent(
-                                    List.of(enough.version(), command), _ -> new ArrayList<>(1))
-                            .add(new Commit(enough.version(), noted.atNanos(), command));
+                                    List.of(acknowledged.version(), command), _ -> new ArrayList<>(1))
+                            .add(new Commit(acknowledged.version(), noted.atNanos(), command));
                 }
             }
         });

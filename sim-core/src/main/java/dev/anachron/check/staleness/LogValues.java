@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The values of an object along one log. A read misses the committed changes after the last place that has its value. */
+/** Finds the commits that a read missed, by replaying one log: it misses those after the last entry that left the value it returned. */
 final class LogValues {
     private final ObjectKind kind;
 

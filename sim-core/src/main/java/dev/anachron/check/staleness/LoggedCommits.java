@@ -33,8 +33,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The commits of a store with a log. A write counts from the moment at which the first node applied it, or its client was
- * told that it had been done.
+ * Collects the commits of each object from the trace of a store with a log. A write counts from the
+ * moment at which the first node applied it, or its client was told that it had been done.
  */
 final class LoggedCommits extends CommitTimes {
     /**
@@ -43,7 +43,7 @@ final class LoggedCommits extends CommitTimes {
      */
     private record Era(long fromNanos, Map<String, ObjectCommits> byKey) {}
 
-    /** From this entry on, what had been done before that moment is lost, and its versions are used again. */
+    /** A loss of log entries: at {@code atNanos}, all entries from {@code entry} on were gone, and their versions were used again. */
     private record Cut(Version entry, long atNanos) {
         boolean removes(Operation write) {
             return write.returnedNanos() < atNanos && !write.version().precedes(entry);
@@ -67,30 +67,30 @@ final class LoggedCommits extends CommitTimes {
                             .add(write));
         }
         // Where nodes decide by themselves, a backup may know of a commit before its primary.
-        boolean decides = part.trace().events().hasNoted(Fact.Chosen.class);
+        boolean nodesDecide = part.trace().events().hasNoted(Fact.Chosen.class);
         for (Noted noted : applications(part, cuts)) {
             Version entry = entryOf(noted);
             Noted before = first.get(entry);
-            boolean another = before != null
+            boolean isReused = before != null
                     && isAnother(before, noted, answered.getOrDefault(entry, List.of()));
-            if (before != null && another && !before.node().equals(noted.node())) {
+            if (before != null && isReused && !before.node().equals(noted.node())) {
                 reusedNanos.putIfAbsent(entry, noted.atNanos());
                 addRival(noted);
-            } else if (another) {
-                eras.add(new Era(fromNanos, logged(part, first, cuts)));
+            } else if (isReused) {
+                eras.add(new Era(fromNanos, commitsByObject(part, first, cuts)));
                 fromNanos = noted.atNanos();
                 cuts.add(new Cut(entry, fromNanos));
                 first = before(first, entry);
                 before = null;
             }
-            if (before == null || (!another && noted.atNanos() < before.atNanos())) {
-                first.put(entry, decides ? noted : committing(noted, part));
+            if (before == null || (!isReused && noted.atNanos() < before.atNanos())) {
+                first.put(entry, nodesDecide ? noted : datedByCommit(noted, part));
             }
         }
-        eras.add(new Era(fromNanos, logged(part, first, cuts)));
+        eras.add(new Era(fromNanos, commitsByObject(part, first, cuts)));
     }
 
-    /** An entry that a node applies again matters only after a cut, when its version may stand for another write. */
+    /** The facts that a node applied an entry. Repeats, which the trace omits, are restored after a cut, when a version may mean another write. */
     private static Iterable<Noted> applications(Dossier part, List<Cut> cutsSoFar) {
         Iterable<Noted> kept = part.trace().events().noted(Fact.Apply.class);
         if (part.timeline().stops().isEmpty()) {
@@ -165,7 +165,7 @@ final class LoggedCommits extends CommitTimes {
         return kept;
     }
 
-    private Map<String, ObjectCommits> logged(
+    private Map<String, ObjectCommits> commitsByObject(
             Dossier part, ByVersion<Noted> applied, List<Cut> cuts) {
         Map<String, List<Commit>> changes = new LinkedHashMap<>();
         for (Commit commit : changes(part, applied, cuts).inOrder()) {
@@ -216,7 +216,7 @@ final class LoggedCommits extends CommitTimes {
         return later != null && later.getValue() <= entry.position();
     }
 
-    /** An entry that was acknowledged counts even if it was lost before any node applied it. */
+    /** The effective changes by version. An acknowledged entry counts even if it was lost before any node applied it. */
     private static ByVersion<Commit> changes(
             Dossier part, ByVersion<Noted> applied, List<Cut> cuts) {
         ByVersion<Commit> changes = new ByVersion<>();
@@ -284,8 +284,8 @@ final class LoggedCommits extends CommitTimes {
         return kind.accumulates() ? SimTime.NEVER : reusedNanos(read.version());
     }
 
-    /** A standby may replay an entry before its primary commits it. That counts only from when the primary no longer leads. */
-    private static Noted committing(Noted apply, Dossier part) {
+    /** Dates an application by its commit. A standby may replay an entry early; that counts only once its primary no longer leads. */
+    private static Noted datedByCommit(Noted apply, Dossier part) {
         RoleSpan role = part.timeline().role(apply.node(), apply.atNanos());
         if (role == null || role.leads() || role.epoch() != entryOf(apply).epoch()) {
             return apply;

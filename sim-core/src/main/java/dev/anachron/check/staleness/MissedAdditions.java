@@ -15,25 +15,26 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
- * What reads of a counter lack. A read must show the committed sum, and may show any other addition that has begun. A sum
- * does not name its parts, so the latest additions that explain the difference count as missed.
+ * Finds the committed additions that a read of a counter missed. A read must show the committed
+ * sum, and may show any other addition that has begun. A sum does not name its parts, so the latest
+ * additions that explain the difference count as missed.
  */
 final class MissedAdditions {
     /** With more possible sums, only the least and the greatest are compared. */
     private static final int MOST_SUMS = 256;
 
-    /** As many undecided additions can give that many sums. */
+    /** The most additions that may or may not be in a sum for which all combinations are tried. */
     private static final int MOST_UNDECIDED = 8;
 
-    private final Direction up;
-    private final Direction down;
+    private final Direction increments;
+    private final Direction decrements;
     private final Sums committed;
     private final Sums neverCommitted;
 
-    /** A counter without a value lacks even the additions of 0. */
+    /** The committed additions including those of 0, which a read of nil also lacks. */
     private final Sums withZeros;
 
-    /** Additions in the order of a moment of theirs, with their running sums. */
+    /** Additions sorted by a time, such as that of their commit, with their running sums. */
     private static final class Sums {
         final List<Execution> additions;
         final List<Commit> commits;
@@ -115,8 +116,8 @@ final class MissedAdditions {
     MissedAdditions(List<Execution> changes) {
         List<Execution> all =
                 changes.stream().filter(execution -> delta(execution) != 0).toList();
-        up = new Direction(1, all);
-        down = new Direction(-1, all);
+        increments = new Direction(1, all);
+        decrements = new Direction(-1, all);
         committed =
                 new Sums(all.stream().filter(Execution::isCommitted), Execution::committedNanos);
         withZeros = new Sums(
@@ -134,15 +135,15 @@ final class MissedAdditions {
             return Missed.inOrder(
                     withZeros.commits.subList(0, withZeros.countBefore(read.invokedNanos())));
         }
-        Missed missed = up.missed(read, down);
-        missed = missed.count() > 0 ? missed : down.missed(read, up);
+        Missed missed = increments.missed(read, decrements);
+        missed = missed.count() > 0 ? missed : decrements.missed(read, increments);
         return missed.count() > 0 ? missed : withinBounds(read);
     }
 
-    /** If 5 is committed and 10 is under way, a sum of 10 lies between the possible ones, but lacks the 5. */
+    /** Examines a sum between the least and the greatest possible one. If 5 is committed and 10 is under way, a sum of 10 lacks the 5. */
     private Missed withinBounds(Operation read) {
         int due = committed.countBefore(read.invokedNanos());
-        long undecided = up.begunCount(read) + down.begunCount(read) - due;
+        long undecided = increments.begunCount(read) + decrements.begunCount(read) - due;
         long sum = Operations.sum(read);
         if (sum == committed.sums[due] || undecided > MOST_UNDECIDED) {
             return Missed.NOTHING;

@@ -15,8 +15,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What reads of a set, a list or a text lack. An item is there or not because of the last such change that began before
- * the read ended. The read misses the item's committed changes after that one.
+ * Finds the committed changes that a read of a set, a list or a text missed. If the read has an
+ * item, the item's last possible insertion explains that; if not, its last possible removal. The
+ * read misses the item's committed changes after that one.
  */
 final class MissedItems {
     private final Map<Value, Item> items = new LinkedHashMap<>();
@@ -26,8 +27,8 @@ final class MissedItems {
     private final Merge merge;
     private final ItemChanges shown = new ItemChanges(this::count);
 
-    /** The items that the next read may have wrong. All others were right, and have not changed since. */
-    private final List<Item> open = new ArrayList<>();
+    /** The items to check for the next read. All others were right in the last read, and have not changed since. */
+    private final List<Item> toCheck = new ArrayList<>();
 
     private int nextCommit;
     private long lastReadNanos;
@@ -44,7 +45,7 @@ final class MissedItems {
         /** How often the latest value has the item. */
         int copies;
 
-        boolean isOpen;
+        boolean needsCheck;
 
         Item(List<Execution> changes) {
             added = new Executions(
@@ -84,31 +85,31 @@ final class MissedItems {
         Item item = items.get(value);
         if (item != null) {
             item.copies += more;
-            reopen(item);
+            markToCheck(item);
         }
     }
 
-    private void reopen(@Nullable Item item) {
-        if (item != null && !item.isOpen) {
-            item.isOpen = true;
-            open.add(item);
+    private void markToCheck(@Nullable Item item) {
+        if (item != null && !item.needsCheck) {
+            item.needsCheck = true;
+            toCheck.add(item);
         }
     }
 
-    /** This method is quickest if it gets the reads in the order of their calls. */
+    /** The changes that a read missed. This is quickest if the reads come in the order of their calls. */
     Missed by(Operation read) {
-        reopenCommitted(read);
+        markCommitted(read);
         shown.moveTo(read);
         Set<Execution> missed = new LinkedHashSet<>();
-        open.removeIf(item -> {
+        toCheck.removeIf(item -> {
             List<Execution> ofItem = missed(item, read);
             missed.addAll(ofItem);
             // A change that began meanwhile may not excuse the next read, which can end sooner.
-            item.isOpen = !ofItem.isEmpty()
+            item.needsCheck = !ofItem.isEmpty()
                     || item.added.hasCallDuring(read)
                     || item.removed.hasCallDuring(read)
                     || deletions.hasCallDuring(read);
-            return !item.isOpen;
+            return !item.needsCheck;
         });
         missed.addAll(missedDeletionsOfText(read));
         return Missed.inOrder(missed.stream()
@@ -117,7 +118,7 @@ final class MissedItems {
                 .toList());
     }
 
-    private void reopenCommitted(Operation read) {
+    private void markCommitted(Operation read) {
         if (read.invokedNanos() < lastReadNanos) {
             nextCommit = 0;
         }
@@ -129,10 +130,10 @@ final class MissedItems {
                 nextCommit++) {
             Value value = byCommit.get(nextCommit).item();
             deleted |= value == null;
-            reopen(value == null ? null : items.get(value));
+            markToCheck(value == null ? null : items.get(value));
         }
         if (deleted) {
-            items.values().forEach(this::reopen);
+            items.values().forEach(this::markToCheck);
         }
     }
 
@@ -159,7 +160,7 @@ final class MissedItems {
         return Value.siblings(read.value()).stream().anyMatch(Value.Text.class::isInstance);
     }
 
-    /** A word may occur in a text by chance, so only a text's beginning shows its age. */
+    /** The deletions that a read of a text missed, judged by its first word, since later words may occur by chance. */
     private List<Execution> missedDeletionsOfText(Operation read) {
         List<Execution> missed = new ArrayList<>();
         for (Value sibling :

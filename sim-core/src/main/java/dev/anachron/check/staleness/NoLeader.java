@@ -19,19 +19,19 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** The changes of one object in a store without a leader, in the order of their commits. */
+/** Finds the commits of one object that a read missed, in a store without a leader. {@link WriteOrder} says which write is newer. */
 sealed class NoLeader extends ObjectCommits permits KeptSiblings {
-    private static final int FEW = 8;
+    private static final int MAX_SCANNED = 8;
 
     private final WriteOrder order;
 
     // Only stale reads and siblings need these indexes.
     private final Map<Value, Executions> writesByValue = new LinkedHashMap<>();
 
-    /** For each place, the oldest write from there on. */
+    /** By index of the commits, the oldest version from there on. */
     private final List<Version> oldest = new ArrayList<>();
 
-    /** For each place, the first call of a deletion from there on. */
+    /** By index of the commits, the earliest call time of a deletion from there on. */
     private final List<Long> firstDeletionNanos = new ArrayList<>();
 
     /** @param writes from the oldest to the newest, also those that were not committed */
@@ -65,14 +65,14 @@ sealed class NoLeader extends ObjectCommits permits KeptSiblings {
                 Effect.ifDone(write.command()), Effect.found(write.what().value()));
     }
 
-    /** The store's merge decides, even if the removal has the greater version. */
+    /** A change outlasts a removal that overlapped it if the read's version includes the removal, so the store has merged both. */
     @Override
     boolean outlasts(Commit change, Commit removal, Operation read) {
         return write(change).committedNanos() >= write(removal).beganNanos()
                 && removal.entry().compareTo(read.version()) <= 0;
     }
 
-    /** Siblings carry only their greatest version, which may be that of a hidden deletion or of a wrong clock. */
+    /** The version behind a read's value. With siblings, the read's own version may be that of a hidden deletion or of a wrong clock. */
     @Override
     Version source(Operation read) {
         WriteOrder.Write carried = order.find(read.version());
@@ -104,7 +104,7 @@ sealed class NoLeader extends ObjectCommits permits KeptSiblings {
                                 && order.precedes(missed.entry(), deletion)));
     }
 
-    /** What was committed before the version's write began is older: no need to look further back. */
+    /** Looks only at commits since the version's write began, because earlier ones are older. */
     @Override
     Missed after(Version version, Operation read) {
         WriteOrder.Write seen = order.find(version);
@@ -115,7 +115,7 @@ sealed class NoLeader extends ObjectCommits permits KeptSiblings {
         // The index pays only for a read that may lack many writes. It knows no version that the
         // trace lacks.
         int allFrom = to;
-        if (to - from > FEW && (seen != null || version.equals(Version.NONE))) {
+        if (to - from > MAX_SCANNED && (seen != null || version.equals(Version.NONE))) {
             long committedNanos = seen == null ? -1 : seen.committedNanos();
             allFrom = Math.clamp(firstOfNewer(version, committedNanos), from, to);
         }

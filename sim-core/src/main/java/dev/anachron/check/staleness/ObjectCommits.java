@@ -15,8 +15,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The committed changes of one object. Its kind decides how a read is compared with them, and the store's order which of
- * them are newer than the read's version.
+ * Finds which committed changes of one object a read missed. The object's kind decides whether the
+ * read is compared by items, sum or version. Each subclass knows one kind of store, and so which
+ * commits are newer than a version.
  */
 abstract sealed class ObjectCommits permits OneLog, DivergedLogs, NoLeader {
 
@@ -54,16 +55,16 @@ abstract sealed class ObjectCommits permits OneLog, DivergedLogs, NoLeader {
                 read.value() instanceof Value.Siblings ? byVersion(read) : additions.by(read);
     }
 
-    /** If a missed write left the value of a read, the read counts as one of that write, since no client can tell the difference. */
+    /** The commits newer than the read's version. If one of them left the same value, the read counts as having returned that one. */
     Missed byVersion(Operation read) {
         Version source = source(read);
         Missed all = after(source, read);
         if (all.count() > 0 && mayHaveEqualValue(source, Effect.found(read.value()))) {
             List<Commit> missed = all.commits().get();
             for (int i = missed.size() - 1; i >= 0; i--) {
-                Optional<Version> equal = standIn(missed.get(i), read);
-                if (equal.isPresent()) {
-                    return after(equal.get(), read);
+                Optional<Version> sameValue = standIn(missed.get(i), read);
+                if (sameValue.isPresent()) {
+                    return after(sameValue.get(), read);
                 }
             }
         }
@@ -75,16 +76,16 @@ abstract sealed class ObjectCommits permits OneLog, DivergedLogs, NoLeader {
         return read.version();
     }
 
-    /** The version, from a missed one on, that gives the value of a read, too. */
+    /** A version, not older than this missed commit, that has the value of the read; empty if none is known. */
     Optional<Version> standIn(Commit missed, Operation read) {
         return Optional.of(missed.entry())
                 .filter(_ -> Effect.found(read.value()).equals(left(missed)));
     }
 
     boolean mayHaveEqualValue(Version source, Value value) {
-        List<Commit> equal = leaving(value);
-        return equal.size() > 1
-                || (equal.size() == 1 && !equal.getFirst().entry().equals(source));
+        List<Commit> sameValue = leaving(value);
+        return sameValue.size() > 1
+                || (sameValue.size() == 1 && !sameValue.getFirst().entry().equals(source));
     }
 
     /** Whether the store has merged a change with a removal that overlapped it, and kept the change. */

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** The changes of one object in a log whose entries were committed in their order. */
+/** Finds the commits of one object that a read missed, in a log whose entries were committed in their order. */
 final class OneLog extends ObjectCommits {
     OneLog(ObjectKind kind, List<Commit> commits, Supplier<List<Execution>> executions) {
         super(kind, commits, executions);

@@ -18,13 +18,14 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * How stale reads were. The {@linkplain ObservedStaleness history} gives the least staleness, and the store's order may add to it.
+ * Measures how stale each read of a run was. The {@linkplain ObservedStaleness history} gives the
+ * least staleness, and the store's order may add to it.
  *
- * <p>In that order, a read misses every change that its answer lacks and that was
- * committed or acknowledged strictly before the read was invoked ({@link CommitTimes}). Its staleness
- * is the time from the first of those moments to its invocation. A read that is concurrent with a
- * commit may return either value and misses nothing. A write may be committed before it is
- * acknowledged, so a stale read need not break linearizability.
+ * <p>In that order, a read misses every change that its answer lacks and that was committed or
+ * acknowledged strictly before the read was invoked ({@link CommitTimes}). Its staleness is the
+ * time from the first of those moments to its invocation. A read that is concurrent with a commit
+ * may return either value and misses nothing. A write may be committed before it is acknowledged,
+ * so a stale read need not break linearizability.
  */
 public final class Staleness {
     private static final Dossier.Retained<List<ReadStaleness>> QUESTION = Staleness::find;
@@ -32,8 +33,9 @@ public final class Staleness {
     private Staleness() {}
 
     /**
-     * Makes one entry for each read that returned, in the order of invocation. Each read within a transaction
-     * counts. Reads of which neither value nor version tells are left out.
+     * Makes one entry for each read that returned, in the order of invocation. Each read within a
+     * transaction counts. A read is left out if neither its value nor its version identifies a
+     * write.
      */
     public static List<ReadStaleness> of(Dossier run) {
         return run.answer(QUESTION);
@@ -46,9 +48,7 @@ public final class Staleness {
                 : " in the whole run";
     }
 
-    /**
-     * Lists the reads that count, of the client, group or region of this name; of all if it is empty.
-     */
+    /** The measured reads of the client, group or region with this name; of all clients if it is empty. */
     public static List<ReadStaleness> measured(Dossier run, String name) {
         Measuring measuring = run.load().measuring();
         if (name.isEmpty() && !measuring.hasWindow() && !run.isExcerpt()) {
@@ -116,7 +116,7 @@ public final class Staleness {
         return new ReadStaleness(least.read(), least.staleNanos(), least.missed());
     }
 
-    /** A read of nothing saw the version before all writes. */
+    /** Whether a read's version is known. A read of nothing saw the version before all writes. */
     private static boolean measurable(Operation read) {
         return !read.version().equals(Version.NONE) || read.value().equals(Value.NIL);
     }

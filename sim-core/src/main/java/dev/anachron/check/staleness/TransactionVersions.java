@@ -18,7 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What reads within transactions lack: the writes with greater versions that were committed before their transactions began. */
+/** Measures the staleness of reads within transactions. A read misses the writes with greater versions that were committed before its transaction began. */
 final class TransactionVersions {
     private record Assignment(String key, Value value) {}
 
@@ -65,7 +65,7 @@ final class TransactionVersions {
         return new Assignment(write.key(), write.value());
     }
 
-    /** Lists need no versions, since their items show what they lack. */
+    /** Indexes a write or a read. Lists are skipped, since their items show what they lack. */
     private void add(Operation transaction, Action action, List<Execution> writes) {
         if (action.kind() == Action.Kind.WRITE) {
             Commit commit = new Commit(
@@ -82,7 +82,7 @@ final class TransactionVersions {
         }
     }
 
-    /** The read is a part of its transaction, with that one's number and times. */
+    /** The writes that a read missed. The read has the id and the times of its transaction. */
     private Missed missedBy(Operation read) {
         Assignment seen = new Assignment(read.command().key(), read.value());
         Action action = reads.get(new Read(read.id(), seen));

@@ -11,28 +11,28 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 
-/** The first anomaly of each kind: one is enough to break a level. */
+/** Collects the anomalies of a history, but keeps only the first of each kind, since one is enough to break an isolation level. */
 final class Anomalies {
     private final Map<Phenomenon, Anomaly> found = new EnumMap<>(Phenomenon.class);
     private final Set<Phenomenon> doubtful = EnumSet.noneOf(Phenomenon.class);
 
     /** Whether an anomaly of this kind was found. */
-    boolean has(Phenomenon what) {
-        return found.containsKey(what);
+    boolean has(Phenomenon kind) {
+        return found.containsKey(kind);
     }
 
-    void add(Phenomenon what, Function<IntFunction<String>, String> text, Integer... transactions) {
-        if (doubtful.remove(what) || !has(what)) {
-            found.put(what, new Anomaly(what, List.of(transactions), text));
+    void add(Phenomenon kind, Function<IntFunction<String>, String> text, Integer... transactions) {
+        if (doubtful.remove(kind) || !has(kind)) {
+            found.put(kind, new Anomaly(kind, List.of(transactions), text));
         }
     }
 
     /** Adds an example that a value from before the history explains better. It counts only if there is no other. */
     void addDoubtful(
-            Phenomenon what, Function<IntFunction<String>, String> text, Integer... transactions) {
-        if (!has(what)) {
-            add(what, text, transactions);
-            doubtful.add(what);
+            Phenomenon kind, Function<IntFunction<String>, String> text, Integer... transactions) {
+        if (!has(kind)) {
+            add(kind, text, transactions);
+            doubtful.add(kind);
         }
     }
 
@@ -40,7 +40,7 @@ final class Anomalies {
     boolean breakAny(LevelMap map) {
         return map.levels().stream()
                 .anyMatch(level ->
-                        found.keySet().stream().anyMatch(what -> what.violates(level.name())));
+                        found.keySet().stream().anyMatch(kind -> kind.violates(level.name())));
     }
 
     /** The anomalies, in the order of {@link Phenomenon}. */

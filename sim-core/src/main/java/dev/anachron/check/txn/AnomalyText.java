@@ -23,30 +23,27 @@ import org.jspecify.annotations.Nullable;
 
 /** Explains an anomaly in words: what each transaction read, and why no order is possible. */
 final class AnomalyText {
-    /**
-     * Transactions with at most this many operations are shown completely. Of longer ones, only the
-     * operations that matter are shown.
-     */
-    private static final int SHORT = 6;
+    /** Transactions with at most this many operations are shown whole. Of longer ones, only the operations that matter are shown. */
+    private static final int MAX_WHOLE_LENGTH = 6;
 
     /** The reason names this many steps of a longer cycle; the evidence has all. */
-    private static final int TOLD = 20;
+    private static final int MAX_NAMED_STEPS = 20;
 
-    private final Transactions on;
+    private final Transactions txns;
     private final Writers writers;
     /** By key, the read of its longest list; null until a story needs it. */
     private int @Nullable [] longest;
 
     private final IntUnaryOperator numbers;
 
-    AnomalyText(Transactions on, Writers writers, IntUnaryOperator numbers) {
+    AnomalyText(Transactions txns, Writers writers, IntUnaryOperator numbers) {
         this.numbers = numbers;
-        this.on = on;
+        this.txns = txns;
         this.writers = writers;
     }
 
     Verdict of(Anomaly anomaly) {
-        List<Evidence> evidence = evidence(whole(anomaly.transactions()));
+        List<Evidence> evidence = evidence(wholeProof(anomaly.transactions()));
         return Verdict.invalid(
                 anomaly.what().text() + ": "
                         + anomaly.text().apply(inOrder(anomaly.transactions())),
@@ -64,10 +61,10 @@ final class AnomalyText {
         return place -> "T" + numbers.applyAsInt(transactions.get(place - 1));
     }
 
-    /** Some transactions that no order of their writes fits, if there is no simpler reason. */
+    /** The verdict on transactions that no order of their writes fits, if there is no simpler reason. */
     Verdict of(int[] transactions) {
         Map<Integer, Set<Integer>> proof =
-                whole(IntStream.of(transactions).boxed().toList());
+                wholeProof(IntStream.of(transactions).boxed().toList());
         Set<Integer> appended = new TreeSet<>();
         for (int transaction : transactions) {
             for (int key : allKeys(transaction)) {
@@ -82,7 +79,7 @@ final class AnomalyText {
     }
 
     /** A proof in which all keys of these transactions matter. */
-    private Map<Integer, Set<Integer>> whole(List<Integer> transactions) {
+    private Map<Integer, Set<Integer>> wholeProof(List<Integer> transactions) {
         Map<Integer, Set<Integer>> proof = new LinkedHashMap<>();
         transactions.forEach(transaction -> proof.put(transaction, allKeys(transaction)));
         return proof;
@@ -90,7 +87,7 @@ final class AnomalyText {
 
     private Set<Integer> allKeys(int transaction) {
         Set<Integer> keys = new TreeSet<>();
-        on.operationsOf(transaction).map(on::key).forEach(keys::add);
+        txns.operationsOf(transaction).map(txns::key).forEach(keys::add);
         return keys;
     }
 
@@ -99,7 +96,7 @@ final class AnomalyText {
     }
 
     /**
-     * A cycle.
+     * The verdict on a cycle.
      *
      * @param more other transactions from which the order of its writes follows
      */
@@ -114,12 +111,12 @@ final class AnomalyText {
 
     /** A sentence after a space if a transaction saw the write of one that had not begun; otherwise empty. */
     private String laterWriter(Cycle cycle) {
-        for (Step step : shown(cycle)) {
-            if (step.why() == Edge.WR && on.beganAfter(step.from(), step.to())) {
+        for (Step step : shownSteps(cycle)) {
+            if (step.why() == Edge.WR && txns.beganAfter(step.from(), step.to())) {
                 String order = " T" + number(step.from()) + " began only after T"
                         + number(step.to()) + " had ended.";
                 return (cycle.has(Edge.TIME) && cycle.size() == 2 ? "" : order)
-                        + on.initialHint(step.key(), longest(step.key()) != Writers.NONE);
+                        + txns.initialHint(step.key(), longest(step.key()) != Writers.NONE);
             }
         }
         return "";
@@ -132,39 +129,39 @@ final class AnomalyText {
     }
 
     private IntStream appends(int transaction, int key) {
-        return on.operationsOf(transaction)
-                .filter(i -> on.key(i) == key && on.kind(i) == Kind.APPEND);
+        return txns.operationsOf(transaction)
+                .filter(i -> txns.key(i) == key && txns.kind(i) == Kind.APPEND);
     }
 
-    /** A transaction that mixes the writes of two others, shown by one read of each. */
+    /** The verdict on a transaction that mixes the writes of two others, shown by one read of each. */
     Verdict ofMixture(int writer, int otherWriter, int reader, int readOfOne, int readOfOther) {
         Map<Integer, Set<Integer>> proof = new LinkedHashMap<>();
         for (int transaction : List.of(writer, otherWriter, reader)) {
-            keys(proof, transaction).addAll(List.of(on.key(readOfOne), on.key(readOfOther)));
+            keys(proof, transaction).addAll(List.of(txns.key(readOfOne), txns.key(readOfOther)));
         }
         IntFunction<String> name = inOrder(List.of(writer, otherWriter, reader));
         return Verdict.invalid(
-                "read skew (G-single): " + name.apply(3) + " " + on.text(readOfOne) + " from "
+                "read skew (G-single): " + name.apply(3) + " " + txns.text(readOfOne) + " from "
                         + name.apply(1) + " and "
-                        + (on.byCondition(readOfOther)
-                                ? on.text(readOfOther)
-                                : on.found(readOfOther))
+                        + (txns.byCondition(readOfOther)
+                                ? txns.text(readOfOther)
+                                : txns.found(readOfOther))
                         + " from " + name.apply(2) + ", and each of them wrote both "
-                        + on.keyText(readOfOne) + " and "
-                        + on.keyText(readOfOther)
+                        + txns.keyText(readOfOne) + " and "
+                        + txns.keyText(readOfOther)
                         + ". Whichever came second, " + name.apply(3)
                         + " saw one of its writes and missed the other.",
                 evidence(proof));
     }
 
-    /** Two writes of one key that fit in neither order, after what follows before that. */
-    Verdict of(VersionOrderProblem puzzle, Proof proof, List<Integer> more) {
+    /** The verdict on two writes of one key that fit in neither order, after the deductions that lead there. */
+    Verdict of(VersionOrderProblem problem, Proof proof, List<Integer> more) {
         Map<Integer, String> names = new LinkedHashMap<>();
         List<Cycle> cycles = new ArrayList<>();
         StringBuilder reason = new StringBuilder();
         for (Order step : proof.steps()) {
             cycles.add(shortened(step.otherwise()));
-            reason.append(order(puzzle, step.earlier(), step.later()))
+            reason.append(order(problem, step.earlier(), step.later()))
                     .append("; otherwise ")
                     .append(inWords(cycles.getLast(), names))
                     .append(". ");
@@ -173,7 +170,7 @@ final class AnomalyText {
         Cycle after = shortened(proof.after());
         cycles.addAll(List.of(before, after));
         reason.append(proof.steps().isEmpty() ? "if " : "If ")
-                .append(order(puzzle, proof.left(), proof.right()) + ", " + inWords(before, names))
+                .append(order(problem, proof.left(), proof.right()) + ", " + inWords(before, names))
                 .append(". If it came after, " + inWords(after, names) + ".");
         String name = before.name().equals(after.name())
                 ? before.name()
@@ -181,12 +178,12 @@ final class AnomalyText {
         return Verdict.invalid(name + ": " + reason, evidence(names, cycles, more));
     }
 
-    private String order(VersionOrderProblem puzzle, int earlier, int later) {
-        return on.text(puzzle.write(earlier)) + " came before " + on.text(puzzle.write(later));
+    private String order(VersionOrderProblem problem, int earlier, int later) {
+        return txns.text(problem.write(earlier)) + " came before " + txns.text(problem.write(later));
     }
 
     private String inWords(Cycle cycle, Map<Integer, String> names) {
-        List<Step> shown = shown(cycle);
+        List<Step> shown = shownSteps(cycle);
         for (Step step : shown) {
             name(step.from(), names);
             if (shown.size() < cycle.size()) {
@@ -201,10 +198,10 @@ final class AnomalyText {
     }
 
     /** The steps of a cycle, or of a long one the first ones and the last. */
-    private static List<Step> shown(Cycle cycle) {
+    private static List<Step> shownSteps(Cycle cycle) {
         List<Step> steps = new ArrayList<>(cycle.steps());
-        if (steps.size() > TOLD) {
-            steps.subList(TOLD - 1, steps.size() - 1).clear();
+        if (steps.size() > MAX_NAMED_STEPS) {
+            steps.subList(MAX_NAMED_STEPS - 1, steps.size() - 1).clear();
         }
         return steps;
     }
@@ -213,7 +210,7 @@ final class AnomalyText {
         names.putIfAbsent(transaction, "T" + numbers.applyAsInt(transaction));
     }
 
-    /** Who read the longest list of a key, if that shows two appends in their order, or only the first. */
+    /** The transaction that read the longest list of a key, if that list shows the step's two appends in order, or only the first. */
     private OptionalInt witness(Step step) {
         int longest = step.why() == Edge.WW ? longest(step.key()) : Writers.NONE;
         return longest != Writers.NONE
@@ -225,14 +222,14 @@ final class AnomalyText {
     }
 
     private int longest(int key) {
-        int[] byKey = longest == null ? Versions.longest(on) : longest;
+        int[] byKey = longest == null ? Versions.longest(txns) : longest;
         longest = byKey;
         return byKey[key];
     }
 
     private boolean shows(int read, int writer) {
-        return IntStream.range(0, on.length(read))
-                .anyMatch(i -> wrote(writer, on.key(read), on.item(read, i)));
+        return IntStream.range(0, txns.length(read))
+                .anyMatch(i -> wrote(writer, txns.key(read), txns.item(read, i)));
     }
 
     private boolean wrote(int writer, int key, int value) {
@@ -263,14 +260,14 @@ final class AnomalyText {
         return proof.computeIfAbsent(transaction, _ -> new TreeSet<>());
     }
 
-    /** A transaction of unknown outcome only counts together with a read that saw it. */
+    /** The evidence of a proof, which maps transactions to the keys that matter. One of unknown outcome also needs a read that saw it. */
     private List<Evidence> evidence(Map<Integer, Set<Integer>> proof) {
         for (int transaction : List.copyOf(proof.keySet())) {
-            if (on.outcome(transaction) == Outcome.INFO && writers.committed(transaction)) {
+            if (txns.outcome(transaction) == Outcome.INFO && writers.committed(transaction)) {
                 addReader(transaction, key -> true, proof);
-                on.operationsOf(transaction)
-                        .filter(i -> on.ok(transaction) && !on.writes(i))
-                        .forEach(i -> addReader(transaction, key -> key == on.key(i), proof));
+                txns.operationsOf(transaction)
+                        .filter(i -> txns.ok(transaction) && !txns.writes(i))
+                        .forEach(i -> addReader(transaction, key -> key == txns.key(i), proof));
             }
         }
         List<Evidence> evidence = new ArrayList<>();
@@ -282,23 +279,23 @@ final class AnomalyText {
     private void addReader(int writer, IntPredicate keys, Map<Integer, Set<Integer>> proof) {
         IntStream.concat(
                         proof.keySet().stream().mapToInt(Integer::intValue),
-                        IntStream.range(0, on.size()))
-                .filter(on::answered)
-                .flatMap(reader -> on.operationsOf(reader))
-                .filter(read -> keys.test(on.key(read)) && saw(read, writer))
+                        IntStream.range(0, txns.size()))
+                .filter(txns::answered)
+                .flatMap(reader -> txns.operationsOf(reader))
+                .filter(read -> keys.test(txns.key(read)) && saw(read, writer))
                 .findFirst()
                 .ifPresent(read -> {
-                    keys(proof, writer).add(on.key(read));
-                    keys(proof, writers.owner(read)).add(on.key(read));
+                    keys(proof, writer).add(txns.key(read));
+                    keys(proof, writers.owner(read)).add(txns.key(read));
                 });
     }
 
     /** Whether an operation read a write of a transaction. */
     private boolean saw(int read, int writer) {
-        return switch (on.kind(read)) {
+        return switch (txns.kind(read)) {
             case READ, READ_BY_CONDITION ->
-                on.value(read) != Transactions.UNKNOWN
-                        && wrote(writer, on.key(read), on.value(read));
+                txns.value(read) != Transactions.UNKNOWN
+                        && wrote(writer, txns.key(read), txns.value(read));
             case READ_LIST -> shows(read, writer);
             case WRITE, APPEND -> false;
         };
@@ -308,25 +305,25 @@ final class AnomalyText {
         Step first = cycle.steps().get(0);
         Step last = cycle.steps().get(1);
         if (cycle.size() == 2 && first.why().missed() && last.why() == Edge.WR) {
-            return half(last, first, names);
+            return partialRead(last, first, names);
         }
         if (cycle.size() == 2 && first.why() == Edge.WR && last.why().missed()) {
-            return half(first, last, names);
+            return partialRead(first, last, names);
         }
         List<String> clauses =
-                shown(cycle).stream().map(step -> clause(step, names)).toList();
+                shownSteps(cycle).stream().map(step -> clause(step, names)).toList();
         int end = clauses.size() - 1;
-        int left = cycle.size() - shown(cycle).size();
+        int omitted = cycle.size() - shownSteps(cycle).size();
         return String.join(", ", clauses.subList(0, end))
-                + (left == 0 ? "" : ", so on through " + left + " more")
+                + (omitted == 0 ? "" : ", so on through " + omitted + " more")
                 + ", and " + clauses.get(end);
     }
 
-    /** One transaction saw only a part of the writes of the other. */
-    private String half(Step seen, Step missed, Map<Integer, String> names) {
+    /** Words a cycle in which one transaction saw only a part of the writes of the other. */
+    private String partialRead(Step seen, Step missed, Map<Integer, String> names) {
         return clause(seen, names)
                 + (seen.key() == missed.key()
-                        ? " in one read of " + on.keyName(seen.key()) + " and missed it in another"
+                        ? " in one read of " + txns.keyName(seen.key()) + " and missed it in another"
                         : " but missed its " + write(missed.to(), missed.key(), true));
     }
 
@@ -363,7 +360,7 @@ final class AnomalyText {
                 .max()
                 .orElseThrow();
         String reader = names.get(witness.getAsInt());
-        return place(second) < on.length(longest(key))
+        return place(second) < txns.length(longest(key))
                 ? reader + " saw " + to + write(second) + " after " + from + write(first)
                 : reader + " read a list that has " + from + write(first) + " but lacks " + to
                         + write(second) + " (which committed and so must be later)";
@@ -371,25 +368,25 @@ final class AnomalyText {
 
     /** The place of an item in the longest list that was read; the length of that list if it lacks it. */
     private int place(int append) {
-        int read = longest(on.key(append));
-        return IntStream.range(0, on.length(read))
-                .filter(i -> on.item(read, i) == on.value(append))
+        int read = longest(txns.key(append));
+        return IntStream.range(0, txns.length(read))
+                .filter(i -> txns.item(read, i) == txns.value(append))
                 .findFirst()
-                .orElse(on.length(read));
+                .orElse(txns.length(read));
     }
 
     /** Whether a transaction that missed a write has another read, which shows it. */
     private boolean seenToo(Step missed) {
-        return on.operationsOf(missed.from())
-                .filter(i -> on.key(i) == missed.key())
-                .anyMatch(i -> !on.byCondition(i) && saw(i, missed.to()));
+        return txns.operationsOf(missed.from())
+                .filter(i -> txns.key(i) == missed.key())
+                .anyMatch(i -> !txns.byCondition(i) && saw(i, missed.to()));
     }
 
     /** {@code write x=1}: the first or the last one of a key. */
     private String write(int transaction, int key, boolean first) {
-        String text = "write of " + on.keyName(key);
-        for (int i = on.first(transaction); i < on.end(transaction); i++) {
-            if (on.key(i) == key && on.writes(i)) {
+        String text = "write of " + txns.keyName(key);
+        for (int i = txns.first(transaction); i < txns.end(transaction); i++) {
+            if (txns.key(i) == key && txns.writes(i)) {
                 text = write(i);
                 if (first) {
                     return text;
@@ -400,32 +397,32 @@ final class AnomalyText {
     }
 
     private String write(int operation) {
-        return on.kind(operation) == Kind.APPEND
-                ? "append of " + on.valueText(operation) + " to " + on.keyText(operation)
-                : on.text(operation);
+        return txns.kind(operation) == Kind.APPEND
+                ? "append of " + txns.valueText(operation) + " to " + txns.keyText(operation)
+                : txns.text(operation);
     }
 
     private Evidence evidence(int transaction, Set<Integer> keys) {
-        int length = on.end(transaction) - on.first(transaction);
-        List<String> told = new ArrayList<>();
-        for (int i = on.first(transaction); i < on.end(transaction); i++) {
-            if (length <= SHORT || keys.contains(on.key(i))) {
-                told.add(on.text(i));
+        int length = txns.end(transaction) - txns.first(transaction);
+        List<String> shownOperations = new ArrayList<>();
+        for (int i = txns.first(transaction); i < txns.end(transaction); i++) {
+            if (length <= MAX_WHOLE_LENGTH || keys.contains(txns.key(i))) {
+                shownOperations.add(txns.text(i));
             }
         }
-        String more = told.size() < length ? ", and more" : "";
-        String outcome = switch (on.outcome(transaction)) {
+        String more = shownOperations.size() < length ? ", and more" : "";
+        String outcome = switch (txns.outcome(transaction)) {
             case OK -> "";
             case FAIL -> " (aborted)";
             case INFO ->
-                on.ok(transaction)
+                txns.ok(transaction)
                         ? " (outcome unknown, but seen; its reads follow from its writes)"
                         : " (outcome unknown, but seen)";
         };
         return new Evidence(
                 transaction,
-                on.call(transaction) * SimTime.MILLI,
-                "T" + number(transaction) + ", " + on.client(transaction) + ": "
-                        + String.join(", ", told) + more + outcome);
+                txns.call(transaction) * SimTime.MILLI,
+                "T" + number(transaction) + ", " + txns.client(transaction) + ": "
+                        + String.join(", ", shownOperations) + more + outcome);
     }
 }

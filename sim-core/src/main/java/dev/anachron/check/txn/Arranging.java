@@ -8,28 +8,28 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Puts the writes of a {@link VersionOrderProblem} into an order that an isolation level allows. If two writes
- * in one order would close a forbidden cycle, they must come in the other order. This is repeated
- * until nothing new follows, as in "PolySI" (Huang and others 2023). Orders that are still open are
- * tried, first one in which the transactions could have run.
+ * Puts the writes of a {@link VersionOrderProblem} into an order that an isolation level allows. If
+ * two writes in one order would close a forbidden cycle, they must come in the other order. This is
+ * repeated until nothing new follows, as in "PolySI" (Huang and others 2023). Then the remaining
+ * pairs are tried by backtracking, starting with an order in which the transactions could have run.
  */
 final class Arranging {
 
-    private final VersionOrderProblem puzzle;
+    private final VersionOrderProblem problem;
     private final Rules rules;
     private long budget;
     private List<BitSet> order;
 
     /** Prepares a search, which can run once. */
-    Arranging(VersionOrderProblem puzzle, Isolation level, long budget) {
-        this.puzzle = puzzle;
-        this.rules = new Rules(puzzle, level);
+    Arranging(VersionOrderProblem problem, Isolation level, long budget) {
+        this.problem = problem;
+        this.rules = new Rules(problem, level);
         this.budget = budget;
-        this.order = puzzle.sure();
+        this.order = problem.sure();
     }
 
     VersionOrderProblem puzzle() {
-        return puzzle;
+        return problem;
     }
 
     /** By version, all later versions in the order that was found. */
@@ -37,6 +37,7 @@ final class Arranging {
         return order;
     }
 
+    /** The steps of the budget that remain. */
     long left() {
         return budget;
     }
@@ -54,23 +55,23 @@ final class Arranging {
             return SearchResult.OPEN;
         }
         for (boolean byPlace : List.of(true, false)) {
-            List<BitSet> whole = copy(later);
-            complete(whole, byPlace);
-            if (rules.follow(whole)) {
-                order = whole;
+            List<BitSet> completed = copy(later);
+            complete(completed, byPlace);
+            if (rules.follow(completed)) {
+                order = completed;
                 return SearchResult.FITS;
             }
             budget -= rules.steps();
             rules.follow(later);
         }
-        int[] open = undecided(later);
-        if (open.length == 0) {
+        int[] openPair = undecided(later);
+        if (openPair.length == 0) {
             return SearchResult.NONE;
         }
         boolean doubt = false;
         for (int turn = 0; turn < 2; turn++) {
             List<BitSet> tried = copy(later);
-            before(puzzle, tried, open[turn], open[1 - turn]);
+            before(problem, tried, openPair[turn], openPair[1 - turn]);
             SearchResult outcome = solve(tried);
             if (outcome == SearchResult.FITS) {
                 return outcome;
@@ -96,7 +97,7 @@ final class Arranging {
             if (!follows) {
                 return false;
             }
-            for (List<Integer> key : puzzle.keys()) {
+            for (List<Integer> key : problem.keys()) {
                 for (int i = 0; i < key.size(); i++) {
                     for (int j = i + 1; j < key.size(); j++) {
                         int version = key.get(i);
@@ -109,7 +110,7 @@ final class Arranging {
                         boolean notLast = rules.forbids(other, version, later);
                         if (notFirst || notLast) {
                             before(
-                                    puzzle,
+                                    problem,
                                     later,
                                     notFirst ? other : version,
                                     notFirst ? version : other);
@@ -131,8 +132,8 @@ final class Arranging {
     }
 
     /** Puts a version before another one, with all that follows. */
-    static void before(VersionOrderProblem puzzle, List<BitSet> later, int version, int other) {
-        for (int earlier : puzzle.sameKey(version)) {
+    static void before(VersionOrderProblem problem, List<BitSet> later, int version, int other) {
+        for (int earlier : problem.sameKey(version)) {
             if (earlier == version || later.get(earlier).get(version)) {
                 later.get(earlier).set(other);
                 later.get(earlier).or(later.get(other));
@@ -140,22 +141,19 @@ final class Arranging {
         }
     }
 
-    /**
-     * Decides all open pairs: as in the order so far, or in an order in which the writers could
-     * have run.
-     */
+    /** Orders all undecided pairs: by their places in the problem, or else as their writers could have run. */
     private void complete(List<BitSet> later, boolean byPlace) {
-        for (List<Integer> key : puzzle.keys()) {
-            List<Integer> left = new ArrayList<>(key);
-            left.sort(Comparator.comparingInt(
-                            (Integer version) -> byPlace ? 0 : -rules.rank(puzzle.writer(version)))
-                    .thenComparingInt(puzzle::place));
-            for (int i = 0; i < left.size(); i++) {
-                for (int j = i + 1; j < left.size(); j++) {
-                    int version = left.get(i);
-                    int other = left.get(j);
+        for (List<Integer> key : problem.keys()) {
+            List<Integer> sorted = new ArrayList<>(key);
+            sorted.sort(Comparator.comparingInt(
+                            (Integer version) -> byPlace ? 0 : -rules.rank(problem.writer(version)))
+                    .thenComparingInt(problem::place));
+            for (int i = 0; i < sorted.size(); i++) {
+                for (int j = i + 1; j < sorted.size(); j++) {
+                    int version = sorted.get(i);
+                    int other = sorted.get(j);
                     if (isOpen(later, version, other)) {
-                        before(puzzle, later, version, other);
+                        before(problem, later, version, other);
                     }
                 }
             }
@@ -163,11 +161,11 @@ final class Arranging {
     }
 
     private int[] undecided(List<BitSet> later) {
-        for (List<Integer> key : puzzle.keys()) {
+        for (List<Integer> key : problem.keys()) {
             for (int version : key) {
                 for (int other : key) {
                     if (version != other && isOpen(later, version, other)) {
-                        return puzzle.place(version) < puzzle.place(other)
+                        return problem.place(version) < problem.place(other)
                                 ? new int[] {version, other}
                                 : new int[] {other, version};
                     }

@@ -11,7 +11,11 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One execution of a transaction of a run: the last one, or an aborted one whose writes others read. */
+/**
+ * The reads and writes of one execution of a transaction: its last one, or an aborted one whose
+ * writes others read. If no answer arrived, the writes are reconstructed from its statements and
+ * from what others read.
+ */
 public final class Attempt {
     private final Operation operation;
     private final boolean earlier;
@@ -30,6 +34,7 @@ public final class Attempt {
             Contents.actions(operation).forEach(this::addIfWrite);
             return;
         }
+        // A write's guards are the "only if" statements before it, which may have stopped it.
         int guards = 0;
         for (Statement statement : Contents.statements(operation)) {
             if (statement instanceof Statement.OnlyIf) {
@@ -108,7 +113,7 @@ public final class Attempt {
         return best;
     }
 
-    /** Of computed values, others see the last one that the transaction certainly wrote. */
+    /** Orders writes by how well they explain a read: equal value, then equal version, then fewest guards, then the latest. */
     private static Comparator<Write> likelier(Value value, long version) {
         return Comparator.comparing((Write write) -> !write.value.equals(value))
                 .thenComparing(write -> version == 0 || write.version != version)

@@ -20,21 +20,22 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the write behind each value that the clients of a run read. Only a write of this very value
- * can explain it. What the store says about writers and versions only chooses among equal values.
+ * Builds the {@link Attempt}s of a run's transactions, and finds the write behind each value that
+ * they read. Only a write of this very value can explain it. What the store says about writers and
+ * versions only chooses among equal values.
  */
 final class Attempts {
     private final List<Attempt> all = new ArrayList<>();
     /** The last attempt of each transaction, by the transaction's name. */
-    private final Map<String, Attempt> last = new LinkedHashMap<>();
+    private final Map<String, Attempt> lastAttempts = new LinkedHashMap<>();
     /** Attempts by the names that the store gave them. */
-    private final Map<String, Attempt> named = new LinkedHashMap<>();
+    private final Map<String, Attempt> byStoreName = new LinkedHashMap<>();
 
     private final Map<Written, List<Candidate>> byValue = new LinkedHashMap<>();
     private final Map<Versioned, Write> byVersion = new LinkedHashMap<>();
     private final Map<Written, Write> unwritten = new LinkedHashMap<>();
-    private final Map<String, Value> initial = new LinkedHashMap<>();
-    private final SortedSet<String> guessed = new TreeSet<>();
+    private final Map<String, Value> initialValues = new LinkedHashMap<>();
+    private final SortedSet<String> guessedKeys = new TreeSet<>();
     private final boolean ordered;
 
     private record Written(String key, boolean appends, Value value) {
@@ -62,12 +63,12 @@ final class Attempts {
         TransactionNames.of(history).forEach((name, operation) -> {
             Attempt attempt = new Attempt(operation, false);
             all.add(attempt);
-            last.put(name, attempt);
+            lastAttempts.put(name, attempt);
             for (Write write : attempt.writes) {
                 keys.add(write.key);
                 register(attempt, write);
             }
-            Contents.actions(operation).forEach(action -> note(attempt, action));
+            Contents.actions(operation).forEach(action -> noteNameOrInitial(attempt, action));
         });
         PredicateReads predicateReads = new PredicateReads(history.operations(), keys);
         // Backwards, since the attempt that was read last is the one that may have committed.
@@ -93,7 +94,7 @@ final class Attempts {
 
     /** The objects of which a client read a value that several transactions without an answer may have written. */
     SortedSet<String> guessed() {
-        return guessed;
+        return guessedKeys;
     }
 
     private void register(Attempt attempt, Write write) {
@@ -104,16 +105,16 @@ final class Attempts {
         }
     }
 
-    private void note(Attempt attempt, Action action) {
+    private void noteNameOrInitial(Attempt attempt, Action action) {
         if (action.kind().writes() && !action.writer().isEmpty()) {
             attempt.named = true;
-            named.putIfAbsent(action.writer(), attempt);
+            byStoreName.putIfAbsent(action.writer(), attempt);
         } else if (claimsInitial(action)) {
-            initial.putIfAbsent(action.key(), action.value());
+            initialValues.putIfAbsent(action.key(), action.value());
         }
     }
 
-    /** A condition finds only objects that were written, and lists are empty at first. */
+    /** Whether a read names no writer, and so shows an initial value. Reads by a condition and of lists never do. */
     private static boolean claimsInitial(Action action) {
         return action.kind() == Action.Kind.READ
                 && action.writer().isEmpty()
@@ -133,7 +134,7 @@ final class Attempts {
         }
     }
 
-    /** Without its reads, a transaction that had no answer could explain any value. */
+    /** Adds the reads that the writes of unanswered transactions imply. Without them, such a transaction could explain any value. */
     private void implyReads() {
         for (Attempt attempt : all) {
             if (attempt.outcome() == Outcome.INFO && attempt.tookEffect()) {
@@ -160,19 +161,19 @@ final class Attempts {
         List<Write> previous = writes.stream()
                 .filter(write -> write.version == computed.version - 1)
                 .toList();
-        Value first = initial.get(key);
+        Value initialValue = initialValues.get(key);
         boolean initially =
-                value.equals(first) || (Value.NIL.equals(first) && value.equals(Value.of(0)));
-        boolean alone = first != null
+                value.equals(initialValue) || (Value.NIL.equals(initialValue) && value.equals(Value.of(0)));
+        boolean hasOneSource = initialValue != null
                 && writes.size() + (initially ? 1 : 0) == 1
                 && byValue.getOrDefault(new Written(key, false, Write.UNKNOWN), List.of()).stream()
                         .noneMatch(candidate -> candidate.attempt.outcome() == Outcome.INFO
                                 && candidate.write.value.equals(Write.UNKNOWN));
         if (previous.size() == 1 && computed.version > 1) {
             attempt.implied.add(new MicroOperation(Kind.READ, key, value, previous));
-        } else if (first != null && initially && (alone || computed.version == 1)) {
-            attempt.implied.add(new MicroOperation(Kind.READ, key, first, List.of()));
-        } else if (alone) {
+        } else if (initialValue != null && initially && (hasOneSource || computed.version == 1)) {
+            attempt.implied.add(new MicroOperation(Kind.READ, key, initialValue, List.of()));
+        } else if (hasOneSource) {
             attempt.implied.add(new MicroOperation(Kind.READ, key, value, writes));
         }
     }
@@ -180,38 +181,38 @@ final class Attempts {
     private List<Write> sources(Action read, Attempt reader) {
         Value value = read.value();
         if (value instanceof Value.Listing list) {
-            return items(read, list.values());
+            return sourcesOfItems(read, list.values());
         }
         if (value.equals(Value.NIL)
-                || (claimsInitial(read) && value.equals(initial.get(read.key())))) {
+                || (claimsInitial(read) && value.equals(initialValues.get(read.key())))) {
             return List.of();
         }
         Written written = new Written(read.key(), false, value);
         // Once a transaction is done, its answer explains the value, whichever of its attempts the
         // store names.
-        Attempt done = last.get(TransactionNames.ofAttempt(read.writer()));
-        Write told = done != null
+        Attempt done = lastAttempts.get(TransactionNames.ofAttempt(read.writer()));
+        Write confirmed = done != null
                         && done.operation().ok()
                         && done.operation().precedes(reader.operation())
                 ? done.explaining(read.key(), false, value, read.version(), Integer.MAX_VALUE)
                 : null;
-        Write write = told != null
-                ? seen(told, written, read.version())
-                : ofWriter(read.writer(), written, read.version(), Integer.MAX_VALUE);
-        return List.of(write == null ? ofAny(written, read.version(), List.of()) : write);
+        Write write = confirmed != null
+                ? markSeen(confirmed, written, read.version())
+                : findByWriter(read.writer(), written, read.version(), Integer.MAX_VALUE);
+        return List.of(write == null ? findByValue(written, read.version(), List.of()) : write);
     }
 
-    /** The writer of a list appended its last item, and perhaps some directly before it. */
-    private List<Write> items(Action read, List<Value> items) {
+    /** The appends behind the items of a list. The writer that the read names appended the last item, and perhaps some directly before it. */
+    private List<Write> sourcesOfItems(Action read, List<Value> items) {
         Write[] writes = new Write[items.size()];
         Set<Write> taken = new LinkedHashSet<>();
         int before = Integer.MAX_VALUE;
         for (int i = writes.length - 1; i >= 0; i--) {
             Written item = new Written(read.key(), true, items.get(i));
             long version = Math.max(0, read.version() - (writes.length - 1 - i));
-            Write own = before == 0 ? null : ofWriter(read.writer(), item, version, before);
+            Write own = before == 0 ? null : findByWriter(read.writer(), item, version, before);
             before = own == null ? 0 : own.index;
-            writes[i] = own == null ? ofAny(item, version, taken) : own;
+            writes[i] = own == null ? findByValue(item, version, taken) : own;
             if (byValue.getOrDefault(item, List.of()).size() > 1) {
                 taken.add(writes[i]);
             }
@@ -220,10 +221,10 @@ final class Attempts {
     }
 
     /** The write of the attempt that the store names; null if that one wrote no such value. */
-    private @Nullable Write ofWriter(String writer, Written written, long version, int before) {
-        Attempt attempt = named.get(writer);
+    private @Nullable Write findByWriter(String writer, Written written, long version, int before) {
+        Attempt attempt = byStoreName.get(writer);
         if (attempt == null) {
-            Attempt latest = last.get(TransactionNames.ofAttempt(writer));
+            Attempt latest = lastAttempts.get(TransactionNames.ofAttempt(writer));
             if (latest == null) {
                 return null;
             }
@@ -237,7 +238,7 @@ final class Attempts {
         }
         if (!attempt.named) {
             attempt.named = true;
-            named.put(writer, attempt);
+            byStoreName.put(writer, attempt);
             if (attempt.earlier()) {
                 all.add(attempt);
             }
@@ -246,15 +247,15 @@ final class Attempts {
             write.value = written.value;
             register(attempt, write);
         }
-        return seen(write, written, version);
+        return markSeen(write, written, version);
     }
 
     /**
-     * Any write of a value.
+     * The likeliest write of a value; a placeholder if no transaction wrote it.
      *
      * @param taken writes that explain other items of the same list
      */
-    private Write ofAny(Written written, long version, Collection<Write> taken) {
+    private Write findByValue(Written written, long version, Collection<Write> taken) {
         List<Candidate> candidates = byValue.get(written);
         if (candidates == null) {
             return unwritten.computeIfAbsent(
@@ -283,13 +284,13 @@ final class Attempts {
                     .distinct()
                     .count();
             if (write.version == 0 && equallyLikely > 1) {
-                guessed.add(written.key);
+                guessedKeys.add(written.key);
             }
         }
-        return seen(write, written, version);
+        return markSeen(write, written, version);
     }
 
-    private Write seen(Write write, Written written, long version) {
+    private Write markSeen(Write write, Written written, long version) {
         write.seen = true;
         if (write.version == 0 && version > 0) {
             write.version = version;

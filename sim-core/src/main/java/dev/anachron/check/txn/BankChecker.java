@@ -26,7 +26,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The promises of a bank whose transactions only move money between accounts. */
+/**
+ * The checkers for a constant total and for no overdraft, if a run's transactions only move money
+ * between accounts. Each selects the reads to judge and hands them to {@link Balances}. A wrong
+ * total is then traced to the transfers that caused it.
+ */
 public final class BankChecker extends AbstractChecker {
     /** Both promises. */
     public static final List<Checker> ALL = List.of(
@@ -48,15 +52,15 @@ public final class BankChecker extends AbstractChecker {
                     .toList();
 
     private final Function<Balances, Verdict> judgement;
-    private final Function<Dossier, List<Operation>> judged;
+    private final Function<Dossier, List<Operation>> selectReads;
 
     private BankChecker(
             String name,
             String promise,
             Function<Balances, Verdict> judgement,
-            Function<Dossier, List<Operation>> judged) {
+            Function<Dossier, List<Operation>> selectReads) {
         super(name, promise);
-        this.judged = judged;
+        this.selectReads = selectReads;
         this.judgement = judgement;
     }
 
@@ -99,7 +103,7 @@ public final class BankChecker extends AbstractChecker {
             return Verdict.unknown(
                     "This is a promise about transactions that only move something, and others were made.");
         }
-        List<Operation> all = judged.apply(run);
+        List<Operation> all = selectReads.apply(run);
         Balances balances = new Balances(balances(all, initialBalance(run)), false);
         Verdict verdict = IsolationChecker.placed(judgement.apply(balances), all::get);
         List<Evidence> reads = verdict.evidence();
@@ -114,7 +118,7 @@ public final class BankChecker extends AbstractChecker {
                 run);
     }
 
-    /** The transfers behind a read. The first total may be the wrong one, and not the later one. */
+    /** The verdict that names the transfers behind a read's total; empty if none explain it. */
     private static Optional<Verdict> explained(Dossier run, String reason, Evidence read) {
         return new MetTransfers(run, reason, read).explained();
     }
@@ -131,13 +135,13 @@ public final class BankChecker extends AbstractChecker {
                     .filter(statement -> statement.writes() && operation.outcome() != Outcome.FAIL)
                     .forEach(statement -> accounts.add(statement.target()));
         }
-        List<Operation> whole = reads(run).stream()
+        List<Operation> complete = reads(run).stream()
                 .filter(read -> keys(read).containsAll(accounts))
                 .toList();
-        whole.stream()
+        complete.stream()
                 .max(Comparator.comparingInt(read -> keys(read).size()))
                 .ifPresent(read -> accounts.addAll(keys(read)));
-        return whole.stream()
+        return complete.stream()
                 .filter(read -> keys(read).equals(accounts)
                         && Contents.actions(read).size() == accounts.size())
                 .toList();

@@ -8,7 +8,11 @@ import java.util.Deque;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Searches a graph for a short cycle. A place is a transaction with one of several states. */
+/**
+ * The queue and the paths of a search for a short cycle; the caller follows the edges. It visits
+ * <i>places</i>: pairs of a transaction and a state of an automaton, numbered {@code transaction *
+ * states + state}.
+ */
 final class BreadthFirstSearch {
     private static final int NONE = -1;
 

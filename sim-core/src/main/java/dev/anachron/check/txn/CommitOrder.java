@@ -8,42 +8,42 @@ import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The order in which transactions must have committed, so that none missed a write of a transaction
- * that it had seen (Biswas and Enea, "On the complexity of checking transactional consistency",
- * 2019). If it has no cycle, all writes can follow it; so it decides levels up to causality without
- * a search.
+ * Computes the order in which transactions must have committed, so that none missed a write of a
+ * transaction that it had seen (Biswas and Enea, "On the complexity of checking transactional
+ * consistency", 2019). If it has no cycle, all writes can follow it; so it decides levels up to
+ * causality without a search.
  */
 final class CommitOrder {
-    private final Transactions on;
+    private final Transactions txns;
     private final Writers writers;
     private final Versions versions;
     private final Reads reads;
     private final Isolation level;
-    /** The transaction that had to commit before {@link #to}, since {@link #reader} saw both. */
+    /** The required edges, by index: {@code from} must commit before {@code to}, since {@code reader} saw both and read {@code key} from {@code to}. */
     private final IntList from = new IntList();
 
     private final IntList to = new IntList();
     private final IntList key = new IntList();
     private final IntList reader = new IntList();
     /** A transaction and a reader that had seen it, and still read the initial value of a key that it wrote. */
-    private int @Nullable [] missed;
+    private int @Nullable [] missedInitial;
 
     private final Graph graph;
     private final Components components;
 
-    CommitOrder(Transactions on, Writers writers, Versions versions, Reads reads, Isolation level) {
-        this.on = on;
+    CommitOrder(Transactions txns, Writers writers, Versions versions, Reads reads, Isolation level) {
+        this.txns = txns;
         this.writers = writers;
         this.versions = versions;
         this.reads = reads;
         this.level = level;
         switch (level.forbids()) {
-            case CHAINS -> new SeenThroughOthers(on, writers, reads).into(this::must);
+            case CHAINS -> new SeenThroughOthers(txns, writers, reads).into(this::requireBefore);
             case FRACTURED, VANISHING ->
-                new SeenDirectly(on, writers, reads, level).into(this::must);
+                new SeenDirectly(txns, writers, reads, level).into(this::requireBefore);
             default -> {} // these levels consider no reads that missed a write
         }
-        this.graph = new Graph(on, writers.committed(), this::edges);
+        this.graph = new Graph(txns, writers.committed(), this::edges);
         this.components =
                 Components.of(graph, CycleAutomaton.of(level.forbids(), level.time()), null);
     }
@@ -58,21 +58,21 @@ final class CommitOrder {
         };
     }
 
-    /** The transaction that was seen must come before the one whose write was read. */
-    private void must(int seen, int by, int read) {
+    /** Records that a transaction which the reader had seen must precede the one whose write it read. */
+    private void requireBefore(int seen, int readerOfSeen, int read) {
         int saw = reads.saw(read);
         if (saw == Reads.INITIAL) {
-            missed = missed == null ? new int[] {seen, by} : missed;
+            missedInitial = missedInitial == null ? new int[] {seen, readerOfSeen} : missedInitial;
         } else if (saw != Reads.NONE && writers.owner(saw) != seen) {
             from.add(seen);
             to.add(writers.owner(saw));
-            key.add(on.key(read));
-            reader.add(by);
+            key.add(txns.key(read));
+            reader.add(readerOfSeen);
         }
     }
 
     private void edges(Graph.Sink sink) {
-        Precedence known = new Precedence(on, writers, versions, reads);
+        Precedence known = new Precedence(txns, writers, versions, reads);
         known.seen(sink);
         known.sessions(sink);
         for (int keyIndex = 0; keyIndex < versions.keys(); keyIndex++) {
@@ -98,7 +98,7 @@ final class CommitOrder {
 
     /** Whether the level holds. */
     boolean holds() {
-        return missed == null && !components.any();
+        return missedInitial == null && !components.any();
     }
 
     /** All versions in an order that the level allows, if it holds. */
@@ -110,6 +110,7 @@ final class CommitOrder {
             if (end - begin > 1) {
                 long[] sorted = new long[end - begin];
                 for (int i = begin; i < end; i++) {
+                    // Sorts by the component in the upper half; the lower half carries the write.
                     sorted[i - begin] = (long) components.at(versions.owner(i)) << 32 | chain[i];
                 }
                 Arrays.sort(sorted);
@@ -124,8 +125,8 @@ final class CommitOrder {
     /** Some transactions that no order fits, if the level does not hold. */
     int[] contradiction() {
         BitSet all = new BitSet();
-        if (missed != null) {
-            add(missed[0], missed[1], all);
+        if (missedInitial != null) {
+            add(missedInitial[0], missedInitial[1], all);
         } else {
             for (Cycle.Step step : Cycles.shortest(graph, components).steps()) {
                 all.set(step.from());
@@ -148,14 +149,14 @@ final class CommitOrder {
     }
 
     /** Adds a transaction, one that had seen it, and those between them. */
-    private void add(int seen, int by, BitSet all) {
-        int[] before = new int[on.size()];
+    private void add(int seen, int readerOfSeen, BitSet all) {
+        int[] before = new int[txns.size()];
         Arrays.fill(before, -1);
         IntList queue = new IntList();
         queue.add(seen);
         before[seen] = seen;
         CycleAutomaton walk = CycleAutomaton.of(Forbids.WRITES_AND_READS, level.time());
-        for (int at = 0; before[by] < 0 && at < queue.size(); at++) {
+        for (int at = 0; before[readerOfSeen] < 0 && at < queue.size(); at++) {
             int reached = queue.get(at);
             for (int edge = 0; edge < graph.edges(reached); edge++) {
                 int next = graph.to(reached, edge);
@@ -169,7 +170,7 @@ final class CommitOrder {
             }
         }
         all.set(seen);
-        for (int onPath = by; before[onPath] >= 0 && onPath != seen; onPath = before[onPath]) {
+        for (int onPath = readerOfSeen; before[onPath] >= 0 && onPath != seen; onPath = before[onPath]) {
             all.set(onPath);
         }
     }

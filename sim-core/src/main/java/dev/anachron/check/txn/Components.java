@@ -4,13 +4,14 @@ import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The strongly connected components of a graph under a {@link CycleAutomaton}, in one pass and without recursion (Tarjan 1972, as
- * Pearce improved it in 2016). A place is a transaction with a state of the walk. A component of several places holds a
- * forbidden cycle, and no other one does.
+ * Finds the strongly connected components of a graph under a {@link CycleAutomaton}, in one pass
+ * and without recursion (Tarjan 1972, as Pearce improved it in 2016). A <i>place</i> is a
+ * transaction with a state of the automaton, numbered {@code transaction * states + state}. A
+ * component of several places holds a forbidden cycle, and no other one does.
  */
 final class Components {
     private final Graph graph;
-    private final CycleAutomaton walk;
+    private final CycleAutomaton automaton;
     private final int states;
     /** By place: first the earliest open place that it reaches, then its component; 0 for one that was not visited. */
     private final int[] component;
@@ -18,10 +19,10 @@ final class Components {
     private final int[] sizes;
     private boolean any;
 
-    private Components(Graph graph, CycleAutomaton walk) {
+    private Components(Graph graph, CycleAutomaton automaton) {
         this.graph = graph;
-        this.walk = walk;
-        this.states = walk.states();
+        this.automaton = automaton;
+        this.states = automaton.states();
         this.component = new int[graph.size() * states];
         this.sizes = new int[component.length + 1];
     }
@@ -29,11 +30,11 @@ final class Components {
     /**
      * Finds the components.
      *
-     * @param within components of the same graph under a walk with one state that allows more
+     * @param within components of the same graph under an automaton with one state that allows more
      *     edges, since a cycle lies within one of these; null if they are not known
      */
-    static Components of(Graph graph, CycleAutomaton walk, @Nullable Components within) {
-        Components found = new Components(graph, walk);
+    static Components of(Graph graph, CycleAutomaton automaton, @Nullable Components within) {
+        Components found = new Components(graph, automaton);
         found.search(within);
         for (int component : found.component) {
             found.any |= component > 0 && ++found.sizes[component] > 1;
@@ -47,7 +48,7 @@ final class Components {
     }
 
     CycleAutomaton walk() {
-        return walk;
+        return automaton;
     }
 
     /** The component of a place. Places that come first in every order have a lower one. */
@@ -74,11 +75,11 @@ final class Components {
         int places = component.length;
         int[] edge = new int[places];
         int[] path = new int[places];
-        int[] open = new int[places];
-        BitSet inner = new BitSet();
-        int opened = 0;
+        int[] stack = new int[places];
+        BitSet nonRoots = new BitSet();
+        int stackSize = 0;
         int index = 1;
-        int last = places;
+        int nextComponent = places;
         for (int root = 0; root < places; root++) {
             if (component[root] != 0 || (within != null && !within.entangled(root / states))) {
                 continue;
@@ -88,30 +89,30 @@ final class Components {
             component[root] = index++;
             while (depth > 0) {
                 int place = path[depth - 1];
-                int next = next(place, edge, within);
+                int next = nextUnvisited(place, edge, within);
                 if (next != CycleAutomaton.NO) {
                     path[depth++] = next;
                     component[next] = index++;
                     continue;
                 }
-                lowest(place, inner, within);
+                lowerToEarliest(place, nonRoots, within);
                 depth--;
-                if (inner.get(place)) {
-                    open[opened++] = place;
+                if (nonRoots.get(place)) {
+                    stack[stackSize++] = place;
                     continue;
                 }
                 index--;
-                while (opened > 0 && component[place] <= component[open[opened - 1]]) {
-                    component[open[--opened]] = last;
+                while (stackSize > 0 && component[place] <= component[stack[stackSize - 1]]) {
+                    component[stack[--stackSize]] = nextComponent;
                     index--;
                 }
-                component[place] = last--;
+                component[place] = nextComponent--;
             }
         }
     }
 
     /** The next place that was not visited; {@link CycleAutomaton#NO} after the last one. */
-    private int next(int place, int[] edge, @Nullable Components within) {
+    private int nextUnvisited(int place, int[] edge, @Nullable Components within) {
         int from = place / states;
         int edges = graph.edges(from);
         while (edge[place] < edges) {
@@ -124,21 +125,21 @@ final class Components {
     }
 
     /** Finds the earliest place that a place reaches, after all places behind it were visited. */
-    private void lowest(int place, BitSet inner, @Nullable Components within) {
+    private void lowerToEarliest(int place, BitSet nonRoots, @Nullable Components within) {
         int edges = graph.edges(place / states);
         for (int edge = 0; edge < edges; edge++) {
             int next = target(place, edge, within);
             if (next != CycleAutomaton.NO && component[next] < component[place]) {
                 component[place] = component[next];
-                inner.set(place);
+                nonRoots.set(place);
             }
         }
     }
 
-    /** Where an edge leads; {@link CycleAutomaton#NO} if the walk does not allow it, or if it leaves the component. */
+    /** Where an edge leads; {@link CycleAutomaton#NO} if the automaton does not allow it, or if it leaves the component. */
     int target(int place, int edge, @Nullable Components within) {
         int from = place / states;
-        int state = walk.next(place % states, graph.label(from, edge));
+        int state = automaton.next(place % states, graph.label(from, edge));
         if (state == CycleAutomaton.NO) {
             return CycleAutomaton.NO;
         }

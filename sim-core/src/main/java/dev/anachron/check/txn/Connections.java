@@ -8,14 +8,18 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.IntConsumer;
 
-/** The order between the connections of each open client. Each connection is a session, whose own order is known. */
+/**
+ * Finds which transactions precede which across the connections of an <i>open</i> client, one with
+ * several connections at once. The order within a connection is known already. In a client's steps,
+ * {@code i} is the call of transaction i, and {@code ~i} its answer.
+ */
 final class Connections {
-    private final Transactions on;
+    private final Transactions txns;
     private final ClientOrder order;
 
-    Connections(Transactions on) {
-        this.on = on;
-        this.order = on.clientOrder();
+    Connections(Transactions txns) {
+        this.txns = txns;
+        this.order = txns.clientOrder();
     }
 
     /** Adds the edges between committed transactions of different connections that follow each other directly. */
@@ -41,12 +45,12 @@ final class Connections {
             Map<Integer, Latest> byKey = new LinkedHashMap<>();
             for (int step : order.steps(client)) {
                 int transaction = step < 0 ? ~step : step;
-                for (int i = on.first(transaction); i < on.end(transaction); i++) {
-                    Latest latest = byKey.computeIfAbsent(on.key(i), _ -> new Latest());
+                for (int i = txns.first(transaction); i < txns.end(transaction); i++) {
+                    Latest latest = byKey.computeIfAbsent(txns.key(i), _ -> new Latest());
                     int operation = i;
                     if (step >= 0) {
                         latest.before(step, writer -> sink.read(writer, step, operation));
-                    } else if (on.writes(i)) {
+                    } else if (txns.writes(i)) {
                         latest.add(transaction);
                     }
                 }
@@ -69,7 +73,7 @@ final class Connections {
 
         void before(int later, IntConsumer sink) {
             for (int earlier : byAnswer) {
-                if (on.session(earlier) != on.session(later)) {
+                if (txns.session(earlier) != txns.session(later)) {
                     sink.accept(earlier);
                 }
             }

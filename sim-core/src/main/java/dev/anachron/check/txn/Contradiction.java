@@ -11,9 +11,12 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Explains why a level allows no order of some writes: with as few transactions as possible.
+ * Explains why an isolation level allows no order of some writes. It first shrinks the set of
+ * transactions as far as possible, and then words the simplest proof for the rest.
  *
- * @param puzzles takes some transactions out of the history
+ * @param on the history
+ * @param story words the verdict
+ * @param puzzles makes the problem of ordering the writes of the given transactions
  */
 record Contradiction(
         Transactions on,
@@ -22,16 +25,16 @@ record Contradiction(
         AnomalyText story,
         Isolation level,
         Function<int[], VersionOrderProblem> puzzles) {
-    /** The greatest number of steps for each attempt with fewer transactions, and for all of them. */
-    private static final long STEPS = 2_000_000;
+    /** The most steps for one try with fewer transactions, and for all tries together. */
+    private static final long STEPS_PER_TRY = 2_000_000;
 
     private static final long ALL_STEPS = 40_000_000;
 
     /** The verdict on some transactions that no order fits. */
     Verdict explained(int[] all) {
         int[] few = fewest(all);
-        VersionOrderProblem puzzle = puzzles.apply(few);
-        Deduction deduction = new Deduction(puzzle, level, edges -> forbidden(puzzle, edges));
+        VersionOrderProblem problem = puzzles.apply(few);
+        Deduction deduction = new Deduction(problem, level, edges -> forbidden(problem, edges));
         Cycle cycle = deduction.certain();
         if (cycle != null) {
             return story.of(cycle, needed(few));
@@ -41,7 +44,7 @@ record Contradiction(
             return mixture;
         }
         Proof proof = deduction.proof();
-        return proof == null ? story.of(few) : story.of(puzzle, proof, needed(few));
+        return proof == null ? story.of(few) : story.of(problem, proof, needed(few));
     }
 
     /** The given transactions, without those that only supply a value to another of them and read from none of them. */
@@ -93,12 +96,12 @@ record Contradiction(
         return on.operationsOf(transaction).anyMatch(i -> on.key(i) == key && on.writes(i));
     }
 
-    /** The cycle that the level forbids among some edges of a puzzle; null if there is none. */
-    private @Nullable Cycle forbidden(VersionOrderProblem puzzle, List<int[]> some) {
+    /** The cycle that the level forbids among edges of the form {from, to, label}; null if there is none. */
+    private @Nullable Cycle forbidden(VersionOrderProblem problem, List<int[]> some) {
         List<int[]> edges = some.stream()
                 .filter(edge -> edge[0] != edge[1] && Edge.of(edge[2]) != Edge.TIME)
                 .map(edge ->
-                        new int[] {puzzle.transaction(edge[0]), puzzle.transaction(edge[1]), edge[2]
+                        new int[] {problem.transaction(edge[0]), problem.transaction(edge[1]), edge[2]
                         })
                 .toList();
         Graph graph = new Graph(
@@ -110,31 +113,31 @@ record Contradiction(
 
     /** Leaves out transactions as long as no order fits the others. */
     private int[] fewest(int[] all) {
-        int[] left = all;
+        int[] remaining = all;
         long steps = ALL_STEPS;
         for (int part = (all.length + 1) / 2; part > 0; part = part == 1 ? 0 : (part + 1) / 2) {
-            for (int from = 0; from < left.length; ) {
+            for (int from = 0; from < remaining.length; ) {
                 int begin = from;
                 int end = from + part;
-                int[] some = left;
+                int[] some = remaining;
                 int[] fewer = IntStream.range(0, some.length)
                         .filter(i -> i < begin || i >= end)
                         .map(i -> some[i])
                         .toArray();
                 Arranging without =
-                        new Arranging(puzzles.apply(fewer), level, Math.min(steps, STEPS));
-                boolean none = without.run() == SearchResult.NONE;
-                steps -= Math.min(steps, STEPS) - without.left();
+                        new Arranging(puzzles.apply(fewer), level, Math.min(steps, STEPS_PER_TRY));
+                boolean stillImpossible = without.run() == SearchResult.NONE;
+                steps -= Math.min(steps, STEPS_PER_TRY) - without.left();
                 if (steps <= 0) {
-                    return none ? fewer : left;
+                    return stillImpossible ? fewer : remaining;
                 }
-                if (none) {
-                    left = fewer;
+                if (stillImpossible) {
+                    remaining = fewer;
                 } else {
                     from = end;
                 }
             }
         }
-        return left;
+        return remaining;
     }
 }

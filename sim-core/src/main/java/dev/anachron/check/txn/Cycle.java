@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
-/** A cycle of transactions: each comes before the next, and the last before the first. */
+/** A cycle of transactions: each comes before the next, and the last before the first. It can shorten itself, and names the anomaly that its edges form. */
 record Cycle(List<Step> steps) {
     Cycle {
         steps = joined(steps);
@@ -30,7 +30,7 @@ record Cycle(List<Step> steps) {
         }
     }
 
-    /** Graphs have time and sessions only between neighbours; one step leads as far as several. */
+    /** Merges consecutive steps of real time, or of a session, into one, since both orders are transitive. */
     private static List<Step> joined(List<Step> steps) {
         List<Step> joined = new ArrayList<>();
         for (Step step : steps) {
@@ -71,10 +71,7 @@ record Cycle(List<Step> steps) {
         return new Cycle(kept);
     }
 
-    /**
-     * The smallest cycle that a reason without data closes with a part of this one; this one if there is
-     * none.
-     */
+    /** The smallest cycle made of a part of this one and one edge of time or of a session; this cycle if there is none. */
     Cycle closed(Edge why, BiPredicate<Integer, Integer> before) {
         for (int length = 1; length < size() - 1; length++) {
             for (int start = 0; start < size(); start++) {

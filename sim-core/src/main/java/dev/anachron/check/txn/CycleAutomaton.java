@@ -6,6 +6,7 @@ package dev.anachron.check.txn;
  * a missed write, since two of these in a row are allowed.
  */
 final class CycleAutomaton {
+    /** The state after an edge that is not allowed. */
     static final int NO = -1;
 
     private final int states;
@@ -19,12 +20,9 @@ final class CycleAutomaton {
     /** Allows every edge, to find the components with cycles. */
     static final CycleAutomaton ALL = new CycleAutomaton(1, new int[Edge.values().length]);
 
-    /**
-     * Accepts the cycles that a level forbids, except those with one missed write, which
-     * {@link MissedWrites} finds.
-     */
+    /** Accepts the cycles that a level forbids, except those with one missed write, which {@link MissedWrites} finds. */
     static CycleAutomaton of(Isolation.Forbids forbids, Isolation.Time time) {
-        // In the order of Edge: WW, WR, RW, CONDITION
+        // One row per state, with the next state for an edge WW, WR, RW and CONDITION.
         int[][] data = switch (forbids) {
             case WRITES -> new int[][] {{0, NO, NO, NO}};
             case WRITES_AND_READS, VANISHING, LOST_UPDATES, FRACTURED, CHAINS, ONE_MISSED ->
@@ -42,7 +40,7 @@ final class CycleAutomaton {
         return of(new int[][] {{0, 0, 1, 1}, {1, 1, NO, NO}}, Edge.WR, time);
     }
 
-    /** An edge of a session or of time counts as one of data does. */
+    /** Builds the table. Edges of a session or of time act like the data edge {@code same}, if the level considers them. */
     private static CycleAutomaton of(int[][] data, Edge same, Isolation.Time time) {
         int kinds = Edge.values().length;
         int[] next = new int[data.length * kinds];

@@ -3,28 +3,28 @@ package dev.anachron.check.txn;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Finds a shortest cycle within components, by a breadth-first search from each place. */
+/**
+ * Finds a shortest forbidden cycle in a graph's {@link Components}, by a breadth-first search from
+ * each <i>place</i>: a transaction with a state of the automaton.
+ */
 final class Cycles {
     /** After a first cycle, the search for a shorter one may take this many steps. */
-    private static final long STEPS = 20_000_000;
+    private static final long MAX_STEPS = 20_000_000;
 
     private final Graph graph;
     private final Components within;
-    private final CycleAutomaton walk;
+    private final CycleAutomaton automaton;
     private final BreadthFirstSearch paths;
     private long steps;
 
     private Cycles(Graph graph, Components within) {
         this.graph = graph;
         this.within = within;
-        this.walk = within.walk();
-        this.paths = new BreadthFirstSearch(graph, walk.states());
+        this.automaton = within.walk();
+        this.paths = new BreadthFirstSearch(graph, automaton.states());
     }
 
-    /**
-     * A shortest cycle of a graph whose components have one. In a very large component it may be
-     * longer.
-     */
+    /** A shortest cycle of a graph whose components have one. In a very large component it may be longer. */
     static Cycle shortest(Graph graph, Components within) {
         return new Cycles(graph, within).search();
     }
@@ -32,8 +32,8 @@ final class Cycles {
     private Cycle search() {
         Cycle best = null;
         int shortest = Integer.MAX_VALUE;
-        for (int start = 0; start < graph.size() * walk.states() && shortest > 2; start++) {
-            if (within.size(within.at(start)) > 1 && (best == null || steps < STEPS)) {
+        for (int start = 0; start < graph.size() * automaton.states() && shortest > 2; start++) {
+            if (within.size(within.at(start)) > 1 && (best == null || steps < MAX_STEPS)) {
                 int origin = start;
                 Cycle found = paths.from(origin, shortest, place -> spread(place, origin));
                 if (found != null) {
@@ -49,7 +49,7 @@ final class Cycles {
     }
 
     private @Nullable Cycle spread(int place, int start) {
-        int from = place / walk.states();
+        int from = place / automaton.states();
         for (int edge = 0; edge < graph.edges(from); edge++) {
             steps++;
             int next = within.target(place, edge, null);

@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Deduction {
     /** A longer proof is too hard to follow. */
-    private static final int STEPS = 4;
+    private static final int MAX_PROOF_STEPS = 4;
     /** With more transactions, pairs of writes are not examined. */
-    private static final int TRANSACTIONS = 60;
+    private static final int MAX_TRANSACTIONS = 60;
 
     /** One version came before another, or else there would be a cycle. */
     record Order(int earlier, int later, Cycle otherwise) {}
@@ -23,32 +23,32 @@ final class Deduction {
     /** Two writes that fit in neither order, with a cycle for each, and the orders that follow before. */
     record Proof(List<Order> steps, int left, int right, Cycle before, Cycle after) {}
 
-    private final VersionOrderProblem puzzle;
+    private final VersionOrderProblem problem;
     private final Isolation level;
     private final Rules rules;
     /** The cycle that a level forbids among these edges; null if it has none. */
     private final Function<List<int[]>, @Nullable Cycle> forbidden;
 
     Deduction(
-            VersionOrderProblem puzzle,
+            VersionOrderProblem problem,
             Isolation level,
             Function<List<int[]>, @Nullable Cycle> forbidden) {
-        this.puzzle = puzzle;
+        this.problem = problem;
         this.level = level;
-        this.rules = new Rules(puzzle, level);
+        this.rules = new Rules(problem, level);
         this.forbidden = forbidden;
     }
 
     /** The cycle that needs no knowledge of unknown orders; null if there is none. */
     @Nullable
     Cycle certain() {
-        return closed(sure(List.of()));
+        return cycleOf(certainOrder(List.of()));
     }
 
     /** The shortest proof that this search finds; null if there is none that a reader could follow. */
     @Nullable
     Proof proof() {
-        if (puzzle.size() > TRANSACTIONS) {
+        if (problem.size() > MAX_TRANSACTIONS) {
             return null;
         }
         Proof direct = search(false);
@@ -61,13 +61,13 @@ final class Deduction {
         int before;
         do {
             before = known.size();
-            for (int left = 0; left < puzzle.versions(); left++) {
-                for (int right : puzzle.sameKey(left)) {
-                    if (left >= right || !Arranging.isOpen(sure(known), left, right)) {
+            for (int left = 0; left < problem.versions(); left++) {
+                for (int right : problem.sameKey(left)) {
+                    if (left >= right || !Arranging.isOpen(certainOrder(known), left, right)) {
                         continue;
                     }
-                    Cycle first = closed(known, left, right);
-                    Cycle second = first == null && !learning ? null : closed(known, right, left);
+                    Cycle first = cycleOf(known, left, right);
+                    Cycle second = first == null && !learning ? null : cycleOf(known, right, left);
                     if (first != null && second != null) {
                         return shortened(known, left, right);
                     }
@@ -94,26 +94,26 @@ final class Deduction {
         List<Order> steps = new ArrayList<>();
         for (int i = needed.nextSetBit(0); i >= 0; i = needed.nextSetBit(i + 1)) {
             Order step = known.get(i);
-            Cycle otherwise = closed(steps, step.later(), step.earlier());
+            Cycle otherwise = cycleOf(steps, step.later(), step.earlier());
             if (otherwise == null) {
                 return null;
             }
             steps.add(new Order(step.earlier(), step.later(), otherwise));
         }
-        Cycle before = closed(steps, left, right);
-        Cycle after = closed(steps, right, left);
-        return before == null || after == null || steps.size() > STEPS
+        Cycle before = cycleOf(steps, left, right);
+        Cycle after = cycleOf(steps, right, left);
+        return before == null || after == null || steps.size() > MAX_PROOF_STEPS
                 ? null
                 : new Proof(steps, left, right, before, after);
     }
 
-    /** Which of the first steps a cycle needs that two versions in this order close. */
+    /** Which of the {@code first} known orders are needed for the cycle that putting {@code left} before {@code right} closes. */
     private BitSet needed(List<Order> known, int first, int left, int right) {
         BitSet needed = new BitSet();
         needed.set(0, first);
         for (int i = first - 1; i >= 0; i--) {
             needed.clear(i);
-            if (closed(needed.stream().mapToObj(known::get).toList(), left, right) == null) {
+            if (cycleOf(needed.stream().mapToObj(known::get).toList(), left, right) == null) {
                 needed.set(i);
             }
         }
@@ -121,29 +121,29 @@ final class Deduction {
     }
 
     /** The cycle that one version before another closes, if some orders are known. */
-    private @Nullable Cycle closed(List<Order> known, int left, int right) {
-        List<BitSet> later = sure(known);
-        Arranging.before(puzzle, later, left, right);
-        return closed(later);
+    private @Nullable Cycle cycleOf(List<Order> known, int left, int right) {
+        List<BitSet> later = certainOrder(known);
+        Arranging.before(problem, later, left, right);
+        return cycleOf(later);
     }
 
-    private @Nullable Cycle closed(List<BitSet> later) {
+    private @Nullable Cycle cycleOf(List<BitSet> later) {
         return rules.follow(later) ? null : forbidden.apply(rules.edges(later));
     }
 
-    /** What is certain, also because a transaction that read a version wrote a later one. */
-    private List<BitSet> sure(List<Order> known) {
-        List<BitSet> sure = puzzle.sure();
-        for (int version = 0; version < puzzle.versions(); version++) {
-            for (int other : puzzle.sameKey(version)) {
-                boolean updated = puzzle.readsOf(version).stream()
-                        .anyMatch(read -> read.reader() == puzzle.writer(other));
+    /** By version, those that certainly come later: by the problem, by the known orders, or since their writer had read it. */
+    private List<BitSet> certainOrder(List<Order> known) {
+        List<BitSet> sure = problem.sure();
+        for (int version = 0; version < problem.versions(); version++) {
+            for (int other : problem.sameKey(version)) {
+                boolean updated = problem.readsOf(version).stream()
+                        .anyMatch(read -> read.reader() == problem.writer(other));
                 if (updated && version != other && level.forbids() != Forbids.WRITES) {
-                    Arranging.before(puzzle, sure, version, other);
+                    Arranging.before(problem, sure, version, other);
                 }
             }
         }
-        known.forEach(order -> Arranging.before(puzzle, sure, order.earlier(), order.later()));
+        known.forEach(order -> Arranging.before(problem, sure, order.earlier(), order.later()));
         return sure;
     }
 }

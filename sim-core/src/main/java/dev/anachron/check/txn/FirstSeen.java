@@ -2,7 +2,7 @@ package dev.anachron.check.txn;
 
 import java.util.Arrays;
 
-/** A first guess at the order of writes that reads do not show. */
+/** Gives {@link OrderSearch} its first guess at the order of writes that reads do not show: the order in which they had visibly taken effect. */
 final class FirstSeen {
     private FirstSeen() {}
 
@@ -12,17 +12,17 @@ final class FirstSeen {
      * come earlier. It must do so if another value is read before and after it (Gibbons and Korach
      * 1997).
      */
-    static int[] chain(Transactions on, Writers writers, Reads reads, Versions known) {
-        Span span = Span.of(on, reads);
-        int[] firstReturn = new int[on.operations()];
-        int[] lastCall = new int[on.operations()];
+    static int[] chain(Transactions txns, Writers writers, Reads reads, Versions known) {
+        Span span = Span.of(txns, reads);
+        int[] firstReturn = new int[txns.operations()];
+        int[] lastCall = new int[txns.operations()];
         Arrays.fill(firstReturn, Transactions.NEVER);
-        for (int transaction = 0; transaction < on.size(); transaction++) {
-            for (int i = on.first(transaction); i < on.end(transaction); i++) {
-                int write = on.writes(i) ? i : reads.saw(i);
+        for (int transaction = 0; transaction < txns.size(); transaction++) {
+            for (int i = txns.first(transaction); i < txns.end(transaction); i++) {
+                int write = txns.writes(i) ? i : reads.saw(i);
                 if (write >= 0) {
                     firstReturn[write] = span.latest(writers.owner(write));
-                    lastCall[write] = Math.max(lastCall[write], on.call(transaction));
+                    lastCall[write] = Math.max(lastCall[write], txns.call(transaction));
                 }
             }
         }
@@ -35,6 +35,7 @@ final class FirstSeen {
         return chain;
     }
 
+    /** Sorts one key's versions. A span packs two moments into a long: a value's first return (upper half) and its last call. */
     private static void sort(int[] chain, int from, int to, int[] firstReturn, int[] lastCall) {
         long[] spans = new long[to - from];
         int count = 0;
@@ -53,6 +54,7 @@ final class FirstSeen {
         long[] sorted = new long[to - from];
         for (int i = from; i < to; i++) {
             int write = chain[i];
+            // Moments are doubled, so that an odd one lies just before the start of a span.
             long at = 2L * firstReturn[write];
             if (firstReturn[write] >= lastCall[write]) {
                 int span =

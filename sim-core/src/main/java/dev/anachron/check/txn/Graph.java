@@ -22,49 +22,51 @@ final class Graph {
     }
 
     private final int size;
-    private final int[] first;
+    /** By transaction, where its stored edges begin in {@link #to} and {@link #label}. */
+    private final int[] firstEdge;
     private final int[] to;
     private final int[] label;
-    private final int[] later;
-    private final int[] laterEnd;
+    /** By transaction, the range of the transactions that directly follow it in real time. */
+    private final int[] timeBegin;
+    private final int[] timeEnd;
 
-    Graph(Transactions on, boolean[] committed, Edges edges) {
-        this.size = on.size();
+    Graph(Transactions txns, boolean[] committed, Edges edges) {
+        this.size = txns.size();
         int[] place = new int[size + 1];
-        edges.into((from, target, what) -> place[from + 1]++);
+        edges.into((from, target, edgeLabel) -> place[from + 1]++);
         for (int i = 0; i < size; i++) {
             place[i + 1] += place[i];
         }
-        this.first = Arrays.copyOf(place, size + 1);
+        this.firstEdge = Arrays.copyOf(place, size + 1);
         this.to = new int[place[size]];
         this.label = new int[place[size]];
-        edges.into((from, target, what) -> {
+        edges.into((from, target, edgeLabel) -> {
             to[place[from]] = target;
-            label[place[from]++] = what;
+            label[place[from]++] = edgeLabel;
         });
-        this.later = new int[size];
-        this.laterEnd = new int[size];
-        time(on, committed);
+        this.timeBegin = new int[size];
+        this.timeEnd = new int[size];
+        findTimeEdges(txns, committed);
     }
 
-    private void time(Transactions on, boolean[] committed) {
+    private void findTimeEdges(Transactions txns, boolean[] committed) {
         int[] firstReturn = new int[size + 1];
         firstReturn[size] = Transactions.NEVER;
         for (int i = size - 1; i >= 0; i--) {
             firstReturn[i] = committed[i]
-                    ? Math.min(firstReturn[i + 1], on.returned(i))
+                    ? Math.min(firstReturn[i + 1], txns.returned(i))
                     : firstReturn[i + 1];
         }
         for (int i = 0; i < size; i++) {
-            if (committed[i] && on.returned(i) != Transactions.NEVER) {
-                later[i] = calledAfter(on, on.returned(i));
-                laterEnd[i] = calledAfter(on, firstReturn[later[i]]);
+            if (committed[i] && txns.returned(i) != Transactions.NEVER) {
+                timeBegin[i] = calledAfter(txns, txns.returned(i));
+                timeEnd[i] = calledAfter(txns, firstReturn[timeBegin[i]]);
             }
         }
     }
 
-    private int calledAfter(Transactions on, int moment) {
-        return BinarySearch.first(0, size, i -> on.call(i) > moment);
+    private int calledAfter(Transactions txns, int moment) {
+        return BinarySearch.first(0, size, i -> txns.call(i) > moment);
     }
 
     int size() {
@@ -73,12 +75,12 @@ final class Graph {
 
     /** The number of edges that begin at a transaction. */
     int edges(int from) {
-        return first[from + 1] - first[from] + laterEnd[from] - later[from];
+        return firstEdge[from + 1] - firstEdge[from] + timeEnd[from] - timeBegin[from];
     }
 
     /** The number of edges from a transaction that come from data or a session. */
     int dataEdges(int from) {
-        return first[from + 1] - first[from];
+        return firstEdge[from + 1] - firstEdge[from];
     }
 
     /** The number of all edges that come from data or a session. */
@@ -88,17 +90,17 @@ final class Graph {
 
     /** Whether one transaction returned before another was called. */
     boolean returnedBefore(int transaction, int other) {
-        return laterEnd[transaction] > 0 && other >= later[transaction];
+        return timeEnd[transaction] > 0 && other >= timeBegin[transaction];
     }
 
     int to(int from, int edge) {
-        int at = first[from] + edge;
-        return at < first[from + 1] ? to[at] : later[from] + at - first[from + 1];
+        int at = firstEdge[from] + edge;
+        return at < firstEdge[from + 1] ? to[at] : timeBegin[from] + at - firstEdge[from + 1];
     }
 
     int label(int from, int edge) {
-        int at = first[from] + edge;
-        return at < first[from + 1] ? label[at] : Edge.TIME.label();
+        int at = firstEdge[from] + edge;
+        return at < firstEdge[from + 1] ? label[at] : Edge.TIME.label();
     }
 
     Cycle.Step step(int from, int edge) {

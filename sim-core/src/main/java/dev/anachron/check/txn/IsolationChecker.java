@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
 
-/** Whether the transactions of a run kept an isolation level. */
+/** The checker for one isolation level. It lets {@link IsolationJudge} judge all levels of a run once, and returns its own level's verdict. */
 public final class IsolationChecker implements Checker {
     /** The usual levels, from the strongest to the weakest. */
     public static final List<Checker> ALL = Isolation.USUAL.levels().stream()
@@ -60,7 +60,7 @@ public final class IsolationChecker implements Checker {
         return isolation == null ? "" : isolation.promise();
     }
 
-    /** A transaction may concern several shards. */
+    /** Judges all shards together, since a transaction may span several. */
     @Override
     public Verdict judge(Dossier run) {
         return check(run);
@@ -71,7 +71,7 @@ public final class IsolationChecker implements Checker {
         return judges(run.history()) ? run.answer(VERDICTS).getOrDefault(level, NONE) : NONE;
     }
 
-    /** A run knows the times of its operations, which a history may not. */
+    /** Gives the evidence of a verdict the ids and times of the run's operations, in place of the judge's numbers of transactions. */
     static Verdict placed(Verdict verdict, IntFunction<Operation> operations) {
         List<Evidence> evidence = verdict.evidence().stream()
                 .map(piece -> placed(piece, operations.apply(piece.operation())))

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which isolation levels a history satisfies. If the whole graph has no cycle, it satisfies
- * all. Otherwise each level is checked within the components that contain the cycles.
+ * all. Otherwise each level is checked within the components that contain the cycles. If reads do
+ * not show the order of writes, {@link OrderSearch} looks for one.
  */
 public final class IsolationJudge {
     /** The default number of steps of a search. */
@@ -31,16 +32,16 @@ public final class IsolationJudge {
 
     private final Transactions withLists;
     private final MixedObjects mixed;
-    private final Transactions on;
+    private final Transactions txns;
     private final long budget;
     private final Anomalies anomalies = new Anomalies();
     private final Writers writers;
     private final AnomalyText story;
     private final Map<String, Verdict> verdicts = new LinkedHashMap<>();
     /** By level, the verdicts of the search for an order of writes. */
-    private final Map<String, Verdict> settled = new LinkedHashMap<>();
+    private final Map<String, Verdict> searchVerdicts = new LinkedHashMap<>();
     /** Levels that the components alone show to be satisfied. */
-    private List<String> free = List.of();
+    private List<String> satisfied = List.of();
 
     private @Nullable Versions versions;
     private @Nullable Reads reads;
@@ -53,10 +54,10 @@ public final class IsolationJudge {
     private IsolationJudge(Transactions withLists, long budget, IntUnaryOperator numbers) {
         this.withLists = withLists;
         this.mixed = new MixedObjects(withLists);
-        this.on = mixed.asRegisters();
+        this.txns = mixed.asRegisters();
         this.budget = budget;
-        this.writers = new Writers(on);
-        this.story = new AnomalyText(on, writers, numbers);
+        this.writers = new Writers(txns);
+        this.story = new AnomalyText(txns, writers, numbers);
     }
 
     /**
@@ -64,46 +65,46 @@ public final class IsolationJudge {
      *
      * @param levels the names of the levels; the usual ones if empty
      */
-    public static Map<String, Verdict> judge(Transactions on, List<String> levels, long budget) {
+    public static Map<String, Verdict> judge(Transactions txns, List<String> levels, long budget) {
         TransactionNumbers numbers = new TransactionNumbers();
-        return judge(on, levels, budget, numbers::of);
+        return judge(txns, levels, budget, numbers::of);
     }
 
     /** Judges a history whose transactions get these numbers in verdicts. */
     static Map<String, Verdict> judge(
-            Transactions on, List<String> levels, long budget, IntUnaryOperator numbers) {
+            Transactions txns, List<String> levels, long budget, IntUnaryOperator numbers) {
         Set<String> wanted = new TreeSet<>(levels);
         LevelMap map = Isolation.USUAL;
         if (!levels.isEmpty()) {
             levels.forEach(name -> Isolation.MAP.implied(name).stream()
                     .filter(Isolation.USUAL::has)
                     .forEach(wanted::add));
-            levels.forEach(name -> wanted.addAll(easier(name)));
+            levels.forEach(name -> wanted.addAll(strongerLevels(name)));
             map = Isolation.MAP.of(wanted);
         }
-        Map<String, Verdict> all = withoutGuesses(on, map, budget, numbers);
+        Map<String, Verdict> all = withoutGuesses(txns, map, budget, numbers);
         Map<String, Verdict> asked = new LinkedHashMap<>();
         map.levels().stream()
                 .map(Level::name)
                 .filter(name -> levels.isEmpty() || levels.contains(name))
                 .forEach(name ->
-                        asked.put(name, timed(name, on, Objects.requireNonNull(all.get(name)))));
+                        asked.put(name, unknownWithoutTimes(name, txns, Objects.requireNonNull(all.get(name)))));
         return asked;
     }
 
     /** A guessed writer can show that a level holds. It cannot show a violation, since another guess might have none. */
     private static Map<String, Verdict> withoutGuesses(
-            Transactions on, LevelMap map, long budget, IntUnaryOperator numbers) {
-        Map<String, Verdict> all = new IsolationJudge(on, budget, numbers).judge(map);
-        if (on.guessed().isEmpty()
+            Transactions txns, LevelMap map, long budget, IntUnaryOperator numbers) {
+        Map<String, Verdict> all = new IsolationJudge(txns, budget, numbers).judge(map);
+        if (txns.guessed().isEmpty()
                 || all.values().stream().noneMatch(verdict -> verdict.status() == Status.INVALID)) {
             return all;
         }
         Verdict doubt =
                 Verdict.unknown("Several transactions without a result wrote the same value to "
-                        + on.keyName(on.guessed().nextSetBit(0))
+                        + txns.keyName(txns.guessed().nextSetBit(0))
                         + ": a read of that does not say which of them it saw.");
-        new IsolationJudge(on.without(on.guessed()), budget, numbers)
+        new IsolationJudge(txns.without(txns.guessed()), budget, numbers)
                 .judge(map)
                 .forEach((level, sure) -> all.computeIfPresent(
                         level,
@@ -113,12 +114,9 @@ public final class IsolationJudge {
         return all;
     }
 
-    /**
-     * Levels that imply one that needs a search. Time and sessions narrow that down, so most histories are decided sooner
-     * by the strongest one.
-     */
-    private static List<String> easier(String name) {
-        Isolation level = known(name);
+    /** The usual levels that imply this one, if it needs a search. Their extra edges of time and sessions often make that search quicker. */
+    private static List<String> strongerLevels(String name) {
+        Isolation level = levelNamed(name);
         return CommitOrder.decides(level) || level.forbids() == Forbids.CHAINS
                 ? List.of()
                 : Isolation.USUAL.levels().stream()
@@ -128,81 +126,81 @@ public final class IsolationJudge {
     }
 
     /** Without times, a level that demands the order of real time can be violated, but not be shown to hold. */
-    private static Verdict timed(String level, Transactions on, Verdict verdict) {
-        return on.timed() || known(level).time() != Time.REAL || verdict.status() != Status.VALID
+    private static Verdict unknownWithoutTimes(String level, Transactions txns, Verdict verdict) {
+        return txns.timed() || levelNamed(level).time() != Time.REAL || verdict.status() != Status.VALID
                 ? verdict
                 : Verdict.unknown("The history does not say which transactions returned before"
                         + " others were called.");
     }
 
-    private String repeated(int write) {
-        if (on.value(write) == Transactions.NOTHING) {
-            int line = on.line(writers.owner(write));
-            String key = on.keyText(write);
-            return key + "=" + on.valueText(write) + " was written"
+    private String repeatedValueText(int write) {
+        if (txns.value(write) == Transactions.NOTHING) {
+            int line = txns.line(writers.owner(write));
+            String key = txns.keyText(write);
+            return key + "=" + txns.valueText(write) + " was written"
                     + (line == 0 ? "" : ", in line " + line) + ", although " + key
                     + " held that at first: a read of that does not say which of them it saw.";
         }
-        int first = writers.owner(writers.of(on.key(write), on.value(write)));
+        int first = writers.owner(writers.of(txns.key(write), txns.value(write)));
         int second = writers.owner(write);
-        String lines = on.line(first) == 0
+        String lines = txns.line(first) == 0
                 ? ""
                 : first == second
-                        ? ", in line " + on.line(first)
-                        : ", in lines " + on.line(first) + " and " + on.line(second);
+                        ? ", in line " + txns.line(first)
+                        : ", in lines " + txns.line(first) + " and " + txns.line(second);
         return (first == second
-                        ? "One transaction does the same more than once, " + on.text(write)
-                        : "Two transactions " + on.text(write))
+                        ? "One transaction does the same more than once, " + txns.text(write)
+                        : "Two transactions " + txns.text(write))
                 + lines + ": a read of that does not say which of them it saw.";
     }
 
     private Map<String, Verdict> judge(LevelMap map) {
         if (writers.repeated() != Writers.NONE) {
-            return judgeOthers(map);
+            return judgeWithoutRepeats(map);
         }
-        versions = Versions.of(on, writers, anomalies);
-        reads = new Reads(on, writers, versions, anomalies);
+        versions = Versions.of(txns, writers, anomalies);
+        reads = new Reads(txns, writers, versions, anomalies);
         search = versions.allSure()
                 ? null
-                : new OrderSearch(on, writers, reads, versions, story, map, budget);
-        if (search == null || on.hinted()) {
+                : new OrderSearch(txns, writers, reads, versions, story, map, budget);
+        if (search == null || txns.hinted()) {
             versions = search == null ? versions : versions.hinted();
             ordering = ordering(versions);
-            free = free(ordering, map);
+            satisfied = satisfiedLevels(ordering, map);
             if (search != null) {
                 search.beginWith(versions, ordering);
             }
         } else {
             String held = settle(search, map);
-            free = held == null ? free(search.ordering(), map) : List.of(held);
+            satisfied = held == null ? satisfiedLevels(search.ordering(), map) : List.of(held);
         }
         List<Level> weakestFirst = new ArrayList<>(map.levels());
         Collections.reverse(weakestFirst);
         for (Level level : weakestFirst) {
-            Verdict verdict = judge(known(level.name()), map);
+            Verdict verdict = judge(levelNamed(level.name()), map);
             verdicts.put(level.name(), verdict);
             if (verdict.status() == Status.VALID) {
                 // The search for a weaker level may have given up.
                 map.implied(level.name())
                         .forEach(weaker -> verdicts.computeIfPresent(
                                 weaker,
-                                (_, own) -> own.status() == Status.UNKNOWN ? verdict : own));
+                                (_, ownVerdict) -> ownVerdict.status() == Status.UNKNOWN ? verdict : ownVerdict));
             }
         }
         return verdicts;
     }
 
     private Ordering ordering(Versions order) {
-        return new Precedence(on, writers, order, Objects.requireNonNull(reads)).ordering();
+        return new Precedence(txns, writers, order, Objects.requireNonNull(reads)).ordering();
     }
 
     /** Judges without the keys of values that were written twice. A violation on the other keys remains one. */
-    private Map<String, Verdict> judgeOthers(LevelMap map) {
-        Verdict doubt = Verdict.unknown(repeated(writers.repeated()));
-        boolean read = IntStream.range(0, on.operations())
-                .anyMatch(i -> !on.writes(i)
-                        && writers.doubtful().get(on.key(i))
-                        && on.ok(writers.owner(i)));
+    private Map<String, Verdict> judgeWithoutRepeats(LevelMap map) {
+        Verdict doubt = Verdict.unknown(repeatedValueText(writers.repeated()));
+        boolean read = IntStream.range(0, txns.operations())
+                .anyMatch(i -> !txns.writes(i)
+                        && writers.doubtful().get(txns.key(i))
+                        && txns.ok(writers.owner(i)));
         new IsolationJudge(withLists.without(writers.doubtful()), budget, story::number)
                 .judge(map)
                 .forEach((level, verdict) -> verdicts.put(
@@ -221,28 +219,28 @@ public final class IsolationJudge {
             return null;
         }
         for (Level level : map.levels()) {
-            Isolation isolation = known(level.name());
+            Isolation isolation = levelNamed(level.name());
             if (!Ordering.searches(isolation.forbids()) || search.decides(isolation)) {
                 Verdict verdict = search.judge(isolation);
                 if (verdict == null) {
                     return level.name();
                 }
-                settled.put(level.name(), verdict);
+                searchVerdicts.put(level.name(), verdict);
             }
         }
         return null;
     }
 
     /** The levels that the components of the graph alone show to be satisfied. */
-    private static List<String> free(Ordering ordering, LevelMap map) {
+    private static List<String> satisfiedLevels(Ordering ordering, LevelMap map) {
         return map.levels().stream()
-                .map(level -> known(level.name()))
+                .map(level -> levelNamed(level.name()))
                 .filter(ordering::free)
                 .map(Isolation::name)
                 .toList();
     }
 
-    private static Isolation known(String name) {
+    private static Isolation levelNamed(String name) {
         Isolation level = Isolation.of(name);
         if (level == null) {
             throw new IllegalArgumentException("no level is called " + name);
@@ -260,13 +258,13 @@ public final class IsolationJudge {
         Optional<String> broken = map.brokenBelow(verdicts, name);
         if (broken.isPresent()) {
             Verdict cause = Objects.requireNonNull(verdicts.get(broken.get()));
-            Verdict own = settled.get(name);
-            if (own != null && isShorter(own, cause)) {
-                return own;
+            Verdict ownVerdict = searchVerdicts.get(name);
+            if (ownVerdict != null && isShorter(ownVerdict, cause)) {
+                return ownVerdict;
             }
             return LevelMap.includesBroken(broken.get(), cause);
         }
-        boolean follows = free.stream()
+        boolean follows = satisfied.stream()
                 .anyMatch(other -> other.equals(name) || map.implied(other).contains(name));
         if (follows) {
             return kept(level);
@@ -281,7 +279,7 @@ public final class IsolationJudge {
                             + " steps; --budget gives it more.")
                     : shortest(level, cycle, Objects.requireNonNull(ordering));
         }
-        Verdict verdict = settled.containsKey(name) ? settled.get(name) : search.judge(level);
+        Verdict verdict = searchVerdicts.containsKey(name) ? searchVerdicts.get(name) : search.judge(level);
         return verdict == null ? kept(level) : verdict;
     }
 
@@ -293,18 +291,18 @@ public final class IsolationJudge {
         Verdict whole = story.of(cycle);
         Versions versions = Objects.requireNonNull(this.versions);
         Reads reads = Objects.requireNonNull(this.reads);
-        int[] few = new Neighbours(on, writers, reads, versions, ordering).few(level, cycle);
+        int[] few = new Neighbours(txns, writers, reads, versions, ordering).few(level, cycle);
         if (cycle.size() == 2 || few.length > OrderSearch.FEW) {
             return whole;
         }
         Verdict smaller = new Contradiction(
-                        on,
+                        txns,
                         writers,
                         reads,
                         story,
                         level,
                         some -> new VersionOrderProblem(
-                                on,
+                                txns,
                                 versions,
                                 versions::end,
                                 reads,
@@ -340,7 +338,7 @@ public final class IsolationJudge {
                 ? Objects.requireNonNull(search).related()
                 : ordering.graph().dataEdges() > 0;
         // The order of a session relates transactions even if none of them wrote.
-        if (related && IntStream.range(0, on.operations()).anyMatch(on::writes)) {
+        if (related && IntStream.range(0, txns.operations()).anyMatch(txns::writes)) {
             return Verdict.valid("There is no forbidden cycle.");
         }
         return Objects.requireNonNull(reads).afterOwnWrite()

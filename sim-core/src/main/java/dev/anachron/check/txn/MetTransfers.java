@@ -12,38 +12,36 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Which transactions met when all accounts together show a wrong total. */
+/** Explains a wrong total of a bank by the transfers behind it: a lost update, or a transfer that the read saw only in part. */
 final class MetTransfers {
     private final History history;
     private final TransactionNumbers numbers;
     private final String reason;
-    private final Evidence wrong;
+    private final Evidence wrongRead;
 
     /**
-     * About a wrong total.
+     * Prepares the explanation of a wrong total.
      *
      * @param reason what is wrong with it
-     * @param wrong the read that shows it
+     * @param wrongRead the read that shows it
      */
-    MetTransfers(Dossier run, String reason, Evidence wrong) {
+    MetTransfers(Dossier run, String reason, Evidence wrongRead) {
         this.history = run.history();
         this.numbers = TransactionNumbers.of(run);
         this.reason = reason;
-        this.wrong = wrong;
+        this.wrongRead = wrongRead;
     }
 
-    /**
-     * Two transfers, one of which lost its effect; otherwise one that the read saw only in part.
-     */
+    /** A verdict on two transfers, one of which lost its effect; otherwise on one that the read saw only in part. */
     Optional<Verdict> explained() {
-        return lost().or(this::half);
+        return lostUpdate().or(this::partialTransfer);
     }
 
-    /** Both read the same balance, and each wrote what it computed from that: the first write is lost. */
-    private Optional<Verdict> lost() {
+    /** Finds two transfers that read the same version of a balance and both overwrote it, so that the first write is lost. */
+    private Optional<Verdict> lostUpdate() {
         Map<String, Operation> updates = new TreeMap<>();
         for (Operation operation : history.operations()) {
-            if (!operation.ok() || operation.returnedNanos() > wrong.atNanos()) {
+            if (!operation.ok() || operation.returnedNanos() > wrongRead.atNanos()) {
                 continue;
             }
             for (Action write : Contents.actions(operation)) {
@@ -52,7 +50,7 @@ final class MetTransfers {
                     String balance = read.key() + " " + read.version();
                     Operation other = updates.putIfAbsent(balance, operation);
                     if (other != null && other.id() != operation.id()) {
-                        return Optional.of(lost(other, operation, read));
+                        return Optional.of(lostUpdate(other, operation, read));
                     }
                 }
             }
@@ -72,7 +70,7 @@ final class MetTransfers {
         return last;
     }
 
-    private Verdict lost(Operation earlier, Operation later, Action read) {
+    private Verdict lostUpdate(Operation earlier, Operation later, Action read) {
         Action byEarlier = written(earlier, read.key());
         Action byLater = written(later, read.key());
         boolean inOrder = byEarlier.version() <= byLater.version();
@@ -84,13 +82,13 @@ final class MetTransfers {
                         + text(inOrder ? byLater : byEarlier) + " replaced " + name(first.id())
                         + "'s of "
                         + text(inOrder ? byEarlier : byLater) + ".",
-                List.of(evidence(first), evidence(second), wrong));
+                List.of(evidence(first), evidence(second), wrongRead));
     }
 
-    /** The read saw what a transfer gave to one account, and not yet what it took from the other. */
-    private Optional<Verdict> half() {
+    /** Finds a transfer of which the read saw one write and missed the other. */
+    private Optional<Verdict> partialTransfer() {
         Map<String, Long> seen = new TreeMap<>();
-        Contents.actions(history.operation(wrong.operation()))
+        Contents.actions(history.operation(wrongRead.operation()))
                 .forEach(read -> seen.put(read.key(), read.version()));
         for (Operation operation : history.operations()) {
             Action shown = null;
@@ -105,13 +103,13 @@ final class MetTransfers {
             if (shown != null && missing != null) {
                 String writer = name(operation.id());
                 return Optional.of(Verdict.invalid(
-                        reason + " " + name(wrong.operation()) + " read all accounts"
-                                + (operation.precedes(history.operation(wrong.operation()))
+                        reason + " " + name(wrongRead.operation()) + " read all accounts"
+                                + (operation.precedes(history.operation(wrongRead.operation()))
                                         ? ""
                                         : " while " + writer + " committed")
                                 + ": it saw " + writer + "'s write of "
                                 + text(shown) + " and missed that of " + text(missing) + ".",
-                        List.of(evidence(operation), wrong)));
+                        List.of(evidence(operation), wrongRead)));
             }
         }
         return Optional.empty();

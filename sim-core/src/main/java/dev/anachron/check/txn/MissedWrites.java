@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
 final class MissedWrites {
     private static final int NONE = -1;
 
-    private final Transactions on;
+    private final Transactions txns;
     private final Reads reads;
     private final Graph graph;
-    private final Components tangles;
+    private final Components components;
     private final Isolation level;
-    /** A walk over all edges but missed writes. */
-    private final CycleAutomaton others;
+    /** Accepts all edges except missed writes. */
+    private final CycleAutomaton automaton;
 
     private final int[] position;
     private final BreadthFirstSearch paths;
@@ -31,22 +31,22 @@ final class MissedWrites {
     /**
      * Prepares a search, which can run once.
      *
-     * @param tangles the components of the whole graph
+     * @param components the components of the whole graph
      * @param budget the number of steps that it may take
      */
     MissedWrites(
-            Transactions on,
+            Transactions txns,
             Reads reads,
             Graph graph,
-            Components tangles,
+            Components components,
             Isolation level,
             long budget) {
-        this.on = on;
+        this.txns = txns;
         this.reads = reads;
         this.graph = graph;
-        this.tangles = tangles;
+        this.components = components;
         this.level = level;
-        this.others = CycleAutomaton.of(Forbids.WRITES_AND_READS, level.time());
+        this.automaton = CycleAutomaton.of(Forbids.WRITES_AND_READS, level.time());
         this.budget = budget;
         this.position = positions();
         this.paths = new BreadthFirstSearch(graph, 2);
@@ -57,17 +57,17 @@ final class MissedWrites {
      * next, the one that was called first does.
      */
     private int[] positions() {
-        int[] open = new int[on.size()];
+        int[] waitingFor = new int[txns.size()];
         BitSet ready = new BitSet();
-        for (int i = 0; i < on.size(); i++) {
+        for (int i = 0; i < txns.size(); i++) {
             for (int edge = 0; edge < graph.edges(i); edge++) {
-                open[graph.to(i, edge)] += follows(i, edge) ? 1 : 0;
+                waitingFor[graph.to(i, edge)] += follows(i, edge) ? 1 : 0;
             }
         }
-        for (int i = 0; i < on.size(); i++) {
-            ready.set(i, tangles.entangled(i) && open[i] == 0);
+        for (int i = 0; i < txns.size(); i++) {
+            ready.set(i, components.entangled(i) && waitingFor[i] == 0);
         }
-        int[] found = new int[on.size()];
+        int[] found = new int[txns.size()];
         int count = 0;
         int next = ready.nextSetBit(0);
         while (next >= 0) {
@@ -76,7 +76,7 @@ final class MissedWrites {
             int lowest = next;
             for (int edge = 0; edge < graph.edges(next); edge++) {
                 int to = graph.to(next, edge);
-                if (follows(next, edge) && --open[to] == 0) {
+                if (follows(next, edge) && --waitingFor[to] == 0) {
                     ready.set(to);
                     lowest = Math.min(lowest, to);
                 }
@@ -87,11 +87,11 @@ final class MissedWrites {
     }
 
     private boolean follows(int from, int edge) {
-        return others.next(0, graph.label(from, edge)) != CycleAutomaton.NO
-                && tangles.at(from) == tangles.at(graph.to(from, edge));
+        return automaton.next(0, graph.label(from, edge)) != CycleAutomaton.NO
+                && components.at(from) == components.at(graph.to(from, edge));
     }
 
-    /** Whether the search ended early. */
+    /** Whether the search ran out of budget. */
     boolean exhausted() {
         return budget < 0;
     }
@@ -100,22 +100,22 @@ final class MissedWrites {
     @Nullable
     Cycle shortest() {
         Cycle best = null;
-        for (int reader = 0; reader < on.size(); reader++) {
+        for (int reader = 0; reader < txns.size(); reader++) {
             for (int edge = 0;
-                    tangles.entangled(reader) && edge < graph.dataEdges(reader);
+                    components.entangled(reader) && edge < graph.dataEdges(reader);
                     edge++) {
                 int shorterThan = best == null ? Integer.MAX_VALUE : best.size();
                 if (budget < 0 || shorterThan == 2) {
                     return best;
                 }
-                Cycle found = missed(reader, edge) ? from(reader, edge, shorterThan) : null;
+                Cycle found = isMissedWrite(reader, edge) ? cycleFrom(reader, edge, shorterThan) : null;
                 best = found == null ? best : found;
             }
         }
         return best;
     }
 
-    private boolean missed(int reader, int edge) {
+    private boolean isMissedWrite(int reader, int edge) {
         Edge why = Edge.of(graph.label(reader, edge));
         int writer = graph.to(reader, edge);
         boolean counts = why == Edge.RW
@@ -123,11 +123,11 @@ final class MissedWrites {
                         && level.forbids() != Forbids.VANISHING
                         && level.forbids() != Forbids.LOST_UPDATES);
         return counts
-                && tangles.at(reader) == tangles.at(writer)
+                && components.at(reader) == components.at(writer)
                 && position[writer] < position[reader];
     }
 
-    private @Nullable Cycle from(int reader, int edge, int shorterThan) {
+    private @Nullable Cycle cycleFrom(int reader, int edge, int shorterThan) {
         int key = Edge.key(graph.label(reader, edge));
         int start = 2 * graph.to(reader, edge);
         // The missed write is one step of the cycle already.
@@ -141,7 +141,7 @@ final class MissedWrites {
             budget--;
             int to = graph.to(from, edge);
             int state = follows(from, edge)
-                    ? next(place % 2, graph.label(from, edge), key, to == reader)
+                    ? nextState(place % 2, graph.label(from, edge), key, to == reader)
                     : NONE;
             if (state == NONE || position[to] > position[reader]) {
                 continue;
@@ -158,10 +158,11 @@ final class MissedWrites {
     }
 
     /**
-     * State 0 follows later versions of the missed key. State 1 follows transactions that read from
-     * their writers, or came after them.
+     * The search has two states, and visits places {@code 2 * transaction + state}. State 0 follows
+     * later versions of the missed key. State 1 follows transactions that read from their writers,
+     * or came after them.
      */
-    private int next(int state, int label, int key, boolean last) {
+    private int nextState(int state, int label, int key, boolean last) {
         Edge why = Edge.of(label);
         boolean later = state == 0 && why == Edge.WW && Edge.key(label) == key;
         if (level.forbids() == Forbids.ONE_MISSED || later) {
@@ -194,9 +195,9 @@ final class MissedWrites {
         int key = Edge.key(graph.label(reader, missed));
         int writer = graph.to(reader, missed);
         boolean saw = false;
-        for (int i = on.first(reader); i < on.end(reader); i++) {
+        for (int i = txns.first(reader); i < txns.end(reader); i++) {
             if (reads.saw(i) != Reads.NONE) {
-                if (saw && on.key(i) == key && isBefore(i, writer)) {
+                if (saw && txns.key(i) == key && isBefore(i, writer)) {
                     return true;
                 }
                 saw |= reads.source(i) == other;
@@ -208,13 +209,13 @@ final class MissedWrites {
     /** Whether a read returned a version before one of that transaction. */
     private boolean isBefore(int read, int writer) {
         return reads.saw(read) == Reads.INITIAL
-                || comesBefore(reads.source(read), writer, on.key(read));
+                || comesBefore(reads.source(read), writer, txns.key(read));
     }
 
     /** Whether one transaction wrote an earlier version of a key than the other. */
     private boolean comesBefore(int earlier, int later, int key) {
         int from = earlier;
-        for (int steps = 0; from != NONE && from != later && steps < on.size(); steps++) {
+        for (int steps = 0; from != NONE && from != later && steps < txns.size(); steps++) {
             int next = NONE;
             for (int edge = 0; edge < graph.dataEdges(from); edge++) {
                 int label = graph.label(from, edge);

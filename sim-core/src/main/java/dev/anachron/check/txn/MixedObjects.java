@@ -7,29 +7,30 @@ import java.util.BitSet;
 import java.util.stream.IntStream;
 
 /**
- * Objects that some transactions write as a whole and others append to. A write empties the list, so no
- * read shows all versions. They are judged as registers, and an order that fits must also give each list.
+ * Lets {@link IsolationJudge} handle objects that some transactions write as a whole and others
+ * append to. A write empties the list, so no read shows all versions. They are judged as registers,
+ * and an order that fits must also give each list.
  */
 final class MixedObjects {
     private static final int NONE = Writers.NONE;
     /** The version before a write that is in no order, since it never took effect. */
     private static final int ABORTED = -2;
 
-    private final Transactions on;
+    private final Transactions txns;
     private final int[] reads;
 
-    MixedObjects(Transactions on) {
-        this.on = on;
+    MixedObjects(Transactions txns) {
+        this.txns = txns;
         BitSet written = new BitSet();
         BitSet appended = new BitSet();
-        for (int i = 0; i < on.operations(); i++) {
-            if (on.writes(i)) {
-                (on.kind(i) == Kind.WRITE ? written : appended).set(on.key(i));
+        for (int i = 0; i < txns.operations(); i++) {
+            if (txns.writes(i)) {
+                (txns.kind(i) == Kind.WRITE ? written : appended).set(txns.key(i));
             }
         }
         written.and(appended);
-        this.reads = IntStream.range(0, written.isEmpty() ? 0 : on.operations())
-                .filter(i -> on.kind(i) == Kind.READ_LIST && written.get(on.key(i)))
+        this.reads = IntStream.range(0, written.isEmpty() ? 0 : txns.operations())
+                .filter(i -> txns.kind(i) == Kind.READ_LIST && written.get(txns.key(i)))
                 .toArray();
     }
 
@@ -41,14 +42,14 @@ final class MixedObjects {
     /** The history in which these reads return the last item, or one that nothing appended. */
     Transactions asRegisters() {
         if (!any()) {
-            return on;
+            return txns;
         }
-        Writers writers = new Writers(on);
-        return on.asRegisters(reads, read -> {
+        Writers writers = new Writers(txns);
+        return txns.asRegisters(reads, read -> {
             int item = Transactions.NOTHING;
-            for (int i = 0; i < on.length(read); i++) {
-                item = on.item(read, i);
-                if (writers.of(on.key(read), item) == NONE) {
+            for (int i = 0; i < txns.length(read); i++) {
+                item = txns.item(read, i);
+                if (writers.of(txns.key(read), item) == NONE) {
                     break;
                 }
             }
@@ -58,7 +59,7 @@ final class MixedObjects {
 
     /** Whether each list has exactly the items that were appended since the last write, in this order. */
     boolean explainedBy(Versions order, Writers writers) {
-        int[] previous = new int[on.operations()];
+        int[] previous = new int[txns.operations()];
         Arrays.fill(previous, ABORTED);
         for (int key = 0; key < order.keys(); key++) {
             for (int place = order.begin(key); place < order.end(key); place++) {
@@ -71,13 +72,13 @@ final class MixedObjects {
 
     private boolean explained(int read, int[] previous, Writers writers) {
         int last = NONE;
-        for (int i = 0; i < on.length(read); i++) {
-            int append = writers.of(on.key(read), on.item(read, i));
+        for (int i = 0; i < txns.length(read); i++) {
+            int append = writers.of(txns.key(read), txns.item(read, i));
             if (append == NONE) {
                 return false;
             }
             int before = previous[append];
-            boolean first = before < 0 || on.kind(before) == Kind.WRITE;
+            boolean first = before < 0 || txns.kind(before) == Kind.WRITE;
             if (before != ABORTED && (i == 0 ? !first : before != last)) {
                 return false;
             }

@@ -17,7 +17,7 @@ final class Neighbours {
     /** At most this many transactions are examined together. */
     static final int MOST = 600;
 
-    private final Transactions on;
+    private final Transactions txns;
     private final Reads reads;
     private final Versions versions;
     private final Ordering ordering;
@@ -25,13 +25,13 @@ final class Neighbours {
 
     /** Selects from a history with the best order of writes so far. */
     Neighbours(
-            Transactions on, Writers writers, Reads reads, Versions versions, Ordering ordering) {
-        this.on = on;
+            Transactions txns, Writers writers, Reads reads, Versions versions, Ordering ordering) {
+        this.txns = txns;
         this.reads = reads;
         this.versions = versions;
         this.ordering = ordering;
         this.committed =
-                IntStream.range(0, on.size()).filter(writers::committed).toArray();
+                IntStream.range(0, txns.size()).filter(writers::committed).toArray();
     }
 
     /** Whether all transactions can be examined together, which decides for certain. */
@@ -39,10 +39,7 @@ final class Neighbours {
         return committed.length <= most;
     }
 
-    /**
-     * Transactions that wrote what these read, or read what these wrote. Another order of writes
-     * must fit them, too.
-     */
+    /** Transactions that wrote what these read, or read what these wrote. Another order of writes must fit them, too. */
     BitSet around(int[] some) {
         BitSet around = new BitSet();
         if (some.length == committed.length) {
@@ -60,10 +57,7 @@ final class Neighbours {
         return around;
     }
 
-    /**
-     * The transactions of a cycle, those from which they read, and the last ones that one certainly should not have
-     * missed.
-     */
+    /** The transactions of a cycle, those from which they read, and for each missed key its last writer that certainly came before. */
     int[] few(Isolation level, Cycle cycle) {
         BitSet few = new BitSet();
         for (Cycle.Step step : cycle.steps()) {
@@ -83,7 +77,7 @@ final class Neighbours {
                 .map(versions::owner)
                 .filter(writer -> level.time() == Time.REAL
                         ? ordering.graph().returnedBefore(writer, transaction)
-                        : on.precedesInSession(writer, transaction))
+                        : txns.precedesInSession(writer, transaction))
                 .findFirst();
     }
 
@@ -91,7 +85,7 @@ final class Neighbours {
     private IntStream neighbours(int transaction, Predicate<Edge> kinds) {
         Graph graph = ordering.graph();
         return IntStream.concat(
-                on.operationsOf(transaction)
+                txns.operationsOf(transaction)
                         .map(reads::source)
                         .filter(source -> source != Reads.NONE),
                 IntStream.range(0, graph.dataEdges(transaction))
@@ -99,9 +93,7 @@ final class Neighbours {
                         .map(edge -> graph.to(transaction, edge)));
     }
 
-    /**
-     * The groups to examine: all transactions together, if wanted; otherwise connected ones, or those near a cycle.
-     */
+    /** The groups to examine: all transactions together, if wanted; otherwise connected ones, or those near a cycle. */
     List<int[]> groups(Isolation level, Cycle cycle, boolean together) {
         if (together) {
             return List.of(committed);
@@ -112,7 +104,7 @@ final class Neighbours {
         }
         int states = components.walk().states();
         Map<Integer, IntList> byComponent = new TreeMap<>();
-        for (int i = 0; i < on.size(); i++) {
+        for (int i = 0; i < txns.size(); i++) {
             for (int state = 0; state < states; state++) {
                 int component = components.at(i * states + state);
                 if (components.size(component) > 1) {

@@ -24,19 +24,18 @@ import org.jspecify.annotations.Nullable;
  * no order fits the whole history. Otherwise their order is adopted.
  */
 final class OrderSearch {
-    // Levels that are decided without a search, and whose orders of writes are good ones to begin
-    // with
+    // Levels that need no search. Their orders of writes are good starting points.
     private static final String CAUSAL = "strong-session-transactional-causal";
     private static final String ATOMIC = "strong-session-read-atomic";
 
-    /** So many transactions are examined at once, in the hope that others do not matter. */
+    /** Up to this many transactions are examined at once, in the hope that others do not matter. */
     static final int FEW = 60;
 
-    private static final int ROUNDS = 30;
+    private static final int MAX_ROUNDS = 30;
     /** In this many rounds, each cycle is examined by itself. */
-    private static final int ALONE = 4;
+    private static final int SEPARATE_ROUNDS = 4;
 
-    private final Transactions on;
+    private final Transactions txns;
     private final Writers writers;
     private final Reads reads;
     private final Versions known;
@@ -48,23 +47,23 @@ final class OrderSearch {
     /** By name, the levels that were decided without a search. */
     private final Map<String, CommitOrder> decided = new TreeMap<>();
 
-    /** Whether an order was looked for that is right but for stale reads, and whether there is one. */
-    private boolean triedWithout;
+    /** Whether the search without stale readers was tried, and whether it or the store supplied an order worth keeping. */
+    private boolean triedWithoutStale;
 
-    private boolean likely;
+    private boolean hasGoodOrder;
 
     private @Nullable Versions arranged;
     private @Nullable Ordering ordering;
 
     OrderSearch(
-            Transactions on,
+            Transactions txns,
             Writers writers,
             Reads reads,
             Versions known,
             AnomalyText story,
             LevelMap map,
             long budget) {
-        this.on = on;
+        this.txns = txns;
         this.writers = writers;
         this.reads = reads;
         this.known = known;
@@ -77,8 +76,8 @@ final class OrderSearch {
     void beginWith(Versions hinted, Ordering itsOrdering) {
         arranged = hinted;
         ordering = itsOrdering;
-        triedWithout = true;
-        likely = true;
+        triedWithoutStale = true;
+        hasGoodOrder = true;
     }
 
     /** The history with the best order so far. */
@@ -92,14 +91,14 @@ final class OrderSearch {
     /** The best order of writes so far. */
     Versions arranged() {
         if (arranged == null) {
-            Versions first = known.arranged(FirstSeen.chain(on, writers, reads, known));
+            Versions first = known.arranged(FirstSeen.chain(txns, writers, reads, known));
             arranged = first;
             ordering = ordering(first);
             if (ordering.tangles().any()) {
                 // Without times, the order of the file may be that of time, or mean nothing.
-                int[] better = on.timed()
-                        ? SerialRun.chain(on, writers, known, reads, budget)
-                        : committed(first.chain());
+                int[] better = txns.timed()
+                        ? SerialRun.chain(txns, writers, known, reads, budget)
+                        : commitOrder(first.chain());
                 if (better.length > 0) {
                     arrange(better);
                 }
@@ -114,7 +113,7 @@ final class OrderSearch {
     }
 
     /** If nothing tells when transactions ran: an order that explains what each of them had seen. */
-    private int[] committed(int[] otherwise) {
+    private int[] commitOrder(int[] otherwise) {
         for (String name : map.has(CAUSAL) ? List.of(CAUSAL, ATOMIC) : List.of(ATOMIC)) {
             CommitOrder order = decided(name);
             if (order.holds()) {
@@ -128,7 +127,7 @@ final class OrderSearch {
         return decided.computeIfAbsent(
                 level,
                 name -> new CommitOrder(
-                        on, writers, known, reads, Objects.requireNonNull(Isolation.of(name))));
+                        txns, writers, known, reads, Objects.requireNonNull(Isolation.of(name))));
     }
 
     /** Whether any transaction read, missed or overwrote something of another one. */
@@ -138,7 +137,7 @@ final class OrderSearch {
     }
 
     private Ordering ordering(Versions versions) {
-        return new Precedence(on, writers, versions, reads).ordering();
+        return new Precedence(txns, writers, versions, reads).ordering();
     }
 
     /** The verdict on a level; null if it holds. */
@@ -160,19 +159,19 @@ final class OrderSearch {
             // What was tried in vain for this level is no good start for the next one.
             arranged = before;
             ordering = order;
-            if (level.time() == Time.REAL && !triedWithout) {
-                triedWithout = true;
-                int[] chain = new StaleReaders(on, known, this::searchStrict).chainWithout(verdict);
+            if (level.time() == Time.REAL && !triedWithoutStale) {
+                triedWithoutStale = true;
+                int[] chain = new StaleReaders(txns, known, this::searchStrict).chainWithout(verdict);
                 if (chain.length > 0) {
                     arrange(chain);
-                    likely = true;
+                    hasGoodOrder = true;
                 }
             }
         }
         return verdict;
     }
 
-    /** Searches anew, in a history without some readers. */
+    /** Searches again, in a history without some readers. */
     private StaleReaders.Strict searchStrict(Transactions fewer) {
         Anomalies none = new Anomalies();
         Writers itsWriters = new Writers(fewer);
@@ -195,7 +194,7 @@ final class OrderSearch {
     private @Nullable Verdict decide(Isolation level) {
         CommitOrder order = decided(level.name());
         if (order.holds()) {
-            if (!likely) {
+            if (!hasGoodOrder) {
                 arrange(order.chain());
             }
             return null;
@@ -204,19 +203,19 @@ final class OrderSearch {
     }
 
     private @Nullable Verdict find(Isolation level) {
-        long left = budget;
+        long budgetLeft = budget;
         BitSet touched = new BitSet();
         boolean together = false;
-        for (int round = 0; round < ROUNDS; round++) {
-            Cycle cycle = ordering().forbidden(level, left);
+        for (int round = 0; round < MAX_ROUNDS; round++) {
+            Cycle cycle = ordering().forbidden(level, budgetLeft);
             if (cycle == null) {
                 return ordering().exhausted() ? tooLong() : null;
             }
-            Neighbours near = new Neighbours(on, writers, reads, arranged(), ordering());
-            together |= near.areAtMost(round < ROUNDS / 2 ? FEW : Neighbours.MOST);
+            Neighbours near = new Neighbours(txns, writers, reads, arranged(), ordering());
+            together |= near.areAtMost(round < MAX_ROUNDS / 2 ? FEW : Neighbours.MOST);
             int[] few = near.few(level, cycle);
             if (few.length <= FEW
-                    && new Arranging(puzzle(few, new BitSet(), new BitSet()), level, left).run()
+                    && new Arranging(problem(few, new BitSet(), new BitSet()), level, budgetLeft).run()
                             == SearchResult.NONE) {
                 return impossible(level, few);
             }
@@ -224,16 +223,16 @@ final class OrderSearch {
             boolean moved = false;
             BitSet rearranged = new BitSet();
             for (int[] group : near.groups(level, cycle, together)) {
-                int[] some = with(touched, group, round < ALONE ? 0 : Neighbours.MOST / 4);
+                int[] some = withRepaired(touched, group, round < SEPARATE_ROUNDS ? 0 : Neighbours.MOST / 4);
                 BitSet around = near.around(some);
                 if (IntStream.of(some).anyMatch(rearranged::get) || around.intersects(rearranged)) {
                     continue; // it was found with others in their old places
                 }
-                Arranging repair = new Arranging(puzzle(some, around, around), level, left);
+                Arranging repair = new Arranging(problem(some, around, around), level, budgetLeft);
                 BitSet fixed = around;
                 if (around.isEmpty() || repair.run() != SearchResult.FITS) {
                     fixed = new BitSet();
-                    repair = new Arranging(puzzle(some, around, fixed), level, left);
+                    repair = new Arranging(problem(some, around, fixed), level, budgetLeft);
                     SearchResult outcome = repair.run();
                     if (outcome == SearchResult.NONE) {
                         IntStream.of(some).forEach(around::set);
@@ -245,8 +244,8 @@ final class OrderSearch {
                     rearranged.or(around);
                     IntStream.of(some).forEach(rearranged::set);
                 }
-                left = repair.left();
-                moved |= take(repair, chain, fixed);
+                budgetLeft = repair.left();
+                moved |= adopt(repair, chain, fixed);
             }
             if (!moved && (together || !near.areAtMost(Neighbours.MOST))) {
                 break;
@@ -259,11 +258,8 @@ final class OrderSearch {
                         + " fits, and none that is certain contradicts this level.");
     }
 
-    /**
-     * Adds nearby transactions that were repaired before. They belong to the same problem, and one
-     * repair could undo the other.
-     */
-    private static int[] with(BitSet touched, int[] group, int near) {
+    /** Adds nearby transactions that were repaired before. They belong to the same problem, and one repair could undo the other. */
+    private static int[] withRepaired(BitSet touched, int[] group, int near) {
         BitSet all = new BitSet();
         int end = group[group.length - 1] + near;
         int next = touched.nextSetBit(Math.max(0, group[0] - near));
@@ -285,13 +281,13 @@ final class OrderSearch {
                 : ordering().graph();
     }
 
-    private VersionOrderProblem puzzle(int[] some, BitSet around, BitSet fixed) {
+    private VersionOrderProblem problem(int[] some, BitSet around, BitSet fixed) {
         BitSet all = (BitSet) around.clone();
         for (int transaction : some) {
             all.set(transaction);
         }
         return new VersionOrderProblem(
-                on,
+                txns,
                 arranged == null ? known : arranged,
                 known::loose,
                 reads,
@@ -306,20 +302,18 @@ final class OrderSearch {
                         + " fits took more than " + budget + " steps; --budget gives it more.");
     }
 
-    /**
-     * Puts the versions into the order that was found, within the places that they had together.
-     */
-    private static boolean take(Arranging found, int[] chain, BitSet fixed) {
-        VersionOrderProblem puzzle = found.puzzle();
+    /** Puts the versions into the order that was found, within the places that they had together. Returns whether any moved. */
+    private static boolean adopt(Arranging found, int[] chain, BitSet fixed) {
+        VersionOrderProblem problem = found.puzzle();
         List<BitSet> later = found.order();
         boolean moved = false;
-        for (List<Integer> key : puzzle.keys()) {
+        for (List<Integer> key : problem.keys()) {
             List<Integer> sorted = new ArrayList<>(key);
-            sorted.removeIf(version -> fixed.get(puzzle.transaction(puzzle.writer(version))));
-            int[] free = sorted.stream().mapToInt(puzzle::place).sorted().toArray();
+            sorted.removeIf(version -> fixed.get(problem.transaction(problem.writer(version))));
+            int[] free = sorted.stream().mapToInt(problem::place).sorted().toArray();
             sorted.sort(Comparator.comparingInt(version -> -later.get(version).cardinality()));
             for (int i = 0; i < free.length; i++) {
-                int write = puzzle.write(sorted.get(i));
+                int write = problem.write(sorted.get(i));
                 moved |= chain[free[i]] != write;
                 chain[free[i]] = write;
             }
@@ -330,12 +324,12 @@ final class OrderSearch {
     /** The verdict if no order fits some transactions. */
     private Verdict impossible(Isolation level, int[] some) {
         return new Contradiction(
-                        on,
+                        txns,
                         writers,
                         reads,
                         story,
                         level,
-                        few -> puzzle(few, new BitSet(), new BitSet()))
+                        few -> problem(few, new BitSet(), new BitSet()))
                 .explained(some);
     }
 }

@@ -5,19 +5,19 @@ import dev.anachron.check.txn.Isolation.Time;
 
 import org.jspecify.annotations.Nullable;
 
-/** A history with one order of writes, and the cycles in it that levels forbid. */
+/** Finds the cycles that an isolation level forbids in the graph of a history, for one fixed order of its writes. */
 final class Ordering {
     /** The default number of steps of a search for a cycle. */
     static final long BUDGET = 200_000_000;
 
-    private final Transactions on;
+    private final Transactions txns;
     private final Reads reads;
     private final Graph graph;
     private final Components tangles;
     private boolean exhausted;
 
-    Ordering(Transactions on, Reads reads, Graph graph) {
-        this.on = on;
+    Ordering(Transactions txns, Reads reads, Graph graph) {
+        this.txns = txns;
         this.reads = reads;
         this.graph = graph;
         this.tangles = Components.of(graph, CycleAutomaton.ALL, null);
@@ -32,9 +32,7 @@ final class Ordering {
         return tangles;
     }
 
-    /**
-     * Whether a level forbids cycles with one missed write, in addition to those of read committed.
-     */
+    /** Whether a level needs the search of {@link MissedWrites}: it forbids some cycles with one missed write. */
     static boolean searches(Forbids forbids) {
         return switch (forbids) {
             case VANISHING, LOST_UPDATES, FRACTURED, CHAINS, ONE_MISSED -> true;
@@ -53,9 +51,7 @@ final class Ordering {
                 || (!searches(level.forbids()) && !components(level).any());
     }
 
-    /**
-     * A shortest cycle that a level forbids; null if there is none, or if none was found in time.
-     */
+    /** A shortest cycle that a level forbids; null if there is none, or if none was found within the budget. */
     @Nullable
     Cycle forbidden(Isolation level, long budget) {
         exhausted = false;
@@ -70,7 +66,7 @@ final class Ordering {
             return null;
         }
         MissedWrites search =
-                new MissedWrites(on, reads, graph, tangles(level.time()), level, budget);
+                new MissedWrites(txns, reads, graph, tangles(level.time()), level, budget);
         Cycle cycle = search.shortest();
         exhausted = cycle == null && search.exhausted();
         return cycle == null || level.forbids() != Forbids.ONE_MISSED
@@ -85,19 +81,19 @@ final class Ordering {
                 : Components.of(graph, CycleAutomaton.of(Forbids.ALL, time), tangles);
     }
 
-    /** The graph has time and sessions only between neighbours, so its shortest cycle may be long. */
+    /** Shortens a cycle by direct edges of time and sessions, which the graph has only between neighbours. */
     private Cycle smaller(Cycle cycle, Isolation level) {
         Cycle smallest = cycle;
         if (level.time() == Time.REAL) {
             smallest = smallest.closed(Edge.TIME, graph::returnedBefore);
         }
         if (level.time() != Time.NONE) {
-            smallest = smallest.closed(Edge.SESSION, on::precedesInSession);
+            smallest = smallest.closed(Edge.SESSION, txns::precedesInSession);
         }
         return smallest;
     }
 
-    /** Whether the last search ended early. */
+    /** Whether the last search ran out of budget. */
     boolean exhausted() {
         return exhausted;
     }

@@ -33,7 +33,7 @@ public final class OverwrittenUpdates {
      * @param read its last read of the object before them; null for none
      */
     private record Update(Operation transaction, @Nullable Action read, Action first, Action last) {
-        /** A dirty read may have the number that another write got later, so the writer counts, too. */
+        /** Whether this update ignored a write, by reading an older version. A dirty read may show a reused version, so the writer counts, too. */
         boolean skipped(Action write) {
             return read != null
                     && (write.version() > read.version()
@@ -118,12 +118,12 @@ public final class OverwrittenUpdates {
         }
     }
 
-    private void add(Update update, Update by) {
+    private void add(Update update, Update overwriter) {
         Operation asSeen = run.history().operation(update.transaction.id());
         if (asSeen.ok()) {
             lost.putIfAbsent(
                     asSeen.id(),
-                    new LostUpdate(asSeen, run.history().operation(by.transaction.id())));
+                    new LostUpdate(asSeen, run.history().operation(overwriter.transaction.id())));
         }
     }
 }

@@ -2,10 +2,7 @@ package dev.anachron.check.txn;
 
 import java.util.List;
 
-/**
- * The anomalies that are no cycles, named as in Elle (Kingsbury and Alvaro 2020), and the weakest
- * levels that forbid each.
- */
+/** The anomalies that are no cycles, named as in Elle (Kingsbury and Alvaro 2020), and the weakest levels that forbid each. */
 enum Phenomenon {
     UNWRITTEN("a value that was never written", "read-uncommitted"),
     DUPLICATE_ELEMENTS("duplicate elements", "read-uncommitted"),

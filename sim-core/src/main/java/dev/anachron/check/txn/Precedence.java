@@ -2,7 +2,13 @@ package dev.anachron.check.txn;
 
 import java.util.Arrays;
 
-/** The edges that follow from the reads of a history when the order of all versions is known. */
+/**
+ * Produces the edges of the {@link Graph} of transactions for one order of all versions: from each
+ * writer to the next, from a writer to its readers, from a reader to the writer that it missed, and
+ * along each session.
+ *
+ * @param on the history
+ */
 record Precedence(Transactions on, Writers writers, Versions versions, Reads reads)
         implements Graph.Edges {
 
@@ -19,26 +25,26 @@ record Precedence(Transactions on, Writers writers, Versions versions, Reads rea
     @Override
     public void into(Graph.Sink sink) {
         for (int key = 0; key < versions.keys(); key++) {
-            written(key, sink);
+            addWriteEdges(key, sink);
         }
         for (int transaction = 0; transaction < on.size(); transaction++) {
             for (int i = on.first(transaction); i < on.end(transaction); i++) {
                 if (reads.saw(i) != Reads.NONE) {
-                    read(i, transaction, sink);
+                    addReadEdges(i, transaction, sink);
                 }
             }
         }
         sessions(sink);
     }
 
-    private void written(int key, Graph.Sink sink) {
+    private void addWriteEdges(int key, Graph.Sink sink) {
         int label = Edge.WW.label(key);
         for (int place = versions.begin(key) + 1; place < versions.end(key); place++) {
             edge(versions.owner(place - 1), versions.owner(place), label, sink);
         }
     }
 
-    private void read(int read, int reader, Graph.Sink sink) {
+    private void addReadEdges(int read, int reader, Graph.Sink sink) {
         int key = on.key(read);
         int saw = reads.saw(read);
         int next = versions.begin(key);

@@ -12,11 +12,11 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Turns each read by a condition into reads of the objects that it found and of those that it missed. */
+/** Turns each read by a condition (a "look", such as for all keys with a prefix) into reads of the objects that it found and of those that it missed. */
 public final class PredicateReads {
     private final SortedSet<String> keys;
     /** The number of answers to one read by a condition: each node answers for its own objects. */
-    private final int answers;
+    private final int answersPerLook;
 
     /**
      * Prepares for the transactions of a run.
@@ -25,7 +25,7 @@ public final class PredicateReads {
      */
     public PredicateReads(List<Operation> operations, SortedSet<String> keys) {
         this.keys = keys;
-        this.answers = operations.stream()
+        this.answersPerLook = operations.stream()
                 .mapToInt(PredicateReads::answersAtMost)
                 .min()
                 .orElse(1);
@@ -46,7 +46,7 @@ public final class PredicateReads {
         return looks == 0 ? Integer.MAX_VALUE : (int) ((answers + looks - 1) / looks);
     }
 
-    /** The sum at the end of a transaction. Only a condition that it does not meet can have ended it. */
+    /** The sum of the numbers that a transaction had read or written in the end. It tells which {@code only if} stopped it. */
     private static long sum(List<Action> actions) {
         Map<String, Long> numbers = new TreeMap<>();
         for (Action action : actions) {
@@ -80,17 +80,17 @@ public final class PredicateReads {
     /** Adds the read by a condition that begins at a place, and returns the place after it. */
     private int addLook(List<Action> actions, int from, List<Action> all) {
         String target = actions.get(from).key();
-        String beginning = target.substring(0, target.length() - 1);
+        String prefix = target.substring(0, target.length() - 1);
         List<Action> found = new ArrayList<>();
         SortedSet<String> missed =
-                new TreeSet<>(keys.subSet(beginning, beginning + Character.MAX_VALUE));
+                new TreeSet<>(keys.subSet(prefix, prefix + Character.MAX_VALUE));
         int next = from;
         for (int answered = 0; next < actions.size(); next++) {
             Action action = actions.get(next);
             if (action.kind() == Action.Kind.FOUND) {
                 found.add(action);
                 missed.remove(action.key());
-            } else if (isLook(action) && action.key().equals(target) && answered < answers) {
+            } else if (isLook(action) && action.key().equals(target) && answered < answersPerLook) {
                 answered++;
             } else {
                 break;

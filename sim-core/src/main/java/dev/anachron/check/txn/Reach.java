@@ -8,14 +8,15 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * The places of a {@link CycleAutomaton} that can be reached from each place, among the transactions of a
- * {@link VersionOrderProblem}.
+ * Computes which paths exist among the transactions of a {@link VersionOrderProblem}, using only
+ * the sequences of edges that a {@link CycleAutomaton} accepts. A <i>place</i> is a transaction
+ * with a state: {@code transaction * states + state}.
  */
 final class Reach {
     private static final int NONE = -1;
 
     private final int states;
-    private final BitSet[] from;
+    private final BitSet[] reachable;
     /** By place, the number of places after it in a topological order. */
     private final int[] rank;
 
@@ -27,8 +28,8 @@ final class Reach {
      *
      * @param edges start, end and label of each edge
      */
-    Reach(int transactions, CycleAutomaton walk, List<int[]> edges) {
-        this.states = walk.states();
+    Reach(int transactions, CycleAutomaton automaton, List<int[]> edges) {
+        this.states = automaton.states();
         int places = transactions * states;
         this.steps = 10L * edges.size();
         List<IntList> next = new ArrayList<>(places);
@@ -37,30 +38,27 @@ final class Reach {
         }
         for (int[] edge : edges) {
             for (int state = 0; state < states; state++) {
-                int after = edge[0] == edge[1] ? CycleAutomaton.NO : walk.next(state, edge[2]);
+                int after = edge[0] == edge[1] ? CycleAutomaton.NO : automaton.next(state, edge[2]);
                 if (after != CycleAutomaton.NO) {
                     next.get(edge[0] * states + state).add(edge[1] * states + after);
                 }
             }
         }
-        this.from = new BitSet[places];
+        this.reachable = new BitSet[places];
         this.rank = new int[places];
         Arrays.fill(rank, NONE);
         this.cyclic = !visit(next);
     }
 
-    /**
-     * Visits the places in the order in which a depth-first search leaves them; false if there is a
-     * cycle.
-     */
+    /** Fills {@link #reachable} and {@link #rank} by a depth-first search; false if there is a cycle. */
     private boolean visit(List<IntList> next) {
-        int[] edge = new int[from.length];
-        int[] path = new int[from.length];
+        int[] edge = new int[reachable.length];
+        int[] path = new int[reachable.length];
         int ended = 0;
-        for (int root = 0; root < from.length; root++) {
+        for (int root = 0; root < reachable.length; root++) {
             int depth = 0;
-            if (from[root] == null) {
-                from[root] = new BitSet();
+            if (reachable[root] == null) {
+                reachable[root] = new BitSet();
                 path[depth++] = root;
             }
             while (depth > 0) {
@@ -70,15 +68,15 @@ final class Reach {
                     rank[place] = ended++;
                     depth--;
                     for (int i = 0; i < targets.size(); i++) {
-                        steps += 1 + from.length / 64;
-                        from[place].or(from[targets.get(i)]);
-                        from[place].set(targets.get(i));
+                        steps += 1 + reachable.length / 64;
+                        reachable[place].or(reachable[targets.get(i)]);
+                        reachable[place].set(targets.get(i));
                     }
                     continue;
                 }
                 int target = targets.get(edge[place]++);
-                if (from[target] == null) {
-                    from[target] = new BitSet();
+                if (reachable[target] == null) {
+                    reachable[target] = new BitSet();
                     path[depth++] = target;
                 } else if (rank[target] == NONE) {
                     return false;
@@ -97,7 +95,7 @@ final class Reach {
     boolean leads(int transaction, int state, int other, int otherState) {
         int place = transaction * states + state;
         int target = other * states + otherState;
-        return place == target || from[place].get(target);
+        return place == target || reachable[place].get(target);
     }
 
     /** The rank of a transaction; those that come first in a topological order have higher ones. */

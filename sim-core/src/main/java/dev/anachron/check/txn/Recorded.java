@@ -21,8 +21,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The transactions of a run as {@link IsolationJudge} takes them: the values that clients were told,
- * each with the write that explains it.
+ * Converts the history of a run into the {@link Transactions} that {@link IsolationJudge} takes,
+ * each value with the write that explains it. It also finds out from the trace which unanswered
+ * transactions were aborted.
  */
 public final class Recorded {
     private final Attempts attempts;
@@ -47,9 +48,7 @@ public final class Recorded {
         return new Recorded(history).transactions;
     }
 
-    /**
-     * The transactions whose clients got no answer, but which were aborted: the run knows more than its clients did.
-     */
+    /** The ids of the transactions whose clients got no answer, but which the trace shows to be aborted. */
     public static SortedSet<Integer> aborted(History history, Trace trace) {
         SortedSet<Integer> aborted = new TreeSet<>();
         if (!Contents.areTransactions(history)) {
@@ -64,7 +63,7 @@ public final class Recorded {
                             .forEach(writer -> committed.add(TransactionNames.ofAttempt(writer))));
         }
         if (committed.isEmpty()) {
-            return aborted; // of a run about which no more is known
+            return aborted; // without any known commit, nothing can be concluded
         }
         TransactionNames.of(history).forEach((name, operation) -> {
             if (operation.outcome() == Outcome.INFO && !committed.contains(name)) {

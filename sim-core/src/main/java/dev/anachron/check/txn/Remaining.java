@@ -2,7 +2,11 @@ package dev.anachron.check.txn;
 
 import java.util.Arrays;
 
-/** Numbers in rows, from which any one can be taken and, in the opposite order, be put back. */
+/**
+ * Doubly linked lists ("rows") of numbers, in arrays, for a search that backtracks. A number can be
+ * taken out in constant time, and put back if that happens in reverse order. Index {@code numbers +
+ * row} marks the end of a row.
+ */
 final class Remaining {
     private final int[] next;
     private final int[] previous;

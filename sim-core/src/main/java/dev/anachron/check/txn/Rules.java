@@ -8,32 +8,33 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 
-/** Decides which orders of writes a level forbids, given the order that is known so far. */
+/**
+ * Tells {@link Arranging} and {@link Deduction} which orders of writes an isolation level forbids,
+ * given the order known so far. That order is passed as {@code later}: by version, the versions
+ * after it. An edge is an array {from, to, label}.
+ */
 final class Rules {
-    private final VersionOrderProblem puzzle;
+    private final VersionOrderProblem problem;
     private final Isolation level;
-    private final CycleAutomaton walk;
-    /**
-     * The transactions that each one read from, directly or through others, for levels that
-     * consider nothing else.
-     */
+    private final CycleAutomaton automaton;
+    /** The transactions that each one read from, directly or through others, for levels that consider nothing else. */
     private final Reach chains;
 
     private final int[][] firstSeen;
     private Reach reach;
 
-    Rules(VersionOrderProblem puzzle, Isolation level) {
-        this.puzzle = puzzle;
+    Rules(VersionOrderProblem problem, Isolation level) {
+        this.problem = problem;
         this.level = level;
-        this.walk = level.forbids() == Forbids.ONE_MISSED
+        this.automaton = level.forbids() == Forbids.ONE_MISSED
                 ? CycleAutomaton.withOneMissed(level.time())
                 : CycleAutomaton.of(level.forbids(), level.time());
         this.chains = new Reach(
-                puzzle.size(),
+                problem.size(),
                 CycleAutomaton.of(Forbids.WRITES_AND_READS, level.time()),
-                level.forbids() == Forbids.CHAINS ? puzzle.fixed() : List.of());
+                level.forbids() == Forbids.CHAINS ? problem.fixed() : List.of());
         this.reach = chains;
-        this.firstSeen = looksAtOthers() ? firstSeen() : new int[0][0];
+        this.firstSeen = dependsOnSeenWriters() ? firstSeen() : new int[0][0];
     }
 
     long steps() {
@@ -44,24 +45,24 @@ final class Rules {
         return reach.rank(transaction);
     }
 
-    /** Uses the order that is known now; false if it is forbidden already. */
+    /** Adopts the order that is known now; false if the level already forbids it. */
     boolean follow(List<BitSet> later) {
-        reach = new Reach(puzzle.size(), walk, edges(later));
+        reach = new Reach(problem.size(), automaton, edges(later));
         if (reach.cyclic() || chains.cyclic()) {
             return false;
         }
         if (level.forbids() == Forbids.ONE_MISSED) {
-            for (int i = 0; i < puzzle.size(); i++) {
+            for (int i = 0; i < problem.size(); i++) {
                 if (reach.leads(i, 0, i, 1)) {
                     return false;
                 }
             }
         }
-        return !looksAtOthers() || nothingMissed(later);
+        return !dependsOnSeenWriters() || nothingMissed(later);
     }
 
     /** Whether the level forbids a missed write only if the transaction had seen its writer. */
-    private boolean looksAtOthers() {
+    private boolean dependsOnSeenWriters() {
         return switch (level.forbids()) {
             case VANISHING, FRACTURED, CHAINS, LOST_UPDATES -> true;
             default -> false;
@@ -69,15 +70,15 @@ final class Rules {
     }
 
     private boolean nothingMissed(List<BitSet> later) {
-        for (int version = 0; version < puzzle.versions(); version++) {
-            for (Read read : puzzle.firstReads(puzzle.key(version))) {
-                if (misses(read, version)) {
+        for (int version = 0; version < problem.versions(); version++) {
+            for (Read read : problem.firstReads(problem.key(version))) {
+                if (mustNotMiss(read, version)) {
                     return false;
                 }
             }
             BitSet after = later.get(version);
             for (int other = after.nextSetBit(0); other >= 0; other = after.nextSetBit(other + 1)) {
-                if (missed(version, other) || updated(version, other, later)) {
+                if (anyReadMisses(version, other) || losesUpdate(version, other, later)) {
                     return false;
                 }
             }
@@ -85,9 +86,9 @@ final class Rules {
         return true;
     }
 
-    private boolean missed(int version, int next) {
-        for (Read read : puzzle.readsOf(version)) {
-            if (misses(read, next)) {
+    private boolean anyReadMisses(int version, int next) {
+        for (Read read : problem.readsOf(version)) {
+            if (mustNotMiss(read, next)) {
                 return true;
             }
         }
@@ -95,8 +96,8 @@ final class Rules {
     }
 
     /** Whether a read must not miss a version, since its transaction saw the writer. */
-    private boolean misses(Read read, int version) {
-        int writer = puzzle.writer(version);
+    private boolean mustNotMiss(Read read, int version) {
+        int writer = problem.writer(version);
         if (writer == read.reader()) {
             return false;
         }
@@ -112,23 +113,20 @@ final class Rules {
         return firstSeen[reader][writer] < before;
     }
 
-    /**
-     * By reader and writer, the operation that first saw the writer; -1 if the writer came before
-     * by time.
-     */
+    /** By reader and writer, the operation that first saw the writer; -1 if the writer came before by time or session. */
     private int[][] firstSeen() {
-        int[][] seen = new int[puzzle.size()][puzzle.size()];
+        int[][] seen = new int[problem.size()][problem.size()];
         for (int[] row : seen) {
             Arrays.fill(row, Integer.MAX_VALUE);
         }
-        for (int[] edge : puzzle.fixed()) {
-            if (Edge.of(edge[2]) != Edge.WR && walk.next(0, edge[2]) != CycleAutomaton.NO) {
+        for (int[] edge : problem.fixed()) {
+            if (Edge.of(edge[2]) != Edge.WR && automaton.next(0, edge[2]) != CycleAutomaton.NO) {
                 seen[edge[1]][edge[0]] = -1;
             }
         }
-        for (int version = 0; version < puzzle.versions(); version++) {
-            int writer = puzzle.writer(version);
-            for (Read read : puzzle.readsOf(version)) {
+        for (int version = 0; version < problem.versions(); version++) {
+            int writer = problem.writer(version);
+            for (Read read : problem.readsOf(version)) {
                 seen[read.reader()][writer] =
                         Math.min(seen[read.reader()][writer], read.operation());
             }
@@ -136,28 +134,25 @@ final class Rules {
         return seen;
     }
 
-    /**
-     * Whether a version comes between the one that a transaction read and the one that it wrote
-     * over it.
-     */
-    private boolean updated(int left, int right, List<BitSet> later) {
+    /** Whether putting {@code left} before {@code right} places a version between the one that a transaction read and the one that it wrote. */
+    private boolean losesUpdate(int left, int right, List<BitSet> later) {
         if (level.forbids() != Forbids.LOST_UPDATES) {
             return false;
         }
-        for (Read read : puzzle.firstReads(puzzle.key(left))) {
+        for (Read read : problem.firstReads(problem.key(left))) {
             if (overwrites(read, right, left)) {
                 return true;
             }
         }
-        for (int version : puzzle.sameKey(left)) {
+        for (int version : problem.sameKey(left)) {
             boolean between = version != left && later.get(version).get(left);
-            for (Read read : between ? puzzle.readsOf(version) : List.<Read>of()) {
+            for (Read read : between ? problem.readsOf(version) : List.<Read>of()) {
                 if (overwrites(read, right, left)) {
                     return true;
                 }
             }
             boolean before = version != right && later.get(right).get(version);
-            for (Read read : before ? puzzle.readsOf(left) : List.<Read>of()) {
+            for (Read read : before ? problem.readsOf(left) : List.<Read>of()) {
                 if (overwrites(read, version, right)) {
                     return true;
                 }
@@ -166,30 +161,27 @@ final class Rules {
         return false;
     }
 
-    /**
-     * Whether the read's own transaction wrote a version, and another one wrote a version between
-     * this one and the one that was read.
-     */
+    /** Whether the read's own transaction wrote a version, and another one wrote a version between this one and the one that was read. */
     private boolean overwrites(Read read, int version, int between) {
         return !read.byCondition()
-                && read.reader() == puzzle.writer(version)
-                && read.reader() != puzzle.writer(between);
+                && read.reader() == problem.writer(version)
+                && read.reader() != problem.writer(between);
     }
 
     /** Whether one version may not come before another one of the same key. */
     boolean forbids(int left, int right, List<BitSet> later) {
-        int from = puzzle.writer(right);
-        int to = puzzle.writer(left);
-        if (closes(to, from, Edge.WW.label(puzzle.key(left)))) {
+        int from = problem.writer(right);
+        int to = problem.writer(left);
+        if (closes(to, from, Edge.WW.label(problem.key(left)))) {
             return true;
         }
         if (level.forbids() == Forbids.ONE_MISSED && reach.leads(from, 0, to, 1)) {
             return true;
         }
-        if (looksAtOthers()) {
-            return missed(left, right) || updated(left, right, later);
+        if (dependsOnSeenWriters()) {
+            return anyReadMisses(left, right) || losesUpdate(left, right, later);
         }
-        for (Read read : puzzle.readsOf(left)) {
+        for (Read read : problem.readsOf(left)) {
             if (read.reader() != from && closes(read, from)) {
                 return true;
             }
@@ -206,8 +198,8 @@ final class Rules {
 
     /** Whether a new edge would close a forbidden cycle. */
     private boolean closes(int start, int end, int label) {
-        for (int state = 0; state < walk.states(); state++) {
-            int after = walk.next(state, label);
+        for (int state = 0; state < automaton.states(); state++) {
+            int after = automaton.next(state, label);
             if (after != CycleAutomaton.NO && reach.leads(end, after, start, state)) {
                 return true;
             }
@@ -221,17 +213,17 @@ final class Rules {
 
     /** All edges that follow from an order of versions. */
     List<int[]> edges(List<BitSet> later) {
-        List<int[]> edges = new ArrayList<>(puzzle.fixed());
-        for (int version = 0; version < puzzle.versions(); version++) {
-            int key = puzzle.key(version);
-            for (Read read : puzzle.firstReads(key)) {
-                edges.add(new int[] {read.reader(), puzzle.writer(version), label(read, key)});
+        List<int[]> edges = new ArrayList<>(problem.fixed());
+        for (int version = 0; version < problem.versions(); version++) {
+            int key = problem.key(version);
+            for (Read read : problem.firstReads(key)) {
+                edges.add(new int[] {read.reader(), problem.writer(version), label(read, key)});
             }
             BitSet after = later.get(version);
             for (int other = after.nextSetBit(0); other >= 0; other = after.nextSetBit(other + 1)) {
-                int writer = puzzle.writer(other);
-                edges.add(new int[] {puzzle.writer(version), writer, Edge.WW.label(key)});
-                for (Read read : puzzle.readsOf(version)) {
+                int writer = problem.writer(other);
+                edges.add(new int[] {problem.writer(version), writer, Edge.WW.label(key)});
+                for (Read read : problem.readsOf(version)) {
                     edges.add(new int[] {read.reader(), writer, label(read, key)});
                 }
             }

@@ -11,14 +11,14 @@ import java.util.Map;
 import java.util.function.IntConsumer;
 
 /**
- * Finds reads of transactions that had seen another writer of the same key, also through others. Each
- * transaction has a vector clock: how many transactions of each session it has seen. A clock lives
- * until the last transaction that reads from its owner.
+ * Reports to {@link CommitOrder} each read of a key whose transaction had seen another writer of
+ * that key, directly or through others. Each transaction has a vector clock: how many transactions
+ * of each session it has seen. A clock lives until the last transaction that reads from its owner.
  */
 final class SeenThroughOthers {
     private static final int NONE = -1;
 
-    private final Transactions on;
+    private final Transactions txns;
     private final Writers writers;
     private final Reads reads;
     private final Sessions sessions;
@@ -26,16 +26,16 @@ final class SeenThroughOthers {
     private final IntList nodes = new IntList();
 
     /** By node, those directly before it in the order of its open client. */
-    private final Map<Integer, IntList> ofClient = new LinkedHashMap<>();
+    private final Map<Integer, IntList> clientPredecessors = new LinkedHashMap<>();
 
     private int junctions;
 
     /** By transaction, its clock while others need it. */
     private final int[][] clocks;
     /** By transaction, the number of transactions that still need its clock. */
-    private final int[] needed;
+    private final int[] usesLeft;
 
-    private final Deque<int[]> free = new ArrayDeque<>();
+    private final Deque<int[]> spareClocks = new ArrayDeque<>();
     /** By key, the place at which its writers begin, which are sorted by session. */
     private final int[] begin;
 
@@ -50,22 +50,22 @@ final class SeenThroughOthers {
     /** By index of {@link #writer}, the next index with another key or row. */
     private final int[] rowEnd;
 
-    SeenThroughOthers(Transactions on, Writers writers, Reads reads) {
-        this.on = on;
+    SeenThroughOthers(Transactions txns, Writers writers, Reads reads) {
+        this.txns = txns;
         this.writers = writers;
         this.reads = reads;
-        this.sessions = new Sessions(on, writers);
+        this.sessions = new Sessions(txns, writers);
         linkConnections();
-        this.clocks = new int[on.size() + junctions][];
-        this.needed = new int[clocks.length];
-        int[] last = new int[on.keys().size()];
+        this.clocks = new int[txns.size() + junctions][];
+        this.usesLeft = new int[clocks.length];
+        int[] last = new int[txns.keys().size()];
         Arrays.fill(last, NONE);
-        int[] next = new int[on.keys().size() + 1];
+        int[] next = new int[txns.keys().size() + 1];
         for (int transaction : sessions.order()) {
-            for (int i = on.first(transaction); i < on.end(transaction); i++) {
-                if (on.writes(i) && last[on.key(i)] != transaction) {
-                    last[on.key(i)] = transaction;
-                    next[on.key(i) + 1]++;
+            for (int i = txns.first(transaction); i < txns.end(transaction); i++) {
+                if (txns.writes(i) && last[txns.key(i)] != transaction) {
+                    last[txns.key(i)] = transaction;
+                    next[txns.key(i) + 1]++;
                 }
             }
         }
@@ -76,10 +76,10 @@ final class SeenThroughOthers {
         this.writer = new int[next[last.length]];
         Arrays.fill(last, NONE);
         for (int transaction : sessions.order()) {
-            for (int i = on.first(transaction); i < on.end(transaction); i++) {
-                if (on.writes(i) && last[on.key(i)] != transaction) {
-                    last[on.key(i)] = transaction;
-                    writer[next[on.key(i)]++] = transaction;
+            for (int i = txns.first(transaction); i < txns.end(transaction); i++) {
+                if (txns.writes(i) && last[txns.key(i)] != transaction) {
+                    last[txns.key(i)] = transaction;
+                    writer[next[txns.key(i)]++] = transaction;
                 }
             }
         }
@@ -96,16 +96,16 @@ final class SeenThroughOthers {
         ClientOrder.Graph graph = new ClientOrder.Graph() {
             @Override
             public int junction() {
-                nodes.add(on.size() + junctions++);
+                nodes.add(txns.size() + junctions++);
                 return nodes.last();
             }
 
             @Override
             public void add(int before, int after) {
-                ofClient.computeIfAbsent(after, _ -> new IntList()).add(before);
+                clientPredecessors.computeIfAbsent(after, _ -> new IntList()).add(before);
             }
         };
-        on.clientOrder().linkOpen(graph, writers::committed);
+        txns.clientOrder().linkOpen(graph, writers::committed);
     }
 
     /** Copies the rows and places of a key's writers, so that each read finds them together in memory. */
@@ -120,16 +120,16 @@ final class SeenThroughOthers {
     /** Visits each transaction after all that it saw. Those on a cycle of reads are left out. */
     void into(Reads.Sink sink) {
         int[] all = nodes.toArray();
-        int[] open = new int[clocks.length];
+        int[] waitingFor = new int[clocks.length];
         int[] first = new int[clocks.length + 1];
         for (int transaction : all) {
             forEachEarlier(transaction, earlier -> {
-                needed[earlier]++;
-                open[transaction]++;
+                usesLeft[earlier]++;
+                waitingFor[transaction]++;
             });
         }
         for (int i = 0; i < clocks.length; i++) {
-            first[i + 1] = first[i] + needed[i];
+            first[i + 1] = first[i] + usesLeft[i];
         }
         int[] later = new int[first[clocks.length]];
         int[] next = first.clone();
@@ -138,7 +138,7 @@ final class SeenThroughOthers {
         }
         IntList ready = new IntList();
         for (int transaction : all) {
-            if (open[transaction] == 0) {
+            if (waitingFor[transaction] == 0) {
                 ready.add(transaction);
             }
         }
@@ -146,26 +146,26 @@ final class SeenThroughOthers {
             int transaction = ready.get(at);
             visit(transaction, sink);
             for (int i = first[transaction]; i < first[transaction + 1]; i++) {
-                if (--open[later[i]] == 0) {
+                if (--waitingFor[later[i]] == 0) {
                     ready.add(later[i]);
                 }
             }
         }
     }
 
-    /** Names the transaction before one in its session, and each that it read from, as often as it did. */
+    /** Passes on a node's direct predecessors: in its session, in its client's order, and once per read the writer that it read from. */
     private void forEachEarlier(int transaction, IntConsumer sink) {
-        IntList earlier = ofClient.isEmpty() ? null : ofClient.get(transaction);
+        IntList earlier = clientPredecessors.isEmpty() ? null : clientPredecessors.get(transaction);
         for (int at = 0; earlier != null && at < earlier.size(); at++) {
             sink.accept(earlier.get(at));
         }
-        if (transaction >= on.size()) {
+        if (transaction >= txns.size()) {
             return;
         }
         if (sessions.before(transaction) != NONE) {
             sink.accept(sessions.before(transaction));
         }
-        for (int i = on.first(transaction); i < on.end(transaction); i++) {
+        for (int i = txns.first(transaction); i < txns.end(transaction); i++) {
             if (reads.saw(i) >= 0) {
                 sink.accept(reads.source(i));
             }
@@ -173,20 +173,20 @@ final class SeenThroughOthers {
     }
 
     private void visit(int transaction, Reads.Sink sink) {
-        int[] clock = free.isEmpty() ? new int[sessions.rows()] : free.pop();
+        int[] clock = spareClocks.isEmpty() ? new int[sessions.rows()] : spareClocks.pop();
         Arrays.fill(clock, 0);
         forEachEarlier(transaction, earlier -> {
             int[] other = clocks[earlier];
             for (int i = 0; i < clock.length; i++) {
                 clock[i] = Math.max(clock[i], other[i]);
             }
-            if (earlier < on.size()) {
+            if (earlier < txns.size()) {
                 int itsRow = sessions.row(earlier);
                 clock[itsRow] = Math.max(clock[itsRow], sessions.place(earlier) + 1);
             }
         });
-        if (transaction < on.size() && on.ok(transaction)) {
-            for (int i = on.first(transaction); i < on.end(transaction); i++) {
+        if (transaction < txns.size() && txns.ok(transaction)) {
+            for (int i = txns.first(transaction); i < txns.end(transaction); i++) {
                 if (reads.saw(i) != Reads.NONE) {
                     compare(i, transaction, clock, sink);
                 }
@@ -195,25 +195,25 @@ final class SeenThroughOthers {
         clocks[transaction] = clock;
         release(transaction);
         forEachEarlier(transaction, earlier -> {
-            needed[earlier]--;
+            usesLeft[earlier]--;
             release(earlier);
         });
     }
 
     private void release(int transaction) {
         int[] clock = clocks[transaction];
-        if (needed[transaction] == 0 && clock != null) {
-            free.push(clock);
+        if (usesLeft[transaction] == 0 && clock != null) {
+            spareClocks.push(clock);
             clocks[transaction] = null;
         }
     }
 
     /** Of the writers of a key that were seen, the last one of each session is enough. */
     private void compare(int read, int reader, int[] clock, Reads.Sink sink) {
-        int end = begin[on.key(read) + 1];
+        int end = begin[txns.key(read) + 1];
         int source = reads.source(read);
         int[] known = source == Reads.NONE ? null : clocks[source];
-        for (int at = begin[on.key(read)]; at < end; at = rowEnd[at]) {
+        for (int at = begin[txns.key(read)]; at < end; at = rowEnd[at]) {
             // The writer of the value that was read follows all writers that it had seen.
             int before = known == null ? 0 : known[row[at]];
             int count = clock[row[at]];

@@ -20,34 +20,34 @@ import java.util.TreeSet;
  */
 final class SerialRun {
     /** After this many backtracks without progress the search gives up. */
-    private static final int BACKTRACKS = 100_000;
+    private static final int MAX_BACKTRACKS = 100_000;
 
-    private final Transactions on;
+    private final Transactions txns;
     private final Versions versions;
     private final Span span;
     private final SerialStore store;
 
     private final IntList order = new IntList();
     /** By transaction, others that must precede it, as deadlocks have shown so far. */
-    private final Map<Integer, Set<Integer>> required = new TreeMap<>();
+    private final Map<Integer, Set<Integer>> mustPrecede = new TreeMap<>();
 
-    private int longest;
-    /** The number of backtracks since the order was that long. */
+    private int longestOrder;
+    /** The number of backtracks since the order last reached a new greatest length. */
     private int backtracks;
 
     private long steps;
 
-    private SerialRun(Transactions on, Writers writers, Versions versions, Reads reads) {
-        this.on = on;
+    private SerialRun(Transactions txns, Writers writers, Versions versions, Reads reads) {
+        this.txns = txns;
         this.versions = versions;
-        this.span = Span.of(on, reads);
-        this.store = new SerialStore(on, writers, versions, reads, span);
+        this.span = Span.of(txns, reads);
+        this.store = new SerialStore(txns, writers, versions, reads, span);
     }
 
     /** All versions in the order in which they were written; empty if the search finds none. */
     static int[] chain(
-            Transactions on, Writers writers, Versions versions, Reads reads, long budget) {
-        SerialRun run = new SerialRun(on, writers, versions, reads);
+            Transactions txns, Writers writers, Versions versions, Reads reads, long budget) {
+        SerialRun run = new SerialRun(txns, writers, versions, reads);
         return run.complete(budget) ? run.chain() : new int[0];
     }
 
@@ -58,9 +58,9 @@ final class SerialRun {
             place[key] = versions.begin(key);
         }
         for (int at = 0; at < order.size(); at++) {
-            for (int i = on.first(order.get(at)); i < on.end(order.get(at)); i++) {
+            for (int i = txns.first(order.get(at)); i < txns.end(order.get(at)); i++) {
                 if (versions.place(i) != Versions.NONE) {
-                    chain[place[on.key(i)]++] = i;
+                    chain[place[txns.key(i)]++] = i;
                 }
             }
         }
@@ -74,8 +74,8 @@ final class SerialRun {
             if (next != NONE) {
                 store.run(next);
                 order.add(next);
-                if (order.size() > longest) {
-                    longest = order.size();
+                if (order.size() > longestOrder) {
+                    longestOrder = order.size();
                     backtracks = 0;
                 }
             } else if (steps + store.steps() > budget || !backtrack(urgent)) {
@@ -87,11 +87,11 @@ final class SerialRun {
 
     /** The transaction with the earliest deadline. */
     private int urgent() {
-        Remaining left = store.left();
-        int urgent = left.first(0);
+        Remaining pending = store.left();
+        int urgent = pending.first(0);
         for (int i = urgent;
-                !left.isEnd(i) && on.call(i) < span.latest(urgent);
-                i = left.after(i)) {
+                !pending.isEnd(i) && txns.call(i) < span.latest(urgent);
+                i = pending.after(i)) {
             urgent = span.latest(i) < span.latest(urgent) ? i : urgent;
         }
         return urgent;
@@ -99,9 +99,9 @@ final class SerialRun {
 
     /** A transaction that can run now, before a deadline. */
     private int next(int deadline) {
-        Remaining left = store.left();
+        Remaining pending = store.left();
         int best = NONE;
-        for (int i = left.first(0); !left.isEnd(i) && on.call(i) < deadline; i = left.after(i)) {
+        for (int i = pending.first(0); !pending.isEnd(i) && txns.call(i) < deadline; i = pending.after(i)) {
             steps++;
             if (span.earliest(i) < deadline && blocker(i) == NONE) {
                 if (store.onlyUpdates(i)) {
@@ -114,7 +114,7 @@ final class SerialRun {
     }
 
     private int blocker(int transaction) {
-        for (int other : required.getOrDefault(transaction, Collections.emptySet())) {
+        for (int other : mustPrecede.getOrDefault(transaction, Collections.emptySet())) {
             if (!store.hasRun(other)) {
                 return other;
             }
@@ -125,9 +125,9 @@ final class SerialRun {
     /** Resolves a deadlock; false if no other order of writes could do that. */
     private boolean backtrack(int urgent) {
         List<Integer> blocked = new ArrayList<>();
-        Set<Integer> met = new TreeSet<>();
+        Set<Integer> visited = new TreeSet<>();
         int waiting = urgent;
-        while (met.add(waiting)) {
+        while (visited.add(waiting)) {
             blocked.add(waiting);
             int other = blocker(waiting);
             waiting = other == NONE ? urgent : other; // it can run only after the deadline
@@ -141,12 +141,12 @@ final class SerialRun {
                 repairs.add(() -> swap(late, early));
             }
             int before = cycle.get((i + 1) % cycle.size());
-            Set<Integer> others = required.getOrDefault(late, Collections.emptySet());
+            Set<Integer> others = mustPrecede.getOrDefault(late, Collections.emptySet());
             if (others.contains(before)) {
                 repairs.add(() -> others.remove(before));
             }
         }
-        if (repairs.isEmpty() || ++backtracks > BACKTRACKS) {
+        if (repairs.isEmpty() || ++backtracks > MAX_BACKTRACKS) {
             return false;
         }
         // With a fixed choice, the search could repeat the same few repairs for ever.
@@ -159,6 +159,6 @@ final class SerialRun {
         while (store.hasRun(early)) {
             store.undo(order.removeLast());
         }
-        required.computeIfAbsent(early, _ -> new TreeSet<>()).add(late);
+        mustPrecede.computeIfAbsent(early, _ -> new TreeSet<>()).add(late);
     }
 }

@@ -6,22 +6,23 @@ import java.util.Arrays;
 import java.util.BitSet;
 
 /**
- * A store that runs the committed transactions of a history one at a time. A transaction can run if the store holds the
- * versions that it read, and if it overwrites no version that another transaction has yet to read.
+ * A store that runs the committed transactions of a history one at a time, and can undo them, for
+ * the search of {@link SerialRun}. A transaction can run if the store holds the versions that it
+ * read, and if it overwrites no version that another transaction has yet to read.
  */
 final class SerialStore {
     static final int NONE = -1;
 
-    private final Transactions on;
+    private final Transactions txns;
     private final Writers writers;
     private final Versions versions;
     private final Reads reads;
     private final Span span;
 
     /** The transactions that have not run, in the order of their calls. */
-    private final Remaining left;
+    private final Remaining pending;
     /** By key, the writes that have not run, by the latest moment at which they can. */
-    private final Remaining writes;
+    private final Remaining pendingWrites;
 
     private final BitSet done = new BitSet();
     /** By key, the write of the current version; {@link Reads#INITIAL} at first. */
@@ -29,28 +30,28 @@ final class SerialStore {
     /** The writes whose versions were replaced, for {@link #undo}. */
     private final IntList replaced = new IntList();
     /** By version, the number of reads that have not run. */
-    private final int[] awaited;
+    private final int[] pendingReads;
     /** By version, the earliest moment at which its last reader can run. */
     private final int[] lastRead;
 
     private long steps;
 
-    SerialStore(Transactions on, Writers writers, Versions versions, Reads reads, Span span) {
-        this.on = on;
+    SerialStore(Transactions txns, Writers writers, Versions versions, Reads reads, Span span) {
+        this.txns = txns;
         this.writers = writers;
         this.versions = versions;
         this.reads = reads;
         this.span = span;
-        this.left = new Remaining(on.size(), 1);
-        this.writes = new Remaining(on.operations(), on.keys().size());
-        this.current = new int[on.keys().size()];
-        this.awaited = new int[on.keys().size() + on.operations()];
-        this.lastRead = new int[on.keys().size() + on.operations()];
+        this.pending = new Remaining(txns.size(), 1);
+        this.pendingWrites = new Remaining(txns.operations(), txns.keys().size());
+        this.current = new int[txns.keys().size()];
+        this.pendingReads = new int[txns.keys().size() + txns.operations()];
+        this.lastRead = new int[txns.keys().size() + txns.operations()];
         Arrays.fill(current, Reads.INITIAL);
-        for (int i = 0; i < on.size(); i++) {
+        for (int i = 0; i < txns.size(); i++) {
             if (writers.committed(i)) {
-                left.add(0, i);
-                count(i, 1);
+                pending.add(0, i);
+                countReads(i, 1);
             }
         }
         for (int key = 0; key < versions.keys(); key++) {
@@ -61,13 +62,13 @@ final class SerialStore {
             }
             Arrays.sort(sorted);
             for (long write : sorted) {
-                writes.add(key, (int) write);
+                pendingWrites.add(key, (int) write);
             }
         }
     }
 
     Remaining left() {
-        return left;
+        return pending;
     }
 
     boolean hasRun(int transaction) {
@@ -81,43 +82,43 @@ final class SerialStore {
 
     void run(int transaction) {
         done.set(transaction);
-        left.take(transaction);
-        count(transaction, -1);
-        for (int i = on.first(transaction); i < on.end(transaction); i++) {
+        pending.take(transaction);
+        countReads(transaction, -1);
+        for (int i = txns.first(transaction); i < txns.end(transaction); i++) {
             if (makesVersion(i)) {
-                writes.take(i);
-                replaced.add(current[on.key(i)]);
-                current[on.key(i)] = i;
+                pendingWrites.take(i);
+                replaced.add(current[txns.key(i)]);
+                current[txns.key(i)] = i;
             }
         }
     }
 
     /** Reverts the transaction that ran last. */
     void undo(int transaction) {
-        for (int i = on.end(transaction) - 1; i >= on.first(transaction); i--) {
+        for (int i = txns.end(transaction) - 1; i >= txns.first(transaction); i--) {
             if (makesVersion(i)) {
-                current[on.key(i)] = replaced.removeLast();
-                writes.putBack(i);
+                current[txns.key(i)] = replaced.removeLast();
+                pendingWrites.putBack(i);
             }
         }
-        count(transaction, 1);
-        left.putBack(transaction);
+        countReads(transaction, 1);
+        pending.putBack(transaction);
         done.clear(transaction);
     }
 
-    private void count(int transaction, int change) {
-        for (int i = on.first(transaction); i < on.end(transaction); i++) {
+    private void countReads(int transaction, int change) {
+        for (int i = txns.first(transaction); i < txns.end(transaction); i++) {
             if (reads.saw(i) != Reads.NONE) {
-                int version = version(on.key(i), reads.saw(i));
-                awaited[version] += change;
+                int version = version(txns.key(i), reads.saw(i));
+                pendingReads[version] += change;
                 lastRead[version] = Math.max(lastRead[version], span.earliest(transaction));
             }
         }
     }
 
-    /** The initial versions have the first numbers, by key. */
+    /** The index of a version in the arrays: the key for an initial version, else the number of keys plus the write. */
     private int version(int key, int write) {
-        return write == Reads.INITIAL ? key : on.keys().size() + write;
+        return write == Reads.INITIAL ? key : txns.keys().size() + write;
     }
 
     private boolean makesVersion(int operation) {
@@ -129,14 +130,14 @@ final class SerialStore {
      * it read is already overwritten.
      */
     int blocker(int transaction) {
-        for (int i = on.first(transaction); i < on.end(transaction); i++) {
+        for (int i = txns.first(transaction); i < txns.end(transaction); i++) {
             int saw = reads.saw(i);
-            if (saw != Reads.NONE && saw != current[on.key(i)]) {
+            if (saw != Reads.NONE && saw != current[txns.key(i)]) {
                 boolean overwritten = saw == Reads.INITIAL || hasRun(writers.owner(saw));
                 return overwritten ? transaction : writers.owner(saw);
             }
         }
-        for (int i = on.first(transaction); i < on.end(transaction); i++) {
+        for (int i = txns.first(transaction); i < txns.end(transaction); i++) {
             int other = makesVersion(i) ? blockerOfWrite(i, transaction) : NONE;
             if (other != NONE) {
                 return other;
@@ -146,42 +147,42 @@ final class SerialStore {
     }
 
     private int blockerOfWrite(int write, int transaction) {
-        int key = on.key(write);
+        int key = txns.key(write);
         int before = current[key] == Reads.INITIAL
                 ? versions.begin(key) - 1
                 : versions.place(current[key]);
-        for (int i = on.first(transaction); i < write; i++) {
-            before = on.key(i) == key && makesVersion(i) ? versions.place(i) : before;
+        for (int i = txns.first(transaction); i < write; i++) {
+            before = txns.key(i) == key && makesVersion(i) ? versions.place(i) : before;
         }
         int known = Math.min(versions.place(write), versions.loose(key)) - 1;
         if (before < known) {
             return versions.owner(known);
         }
-        int reader = reader(key, transaction);
+        int reader = pendingReader(key, transaction);
         return reader == NONE ? earlierWriter(write, transaction) : reader;
     }
 
     /** Another transaction that has yet to read the current version of a key. */
-    private int reader(int key, int transaction) {
-        int others = awaited[version(key, current[key])];
-        for (int i = on.first(transaction); others > 0 && i < on.end(transaction); i++) {
-            others -= on.key(i) == key && reads.saw(i) != Reads.NONE ? 1 : 0;
+    private int pendingReader(int key, int transaction) {
+        int others = pendingReads[version(key, current[key])];
+        for (int i = txns.first(transaction); others > 0 && i < txns.end(transaction); i++) {
+            others -= txns.key(i) == key && reads.saw(i) != Reads.NONE ? 1 : 0;
         }
         if (others == 0) {
             return NONE;
         }
-        for (int i = left.first(0); !left.isEnd(i); i = left.after(i)) {
+        for (int i = pending.first(0); !pending.isEnd(i); i = pending.after(i)) {
             steps++;
-            if (i != transaction && reads(i, key)) {
+            if (i != transaction && readsCurrent(i, key)) {
                 return i;
             }
         }
         return NONE;
     }
 
-    private boolean reads(int transaction, int key) {
-        for (int i = on.first(transaction); i < on.end(transaction); i++) {
-            if (on.key(i) == key && reads.saw(i) == current[key]) {
+    private boolean readsCurrent(int transaction, int key) {
+        for (int i = txns.first(transaction); i < txns.end(transaction); i++) {
+            if (txns.key(i) == key && reads.saw(i) == current[key]) {
                 return true;
             }
         }
@@ -193,12 +194,12 @@ final class SerialStore {
      * write too soon, so it must run first.
      */
     private int earlierWriter(int write, int transaction) {
-        int other = writes.first(on.key(write));
-        while (!writes.isEnd(other) && writers.owner(other) == transaction) {
-            other = writes.after(other);
+        int other = pendingWrites.first(txns.key(write));
+        while (!pendingWrites.isEnd(other) && writers.owner(other) == transaction) {
+            other = pendingWrites.after(other);
         }
-        boolean tooSoon = !writes.isEnd(other)
-                && lastRead[version(on.key(write), write)] >= span.latest(writers.owner(other));
+        boolean tooSoon = !pendingWrites.isEnd(other)
+                && lastRead[version(txns.key(write), write)] >= span.latest(writers.owner(other));
         return tooSoon ? writers.owner(other) : NONE;
     }
 
@@ -207,12 +208,12 @@ final class SerialStore {
      * the wrong order.
      */
     int misplaced(int transaction) {
-        for (int i = on.first(transaction); i < on.end(transaction); i++) {
-            int key = on.key(i);
+        for (int i = txns.first(transaction); i < txns.end(transaction); i++) {
+            int key = txns.key(i);
             if (makesVersion(i)
                     && current[key] != Reads.INITIAL
-                    && !reads(transaction, key)
-                    && reader(key, transaction) != NONE) {
+                    && !readsCurrent(transaction, key)
+                    && pendingReader(key, transaction) != NONE) {
                 return writers.owner(current[key]);
             }
         }
@@ -224,8 +225,8 @@ final class SerialStore {
      * before it, so it never has to wait.
      */
     boolean onlyUpdates(int transaction) {
-        for (int i = on.first(transaction); i < on.end(transaction); i++) {
-            if (on.writes(i) && !readBefore(i, transaction)) {
+        for (int i = txns.first(transaction); i < txns.end(transaction); i++) {
+            if (txns.writes(i) && !readBefore(i, transaction)) {
                 return false;
             }
         }
@@ -233,8 +234,8 @@ final class SerialStore {
     }
 
     private boolean readBefore(int write, int transaction) {
-        for (int i = on.first(transaction); i < write; i++) {
-            if (on.key(i) == on.key(write) && reads.saw(i) != Reads.NONE) {
+        for (int i = txns.first(transaction); i < write; i++) {
+            if (txns.key(i) == txns.key(write) && reads.saw(i) != Reads.NONE) {
                 return true;
             }
         }

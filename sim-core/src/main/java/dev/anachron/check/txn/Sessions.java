@@ -3,8 +3,9 @@ package dev.anachron.check.txn;
 import java.util.Arrays;
 
 /**
- * The committed transactions, session by session. One of unknown outcome may have taken effect
- * after later ones of its session. Unless it is the last one, it gets a row of its own.
+ * Sorts the committed transactions into <i>rows</i>, each with a certain order, for vector clocks.
+ * Each session is a row. A transaction of unknown outcome may have taken effect after later ones of
+ * its session, so it gets a row of its own unless it is the last.
  */
 final class Sessions {
     private static final int NONE = -1;
@@ -20,39 +21,39 @@ final class Sessions {
 
     private final int rows;
 
-    Sessions(Transactions on, Writers writers) {
-        int size = on.size();
+    Sessions(Transactions txns, Writers writers) {
+        int size = txns.size();
         this.row = new int[size];
         this.place = new int[size];
         this.before = new int[size];
-        int[] last = new int[on.sessions()];
-        int[] latest = new int[on.sessions()];
+        int[] last = new int[txns.sessions()];
+        int[] lastCommitted = new int[txns.sessions()];
         Arrays.fill(last, NONE);
-        Arrays.fill(latest, NONE);
+        Arrays.fill(lastCommitted, NONE);
         for (int i = 0; i < size; i++) {
             if (writers.committed(i)) {
-                latest[on.session(i)] = i;
+                lastCommitted[txns.session(i)] = i;
             }
         }
         int count = 0;
-        int alone = on.sessions();
+        int nextRow = txns.sessions();
         for (int i = 0; i < size; i++) {
-            int session = on.session(i);
+            int session = txns.session(i);
             before[i] = last[session];
             row[i] = NONE;
             if (!writers.committed(i)) {
                 continue;
             }
             count++;
-            if (on.answered(i) || latest[session] == i) {
+            if (txns.answered(i) || lastCommitted[session] == i) {
                 row[i] = session;
                 place[i] = last[session] == NONE ? 0 : place[last[session]] + 1;
                 last[session] = i;
             } else {
-                row[i] = alone++;
+                row[i] = nextRow++;
             }
         }
-        this.rows = alone;
+        this.rows = nextRow;
         int[] next = new int[rows + 1];
         for (int i = 0; i < size; i++) {
             if (row[i] != NONE) {

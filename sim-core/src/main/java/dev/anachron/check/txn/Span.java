@@ -15,20 +15,20 @@ final class Span {
         this.latest = new int[size];
     }
 
-    static Span of(Transactions on, Reads reads) {
-        Span span = new Span(on.size());
-        Arrays.setAll(span.earliest, on::call);
-        Arrays.setAll(span.latest, on::returned);
-        for (int reader = on.size() - 1; reader >= 0; reader--) {
-            for (int i = on.first(reader); on.ok(reader) && i < on.end(reader); i++) {
+    static Span of(Transactions txns, Reads reads) {
+        Span span = new Span(txns.size());
+        Arrays.setAll(span.earliest, txns::call);
+        Arrays.setAll(span.latest, txns::returned);
+        for (int reader = txns.size() - 1; reader >= 0; reader--) {
+            for (int i = txns.first(reader); txns.ok(reader) && i < txns.end(reader); i++) {
                 if (reads.saw(i) >= 0) {
                     int writer = reads.source(i);
                     span.latest[writer] = Math.min(span.latest[writer], span.latest[reader]);
                 }
             }
         }
-        for (int reader = 0; reader < on.size(); reader++) {
-            for (int i = on.first(reader); on.ok(reader) && i < on.end(reader); i++) {
+        for (int reader = 0; reader < txns.size(); reader++) {
+            for (int i = txns.first(reader); txns.ok(reader) && i < txns.end(reader); i++) {
                 if (reads.saw(i) >= 0) {
                     int writer = reads.source(i);
                     span.earliest[reader] = Math.max(span.earliest[reader], span.earliest[writer]);

@@ -8,12 +8,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the order of writes in a store that is right but for some transactions that read old snapshots. The others show
- * the order by their times, and it may allow a weaker level, with the old reads in their places.
+ * Finds an order of writes for a store whose only fault is that some read-only transactions saw old
+ * snapshots. It leaves those readers out until the rest is strictly serializable. That order may
+ * satisfy a weaker level for the whole history.
  */
 final class StaleReaders {
-    /** At most so many readers are left out, one after the other. */
-    private static final int MOST = 8;
+    /** At most this many readers are left out, one after the other. */
+    private static final int MAX_LEFT_OUT = 8;
 
     /**
      * The result of a search for a strictly serializable order.
@@ -33,14 +34,15 @@ final class StaleReaders {
     }
 
     /**
-     * All versions in an order that is strictly serializable without some readers; empty if there is none.
+     * All versions in an order that is strictly serializable without some readers; empty if there
+     * is none.
      *
-     * @param broken the proof that it is not with all of them
+     * @param broken the verdict that the whole history is not strictly serializable
      */
     int[] chainWithout(Verdict broken) {
-        Transactions left = all;
+        Transactions remaining = all;
         Verdict verdict = broken;
-        for (int i = 0; i < MOST; i++) {
+        for (int i = 0; i < MAX_LEFT_OUT; i++) {
             OptionalInt reader = verdict.evidence().stream()
                     .mapToInt(Evidence::operation)
                     .filter(this::onlyReads)
@@ -48,8 +50,8 @@ final class StaleReaders {
             if (verdict.status() != Status.INVALID || reader.isEmpty()) {
                 return new int[0];
             }
-            left = left.without(reader.getAsInt());
-            Strict found = search.apply(left);
+            remaining = remaining.without(reader.getAsInt());
+            Strict found = search.apply(remaining);
             verdict = found.violation();
             if (verdict == null) {
                 int[] chain = found.order().chain();
@@ -68,7 +70,7 @@ final class StaleReaders {
         return all.ok(transaction);
     }
 
-    /** The readers that were left out may have shown some of the order, or that a write took effect. */
+    /** Whether an order agrees with what the whole history shows, including the readers that were left out. */
     private boolean keepsWhatIsKnown(int[] chain) {
         if (chain.length != known.chain().length) {
             return false;

@@ -23,10 +23,10 @@ public final class Transactions {
     public static final int NOTHING = 0;
     /** The missing answer of a read. */
     public static final int UNKNOWN = -1;
-    /** The return of a transaction of unknown outcome. */
+    /** The moment of return for a transaction of unknown outcome. */
     public static final int NEVER = Integer.MAX_VALUE;
 
-    /** Of a longer list, texts show so many elements at its end. */
+    /** Of a longer list, texts show this many elements at its end. */
     static final int SHOWN = 8;
 
     /** What an operation does. */
@@ -127,8 +127,8 @@ public final class Transactions {
     private final Table table;
     private final Source source;
 
-    /** The history whose texts are shown; null for this one. */
-    private @Nullable Transactions shown;
+    /** The history from which this copy was made, and whose texts it shows; null if it shows its own. */
+    private @Nullable Transactions original;
 
     private @Nullable ClientOrder clientOrder;
 
@@ -148,14 +148,14 @@ public final class Transactions {
     Transactions without(int reader) {
         Transactions changed = new Transactions(calls, outcome.clone(), table, source);
         changed.outcome[reader] = Outcome.FAIL;
-        changed.shown = shown;
+        changed.original = original;
         return changed;
     }
 
     /** A copy of this history in which some reads of lists return one item each. */
     Transactions asRegisters(int[] reads, IntUnaryOperator item) {
         Transactions changed = without(new BitSet());
-        changed.shown = this;
+        changed.original = this;
         for (int read : reads) {
             changed.table.kind[read] =
                     (byte) (byCondition(read) ? Kind.READ_BY_CONDITION : Kind.READ).code();
@@ -279,8 +279,8 @@ public final class Transactions {
     }
 
     /** The number of transactions with this outcome. */
-    public long count(Outcome how) {
-        return Arrays.stream(outcome).filter(outcome -> outcome == how).count();
+    public long count(Outcome wanted) {
+        return Arrays.stream(outcome).filter(outcome -> outcome == wanted).count();
     }
 
     /** Whether a transaction is known to have committed, and what it read. */
@@ -345,7 +345,7 @@ public final class Transactions {
         return table.length[operation];
     }
 
-    /** An element of a list that was read. */
+    /** An element of a list that was read, by its place in the array of all lists. */
     public int element(int place) {
         return table.elements[place];
     }
@@ -401,8 +401,8 @@ public final class Transactions {
 
     /** {@code read x → [1 2]}, or {@code write y=3}. */
     public String text(int operation) {
-        if (shown != null) {
-            return shown.text(operation);
+        if (original != null) {
+            return original.text(operation);
         }
         String name = keyName(table.key[operation]);
 
@@ -416,8 +416,8 @@ public final class Transactions {
 
     /** The object of a read with its answer: {@code x → 1}. */
     String found(int read) {
-        if (shown != null) {
-            return shown.found(read);
+        if (original != null) {
+            return original.found(read);
         }
         String name = keyName(table.key[read]);
         if (kind(read) == Kind.READ_BY_CONDITION && notFound(read)) {

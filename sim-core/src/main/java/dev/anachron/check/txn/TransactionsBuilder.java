@@ -12,7 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Builds a history from the calls and returns of transactions, in their order. */
+/** Builds {@link Transactions} from the calls and returns of transactions, in their order. */
 public final class TransactionsBuilder {
     private final IntList session = new IntList();
     private final IntList call = new IntList();
@@ -28,10 +28,7 @@ public final class TransactionsBuilder {
     private final IntList elements = new IntList();
     private final Names keys = new Names();
     private final Names values = new Names();
-    /**
-     * By key, the operation that read its longest list. Shorter lists are usually the beginning of
-     * it.
-     */
+    /** By key, the operation that read its longest list. Shorter lists are usually a prefix of it, and share its storage. */
     private final IntList longest = new IntList();
 
     private final LongTable sessions = new LongTable();
@@ -55,7 +52,7 @@ public final class TransactionsBuilder {
     private int moments;
 
     /** The transaction to which the next operations belong. */
-    private int latest;
+    private int current;
 
     /**
      * Adds a call of a process, which is a session of its own.
@@ -84,6 +81,7 @@ public final class TransactionsBuilder {
 
     /** Adds a call of a named client or connection, whose session goes on after a transaction without an answer. */
     public int call(String client, int line) {
+        // Named clients get process numbers from -2 downwards, apart from the real ones.
         int known = clients.size();
         int transaction =
                 call(byName.computeIfAbsent(client, _ -> -2 - byName.size()), client, line);
@@ -93,13 +91,10 @@ public final class TransactionsBuilder {
         return transaction;
     }
 
-    /**
-     * Adds the return of a transaction. All its operations must follow before the next call or
-     * return.
-     */
-    public void returned(int transaction, Outcome how) {
-        outcome.set(transaction, how);
-        returned.set(transaction, how == Outcome.INFO ? Transactions.NEVER : moments);
+    /** Adds the return of a transaction. All its operations must follow before the next call or return. */
+    public void returned(int transaction, Outcome result) {
+        outcome.set(transaction, result);
+        returned.set(transaction, result == Outcome.INFO ? Transactions.NEVER : moments);
         moments++;
         operationsOf(transaction);
     }
@@ -108,26 +103,26 @@ public final class TransactionsBuilder {
     public void operationsOf(int transaction) {
         first.set(transaction, key.size());
         end.set(transaction, key.size());
-        latest = transaction;
+        current = transaction;
     }
 
     /** Declares that the current transaction took effect and that its reads count, although it had no answer. */
     public void knownToHaveRead() {
-        withReads.set(latest);
+        withReads.set(current);
     }
 
     /** Adds an operation on a single value. */
-    public void add(Kind what, int key, int value) {
-        kind.add(what.code());
+    public void add(Kind operationKind, int key, int value) {
+        kind.add(operationKind.code());
         this.key.add(key);
         this.value.add(value);
         length.add(0);
-        end.set(latest, this.key.size());
+        end.set(current, this.key.size());
     }
 
     /** Adds a read of a list, by its key or by a condition. */
-    public void addList(Kind how, int key, int[] list, int size) {
-        listsByCondition.set(this.key.size(), how == Kind.READ_BY_CONDITION);
+    public void addList(Kind readKind, int key, int[] list, int size) {
+        listsByCondition.set(this.key.size(), readKind == Kind.READ_BY_CONDITION);
         addList(key, list, size);
     }
 
@@ -171,10 +166,7 @@ public final class TransactionsBuilder {
         hinted = ordered;
     }
 
-    /**
-     * Declares that only the order of each session is known. All calls must come before the first
-     * return.
-     */
+    /** Declares that only the order of each session is known. All calls must come before the first return. */
     public void untimed() {
         timed = false;
     }

@@ -9,8 +9,9 @@ import java.util.Map;
 import java.util.function.IntUnaryOperator;
 
 /**
- * Some transactions whose writes may have come in several orders, and all that is certain about
- * them. Versions and transactions are numbered from 0.
+ * The input of a search for an order of writes: a few transactions of a history, their versions and
+ * reads, and the edges and orders that are certain. Versions and transactions are renumbered from
+ * 0.
  */
 final class VersionOrderProblem {
 
@@ -41,7 +42,7 @@ final class VersionOrderProblem {
      * @param fixed the transactions whose writes keep their places
      */
     VersionOrderProblem(
-            Transactions on,
+            Transactions txns,
             Versions versions,
             IntUnaryOperator loose,
             Reads reads,
@@ -51,26 +52,26 @@ final class VersionOrderProblem {
         this.transactions = some;
         Map<Integer, Integer> byPlace = new LinkedHashMap<>();
         for (int transaction : some) {
-            for (int i = on.first(transaction); i < on.end(transaction); i++) {
-                int place = on.writes(i) ? versions.place(i) : Versions.NONE;
+            for (int i = txns.first(transaction); i < txns.end(transaction); i++) {
+                int place = txns.writes(i) ? versions.place(i) : Versions.NONE;
                 if (place != Versions.NONE) {
                     byPlace.put(place, this.versions.size());
-                    byKey.computeIfAbsent(on.key(i), key -> new ArrayList<>())
+                    byKey.computeIfAbsent(txns.key(i), key -> new ArrayList<>())
                             .add(this.versions.size());
-                    this.versions.add(new Made(local(transaction), on.key(i), place, i));
+                    this.versions.add(new Made(local(transaction), txns.key(i), place, i));
                     this.reads.add(new ArrayList<>());
                 }
             }
         }
         for (int transaction : some) {
-            for (int i = on.first(transaction); i < on.end(transaction); i++) {
+            for (int i = txns.first(transaction); i < txns.end(transaction); i++) {
                 int saw = reads.saw(i);
-                Read read = new Read(local(transaction), i, on.byCondition(i));
+                Read read = new Read(local(transaction), i, txns.byCondition(i));
                 if (saw == Reads.INITIAL) {
-                    initial.computeIfAbsent(on.key(i), key -> new ArrayList<>()).add(read);
+                    initial.computeIfAbsent(txns.key(i), key -> new ArrayList<>()).add(read);
                 } else if (saw != Reads.NONE && local(reads.source(i)) >= 0) {
                     int writer = local(reads.source(i));
-                    this.fixed.add(new int[] {writer, read.reader(), Edge.WR.label(on.key(i))});
+                    this.fixed.add(new int[] {writer, read.reader(), Edge.WR.label(txns.key(i))});
                     Integer version = byPlace.get(versions.place(saw));
                     if (version != null) {
                         this.reads.get(version).add(read);
@@ -78,11 +79,11 @@ final class VersionOrderProblem {
                 }
             }
         }
-        order(loose, fixed);
-        time(on, graph);
+        findCertainOrder(loose, fixed);
+        addTimeEdges(txns, graph);
     }
 
-    private void order(IntUnaryOperator loose, BitSet kept) {
+    private void findCertainOrder(IntUnaryOperator loose, BitSet kept) {
         for (int i = 0; i < versions.size(); i++) {
             sure.add(new BitSet());
         }
@@ -102,10 +103,10 @@ final class VersionOrderProblem {
         });
     }
 
-    private void time(Transactions on, Graph graph) {
+    private void addTimeEdges(Transactions txns, Graph graph) {
         for (int earlier = 0; earlier < transactions.length; earlier++) {
             for (int later = earlier + 1; later < transactions.length; later++) {
-                if (on.precedesInSession(transactions[earlier], transactions[later])) {
+                if (txns.precedesInSession(transactions[earlier], transactions[later])) {
                     fixed.add(new int[] {earlier, later, Edge.SESSION.label()});
                 }
                 if (graph.returnedBefore(transactions[earlier], transactions[later])) {
@@ -115,10 +116,7 @@ final class VersionOrderProblem {
         }
     }
 
-    /**
-     * The number of a transaction of the history in this puzzle; negative if it does not belong to
-     * it.
-     */
+    /** The number in this problem of a transaction of the history; negative if it is not part of it. */
     private int local(int transaction) {
         return Arrays.binarySearch(transactions, transaction);
     }

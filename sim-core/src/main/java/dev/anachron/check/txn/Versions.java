@@ -7,14 +7,15 @@ import java.util.Arrays;
 import java.util.Comparator;
 
 /**
- * The versions of each key in order. The longest read of a list shows the order of its elements,
- * and those never read follow. Of a register only the initial version is certain. Versions whose
- * order is not known come last: they are <i>loose</i>.
+ * Orders the versions of each key as far as reads show it, and reports the anomalies found in
+ * lists. All versions lie in one array, the <i>chain</i>, key by key. The longest read of a list
+ * shows the order of its elements, and those never read follow. Of a register only the initial
+ * version is certain. Versions whose order is not known come last: they are <i>loose</i>.
  */
 final class Versions {
     static final int NONE = LongTable.NONE;
 
-    private final Transactions on;
+    private final Transactions txns;
     private final Writers writers;
     /** By key, the place at which its versions begin. */
     private final int[] begin;
@@ -31,19 +32,19 @@ final class Versions {
     private final boolean allSure;
 
     private Versions(
-            Transactions on,
+            Transactions txns,
             Writers writers,
             int[] longest,
             int[] begin,
             int[] loose,
             int[] chain) {
         this.longest = longest;
-        this.on = on;
+        this.txns = txns;
         this.writers = writers;
         this.begin = begin;
         this.loose = loose;
         this.chain = chain;
-        this.place = new int[on.operations()];
+        this.place = new int[txns.operations()];
         Arrays.fill(place, NONE);
         for (int i = 0; i < chain.length; i++) {
             place[chain[i]] = i;
@@ -56,20 +57,20 @@ final class Versions {
     }
 
     /** Finds the versions of a history, and the anomalies in its lists. */
-    static Versions of(Transactions on, Writers writers, Anomalies anomalies) {
-        int keys = on.keys().size();
-        int[] longest = longest(on);
+    static Versions of(Transactions txns, Writers writers, Anomalies anomalies) {
+        int keys = txns.keys().size();
+        int[] longest = longest(txns);
         int[] count = new int[keys + 1];
-        boolean[] known = new boolean[on.operations()];
+        boolean[] known = new boolean[txns.operations()];
         for (int key = 0; key < keys; key++) {
             if (longest[key] != NONE) {
-                count[key + 1] = shown(on, writers, longest[key], known, anomalies);
+                count[key + 1] = markShown(txns, writers, longest[key], known, anomalies);
             }
         }
         int[] shown = Arrays.copyOfRange(count, 1, keys + 1);
         for (int i = 0; i < known.length; i++) {
-            if (isLoose(on, writers, i, known)) {
-                count[on.key(i) + 1]++;
+            if (isLoose(txns, writers, i, known)) {
+                count[txns.key(i) + 1]++;
             }
         }
         for (int key = 0; key < keys; key++) {
@@ -79,12 +80,12 @@ final class Versions {
         int[] next = Arrays.copyOf(count, keys);
         for (int key = 0; key < keys; key++) {
             if (longest[key] != NONE) {
-                place(on, writers, longest[key], known, chain, next);
+                place(txns, writers, longest[key], known, chain, next);
             }
         }
         for (int i = 0; i < known.length; i++) {
-            if (isLoose(on, writers, i, known)) {
-                chain[next[on.key(i)]++] = i;
+            if (isLoose(txns, writers, i, known)) {
+                chain[next[txns.key(i)]++] = i;
             }
         }
         int[] loose = new int[keys];
@@ -94,15 +95,15 @@ final class Versions {
                 loose[key]++; // a single one comes last
             }
         }
-        if (on.growing()) {
+        if (txns.growing()) {
             for (int key = 0; key < keys; key++) {
-                grow(on, chain, count[key], count[key + 1]);
+                sortByValue(txns, chain, count[key], count[key + 1]);
                 loose[key] = count[key + 1];
             }
         }
-        Versions versions = new Versions(on, writers, longest, count, loose, chain);
-        for (int key = 0; on.hinted() && key < keys; key++) {
-            versions.lostAppend(key, count[key] + shown[key], anomalies);
+        Versions versions = new Versions(txns, writers, longest, count, loose, chain);
+        for (int key = 0; txns.hinted() && key < keys; key++) {
+            versions.findLostAppend(key, count[key] + shown[key], anomalies);
         }
         return versions;
     }
@@ -113,21 +114,21 @@ final class Versions {
      *
      * @param unseen the place of the first version that no list shows
      */
-    private void lostAppend(int key, int unseen, Anomalies anomalies) {
+    private void findLostAppend(int key, int unseen, Anomalies anomalies) {
         for (int at = unseen; unseen > begin[key] && at < end(key); at++) {
             int last = chain[unseen - 1];
             int lost = chain[at];
-            if (on.kind(lost) == Kind.APPEND
-                    && on.ok(writers.owner(lost))
-                    && on.values().number(on.value(lost)) < on.values().number(on.value(last))) {
+            if (txns.kind(lost) == Kind.APPEND
+                    && txns.ok(writers.owner(lost))
+                    && txns.values().number(txns.value(lost)) < txns.values().number(txns.value(last))) {
                 anomalies.add(
                         Phenomenon.LOST_UPDATE,
-                        name -> name.apply(1) + " appended " + on.valueText(lost)
+                        name -> name.apply(1) + " appended " + txns.valueText(lost)
                                 + " to "
-                                + on.keyName(key)
+                                + txns.keyName(key)
                                 + " and committed. By the store's versions " + name.apply(2)
                                 + " appended "
-                                + on.valueText(last)
+                                + txns.valueText(last)
                                 + " later, but " + name.apply(3) + " read the list with "
                                 + name.apply(2) + "'s item and without " + name.apply(1) + "'s.",
                         writers.owner(lost),
@@ -139,35 +140,35 @@ final class Versions {
     }
 
     /** Sorts versions by the numbers that were written. */
-    private static void grow(Transactions on, int[] chain, int from, int to) {
+    private static void sortByValue(Transactions txns, int[] chain, int from, int to) {
         int[] sorted = Arrays.stream(chain, from, to)
                 .boxed()
-                .sorted(Comparator.comparingLong(write -> on.values().number(on.value(write))))
+                .sorted(Comparator.comparingLong(write -> txns.values().number(txns.value(write))))
                 .mapToInt(write -> write)
                 .toArray();
         System.arraycopy(sorted, 0, chain, from, sorted.length);
     }
 
     private static boolean isLoose(
-            Transactions on, Writers writers, int operation, boolean[] known) {
-        return on.writes(operation)
+            Transactions txns, Writers writers, int operation, boolean[] known) {
+        return txns.writes(operation)
                 && !known[operation]
                 && writers.committed(writers.owner(operation))
-                && (on.kind(operation) == Kind.APPEND || !writers.overwritten(operation));
+                && (txns.kind(operation) == Kind.APPEND || !writers.overwritten(operation));
     }
 
     /** By key, the read of its longest list. */
-    static int[] longest(Transactions on) {
-        int[] longest = new int[on.keys().size()];
+    static int[] longest(Transactions txns) {
+        int[] longest = new int[txns.keys().size()];
         Arrays.fill(longest, NONE);
-        for (int transaction = 0; transaction < on.size(); transaction++) {
-            for (int i = on.first(transaction);
-                    on.ok(transaction) && i < on.end(transaction);
+        for (int transaction = 0; transaction < txns.size(); transaction++) {
+            for (int i = txns.first(transaction);
+                    txns.ok(transaction) && i < txns.end(transaction);
                     i++) {
-                if (on.kind(i) == Kind.READ_LIST) {
-                    int other = longest[on.key(i)];
-                    if (other == NONE || on.length(i) > on.length(other)) {
-                        longest[on.key(i)] = i;
+                if (txns.kind(i) == Kind.READ_LIST) {
+                    int other = longest[txns.key(i)];
+                    if (other == NONE || txns.length(i) > txns.length(other)) {
+                        longest[txns.key(i)] = i;
                     }
                 }
             }
@@ -176,27 +177,27 @@ final class Versions {
     }
 
     /** Marks the versions that a list shows, and counts them. */
-    private static int shown(
-            Transactions on, Writers writers, int read, boolean[] known, Anomalies anomalies) {
-        int key = on.key(read);
+    private static int markShown(
+            Transactions txns, Writers writers, int read, boolean[] known, Anomalies anomalies) {
+        int key = txns.key(read);
         int reader = writers.owner(read);
         int count = 0;
         int aborted = NONE;
         int last = NONE;
-        for (int i = 0; i < on.length(read); i++) {
-            int value = on.item(read, i);
+        for (int i = 0; i < txns.length(read); i++) {
+            int value = txns.item(read, i);
             int writer = writers.of(key, value);
             if (writer == NONE) {
-                unwritten(on, read, value, reader, anomalies);
-            } else if (on.failed(writers.owner(writer))) {
+                unwritten(txns, read, value, reader, anomalies);
+            } else if (txns.failed(writers.owner(writer))) {
                 // No append can have built on that of a transaction which had not begun.
-                aborted = on.beganAfter(writers.owner(writer), reader) ? aborted : writer;
-                abortedRead(on, writers, read, writer, anomalies);
+                aborted = txns.beganAfter(writers.owner(writer), reader) ? aborted : writer;
+                abortedRead(txns, writers, read, writer, anomalies);
             } else if (known[writer]) {
                 anomalies.add(
                         Phenomenon.DUPLICATE_ELEMENTS,
-                        name -> name.apply(1) + " read " + on.values().text(value) + " twice in "
-                                + on.keyName(key) + "; it was appended once.",
+                        name -> name.apply(1) + " read " + txns.values().text(value) + " twice in "
+                                + txns.keyName(key) + "; it was appended once.",
                         reader);
             } else {
                 known[writer] = true;
@@ -207,10 +208,10 @@ final class Versions {
                 if (last > writer && writers.owner(last) == writers.owner(writer)) {
                     anomalies.add(
                             Phenomenon.INCOMPATIBLE_ORDER,
-                            name -> name.apply(2) + " read " + on.valueText(before)
+                            name -> name.apply(2) + " read " + txns.valueText(before)
                                     + " before "
-                                    + on.values().text(value) + " in "
-                                    + on.keyName(key)
+                                    + txns.values().text(value) + " in "
+                                    + txns.keyName(key)
                                     + ", but " + name.apply(1)
                                     + " appended them in the other order.",
                             writers.owner(writer),
@@ -218,12 +219,12 @@ final class Versions {
                 }
                 last = writer;
                 if (aborted != NONE
-                        && !on.beganAfter(writers.owner(aborted), writers.owner(writer))) {
+                        && !txns.beganAfter(writers.owner(aborted), writers.owner(writer))) {
                     anomalies.add(
                             Phenomenon.DIRTY_UPDATE,
-                            name -> name.apply(2) + " appended " + on.values().text(value) + " to "
-                                    + on.keyName(key)
-                                    + " after " + on.valueText(dirty)
+                            name -> name.apply(2) + " appended " + txns.values().text(value) + " to "
+                                    + txns.keyName(key)
+                                    + " after " + txns.valueText(dirty)
                                     + ", which " + name.apply(1) + " had appended, but "
                                     + name.apply(1) + " aborted.",
                             writers.owner(aborted),
@@ -237,42 +238,42 @@ final class Versions {
 
     /** Notes an element of a list that an aborted transaction appended. */
     static void abortedRead(
-            Transactions on, Writers writers, int read, int append, Anomalies anomalies) {
-        if (on.beganAfter(writers.owner(append), writers.owner(read))) {
+            Transactions txns, Writers writers, int read, int append, Anomalies anomalies) {
+        if (txns.beganAfter(writers.owner(append), writers.owner(read))) {
             anomalies.addDoubtful(
                     Phenomenon.ABORTED_READ,
-                    name -> name.apply(2) + " read " + on.valueText(append) + " in "
-                            + on.keyText(read) + " and ended before " + name.apply(1)
+                    name -> name.apply(2) + " read " + txns.valueText(append) + " in "
+                            + txns.keyText(read) + " and ended before " + name.apply(1)
                             + " began, which appended that and aborted."
-                            + on.initialHint(on.key(read), true),
+                            + txns.initialHint(txns.key(read), true),
                     writers.owner(append),
                     writers.owner(read));
             return;
         }
         anomalies.add(
                 Phenomenon.ABORTED_READ,
-                name -> name.apply(2) + " read " + on.valueText(append) + " in "
-                        + on.keyText(read) + ", which " + name.apply(1)
+                name -> name.apply(2) + " read " + txns.valueText(append) + " in "
+                        + txns.keyText(read) + ", which " + name.apply(1)
                         + " had appended, but " + name.apply(1) + " aborted.",
                 writers.owner(append),
                 writers.owner(read));
     }
 
     /** Notes an element of a list that no transaction appended. */
-    static void unwritten(Transactions on, int read, int element, int reader, Anomalies anomalies) {
+    static void unwritten(Transactions txns, int read, int element, int reader, Anomalies anomalies) {
         anomalies.add(
                 Phenomenon.UNWRITTEN,
-                name -> name.apply(1) + " read " + on.values().text(element) + " in "
-                        + on.keyText(read) + ", which no transaction appended.",
+                name -> name.apply(1) + " read " + txns.values().text(element) + " in "
+                        + txns.keyText(read) + ", which no transaction appended.",
                 reader);
     }
 
     private static void place(
-            Transactions on, Writers writers, int read, boolean[] known, int[] chain, int[] next) {
-        int key = on.key(read);
+            Transactions txns, Writers writers, int read, boolean[] known, int[] chain, int[] next) {
+        int key = txns.key(read);
         int from = next[key];
-        for (int i = 0; i < on.length(read); i++) {
-            int writer = writers.of(key, on.item(read, i));
+        for (int i = 0; i < txns.length(read); i++) {
+            int writer = writers.of(key, txns.item(read, i));
             if (writer != NONE && known[writer]) {
                 known[writer] = false; // an element that is there twice counts once
                 chain[next[key]++] = writer;
@@ -286,14 +287,14 @@ final class Versions {
     /** A copy of the versions with another order of the loose ones, which are certain from then on. */
     Versions arranged(int[] order) {
         return new Versions(
-                on, writers, longest, begin, Arrays.copyOfRange(begin, 1, begin.length), order);
+                txns, writers, longest, begin, Arrays.copyOfRange(begin, 1, begin.length), order);
     }
 
     /** A copy of the versions with the loose ones in the order of their numbers. */
     Versions hinted() {
         int[] order = chain.clone();
         for (int key = 0; key < keys(); key++) {
-            grow(on, order, Math.min(loose[key], end(key)), end(key));
+            sortByValue(txns, order, Math.min(loose[key], end(key)), end(key));
         }
         return arranged(order);
     }

@@ -14,7 +14,7 @@ import dev.anachron.check.measure.ShownLatency;
 
 import java.util.Optional;
 
-/** The value of a measure as a clause: {@code 3 reads were stale}. Every lower bound is marked. */
+/** Words the value of a measure for reports, as a clause ({@code 3 reads were stale}) or as a number with its unit. Lower bounds are marked. */
 public final class MeasureSentences {
     private MeasureSentences() {}
 
@@ -29,7 +29,7 @@ public final class MeasureSentences {
                 measure.map(known -> known.marking(value, run)).orElse(Measurement.exactly(value));
         String amount = amount(name, found, unit);
         return (MeasureWords.isOfSums(name) && LastRead.sumsAreKnown(run)
-                        ? filled(name, value, amount)
+                        ? fillTemplate(name, value, amount)
                         : withAmount(name, value, amount))
                 + measure.filter(known -> !MeasureWords.of(name).isCount()
                                 || (value == 0 && found.failures().areAll()))
@@ -43,17 +43,17 @@ public final class MeasureSentences {
 
     /** A clause on a measure whose value is already in words, for a run that is not kept. */
     public static String withAmount(String measure, double value, String amount) {
-        return filled(measure, value, (MeasureWords.isOfSums(measure) ? "at least " : "") + amount);
+        return fillTemplate(measure, value, (MeasureWords.isOfSums(measure) ? "at least " : "") + amount);
     }
 
-    private static String filled(String measure, double value, String amount) {
+    private static String fillTemplate(String measure, double value, String amount) {
         if (measure.equals(MeasureWords.MONEY)) {
             return value == 0
                     ? "no money was lost"
                     : "the total " + (value > 0 ? "fell" : "rose") + " by "
                             + Math.abs((long) value);
-        } else if (value == 0 && !ofZero(measure).isEmpty()) {
-            return ofZero(measure);
+        } else if (value == 0 && !zeroClause(measure).isEmpty()) {
+            return zeroClause(measure);
         }
         MeasureWords words = MeasureWords.of(
                 value == 0 && MeasureWords.isOfStaleness(measure) ? "stale-reads" : measure);
@@ -66,7 +66,7 @@ public final class MeasureSentences {
     }
 
     /** The clause for a zero that "no" does not fit into; empty for other measures. */
-    private static String ofZero(String measure) {
+    private static String zeroClause(String measure) {
         return switch (measure) {
             case "unavailable-for" -> "there was no outage";
             case "leader-changes" -> "the leader did not change";

@@ -9,16 +9,18 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * The words for a measure.
+ * The words for one measure, and the table of them for all measures. The table also says which
+ * measures count errors, and which promise explains those errors.
  *
  * @param noun its name without an article; plural for a count
  * @param singular the noun after a 1; empty if the measure is no count
- * @param clause states its value, for which it has {@code #}. In a count, {@code (s)} and {@code (were)} follow the number.
+ * @param clause a template in which {@code #} stands for the value. {@code (s)} and {@code (were)}
+ *     become singular or plural.
  */
 public record MeasureWords(String noun, String singular, String clause) {
     public static final String MONEY = "missing-money";
 
-    /** Counts of errors. */
+    /** The measures that count errors, by name. */
     private static final Map<String, ErrorCount> ERRORS = new LinkedHashMap<>();
 
     /** The key is a pattern of names, whose groups the words may use. The first match decides. */
@@ -31,84 +33,84 @@ public record MeasureWords(String noun, String singular, String clause) {
     private record ErrorCount(String promise, boolean breaks) {}
 
     static {
-        breaking("stale-reads", "linearizable", "# read(s) (were) stale");
-        breaking("lost-writes", "durability", "# acknowledged write(s) (were) lost");
-        breaking("lost-updates", "mutual-exclusion", "# update(s) (were) lost");
-        error("lost-additions", "durability", "the last read was too low by #");
-        error("lost-items", "durability", "# acknowledged item(s) (were) missing in the end");
-        error("surplus-additions", "", "the last read was too high by #");
-        error("returned-items", "", "# deleted item(s) came back");
-        error("double-claims", "", "# claim(s) succeeded for a name that was already taken");
-        error("empty-reads", "", "# read(s) came back empty after a value had been written");
-        error("belated-writes", "", "# write(s) took effect after the client had given up");
+        addViolationCount("stale-reads", "linearizable", "# read(s) (were) stale");
+        addViolationCount("lost-writes", "durability", "# acknowledged write(s) (were) lost");
+        addViolationCount("lost-updates", "mutual-exclusion", "# update(s) (were) lost");
+        addErrorCount("lost-additions", "durability", "the last read was too low by #");
+        addErrorCount("lost-items", "durability", "# acknowledged item(s) (were) missing in the end");
+        addErrorCount("surplus-additions", "", "the last read was too high by #");
+        addErrorCount("returned-items", "", "# deleted item(s) came back");
+        addErrorCount("double-claims", "", "# claim(s) succeeded for a name that was already taken");
+        addErrorCount("empty-reads", "", "# read(s) came back empty after a value had been written");
+        addErrorCount("belated-writes", "", "# write(s) took effect after the client had given up");
         ERRORS.put(MONEY, new ErrorCount("constant-total", false));
 
-        count("aborts", "aborted attempt(s)", "# attempt(s) at a transaction (were) aborted");
-        count("elections", "election(s)", "# election(s) (were) won");
-        count("leader-changes", "leader change(s)", "the leader changed # time(s)");
-        count("refused-writes", "refused write(s)", "# write(s) (were) refused for an old token");
-        count("wake-ups", "notification(s)", "watching clients got # notification(s)");
-        count("woken-at-once", "client(s) woken at once", "the busiest change woke # client(s)");
-        count("longest-queue", "queued request(s)", "the longest queue at a node had # request(s)");
-        count("siblings.max", "value(s) in one answer", "a read returned at most # value(s)");
-        count("staleness.versions.max", "missed version(s)", "reads missed at most # version(s)");
-        count(
+        addCount("aborts", "aborted attempt(s)", "# attempt(s) at a transaction (were) aborted");
+        addCount("elections", "election(s)", "# election(s) (were) won");
+        addCount("leader-changes", "leader change(s)", "the leader changed # time(s)");
+        addCount("refused-writes", "refused write(s)", "# write(s) (were) refused for an old token");
+        addCount("wake-ups", "notification(s)", "watching clients got # notification(s)");
+        addCount("woken-at-once", "client(s) woken at once", "the busiest change woke # client(s)");
+        addCount("longest-queue", "queued request(s)", "the longest queue at a node had # request(s)");
+        addCount("siblings.max", "value(s) in one answer", "a read returned at most # value(s)");
+        addCount("staleness.versions.max", "missed version(s)", "reads missed at most # version(s)");
+        addCount(
                 "messages-per-operation",
                 "message(s) per operation",
                 "an operation cost # message(s) on average");
-        count("requests.(.+)", "$1 request(s)", "# request(s) (were) $1");
+        addCount("requests.(.+)", "$1 request(s)", "# request(s) (were) $1");
 
-        amount("availability", "availability", "clients were served # of the time");
-        amount("unavailable-for", "longest outage", "");
-        amount("ok-fraction", "success rate", "# of requests succeeded");
-        amount("ok-fraction.min", "success rate of the worst kind of request", "");
-        amount("throughput", "throughput", "");
-        amount("converged-after", "time to converge", "");
-        amount("behind-for", "time behind", "a node stayed behind for #");
-        amount("stale-share", "share of stale reads", "# of reads were stale");
-        amount("staleness.max", "max staleness", "reads were stale by up to #");
-        amount("utilisation.(.+)", "utilisation of the busiest $1", "");
-        amount("fresh-at.(.+)", "coordinators' share of fresh reads $1 after a write", "");
-        amount("fresh-after.(p9+).swept", "$1 of the time until probing reads are fresh", "");
-        amount("fresh-after.(p9+).*", "$1 of the time until reads are fresh", "");
-        amount("within-versions.1", "share of fresh reads", "");
-        amount("within-versions.(.+)", "share of reads of the latest $1 versions", "");
-        amount("probe.(read|write).(.+)", "$2 of the probe's $1 latency", "");
+        addAmount("availability", "availability", "clients were served # of the time");
+        addAmount("unavailable-for", "longest outage", "");
+        addAmount("ok-fraction", "success rate", "# of requests succeeded");
+        addAmount("ok-fraction.min", "success rate of the worst kind of request", "");
+        addAmount("throughput", "throughput", "");
+        addAmount("converged-after", "time to converge", "");
+        addAmount("behind-for", "time behind", "a node stayed behind for #");
+        addAmount("stale-share", "share of stale reads", "# of reads were stale");
+        addAmount("staleness.max", "max staleness", "reads were stale by up to #");
+        addAmount("utilisation.(.+)", "utilisation of the busiest $1", "");
+        addAmount("fresh-at.(.+)", "coordinators' share of fresh reads $1 after a write", "");
+        addAmount("fresh-after.(p9+).swept", "$1 of the time until probing reads are fresh", "");
+        addAmount("fresh-after.(p9+).*", "$1 of the time until reads are fresh", "");
+        addAmount("within-versions.1", "share of fresh reads", "");
+        addAmount("within-versions.(.+)", "share of reads of the latest $1 versions", "");
+        addAmount("probe.(read|write).(.+)", "$2 of the probe's $1 latency", "");
         for (String among : List.of("answered", "sent", "offered")) {
             String name = "latency.(read|write)." + among;
             String rest =
                     " latency of " + (among.equals("offered") ? "sent and unsent" : among) + " $1s";
-            amount(name + ".p50", "median" + rest, "");
-            amount(name + ".max", "greatest" + rest, "");
-            amount(name + ".p999", "p99.9" + rest, "");
-            amount(name + ".(.+)", "$2" + rest, "");
+            addAmount(name + ".p50", "median" + rest, "");
+            addAmount(name + ".max", "greatest" + rest, "");
+            addAmount(name + ".p999", "p99.9" + rest, "");
+            addAmount(name + ".(.+)", "$2" + rest, "");
         }
-        amount("latency.(read|write).*p50", "median $1 latency", "the median $1 took #");
-        amount("latency.(read|write).*mean", "mean $1 latency", "$1s took # on average");
-        amount("latency.(read|write).*max", "greatest $1 latency", "the slowest $1 took #");
-        amount("latency.(read|write).*p999", "p99.9 $1 latency", "");
-        amount("latency.(read|write).*(p[0-9]+)", "$2 $1 latency", "");
-        amount("(.+).p50", "median $1", "");
-        amount("(.+).max", "greatest $1", "");
-        amount("(.+).(mean|p[0-9]+)", "$2 $1", "");
-        amount("(.*)", "$1", "");
+        addAmount("latency.(read|write).*p50", "median $1 latency", "the median $1 took #");
+        addAmount("latency.(read|write).*mean", "mean $1 latency", "$1s took # on average");
+        addAmount("latency.(read|write).*max", "greatest $1 latency", "the slowest $1 took #");
+        addAmount("latency.(read|write).*p999", "p99.9 $1 latency", "");
+        addAmount("latency.(read|write).*(p[0-9]+)", "$2 $1 latency", "");
+        addAmount("(.+).p50", "median $1", "");
+        addAmount("(.+).max", "greatest $1", "");
+        addAmount("(.+).(mean|p[0-9]+)", "$2 $1", "");
+        addAmount("(.*)", "$1", "");
     }
 
-    private static void breaking(String name, String promise, String clause) {
-        error(name, promise, clause);
+    private static void addViolationCount(String name, String promise, String clause) {
+        addErrorCount(name, promise, clause);
         ERRORS.put(name, new ErrorCount(promise, true));
     }
 
-    private static void error(String name, String promise, String clause) {
-        count(name, name.replace('-', ' ').replaceFirst("s$", "(s)"), clause);
+    private static void addErrorCount(String name, String promise, String clause) {
+        addCount(name, name.replace('-', ' ').replaceFirst("s$", "(s)"), clause);
         ERRORS.put(name, new ErrorCount(promise, false));
     }
 
-    private static void count(String name, String noun, String clause) {
+    private static void addCount(String name, String noun, String clause) {
         ALL.put(name, new MeasureWords(noun.replace("(s)", "s"), noun.replace("(s)", ""), clause));
     }
 
-    private static void amount(String name, String noun, String clause) {
+    private static void addAmount(String name, String noun, String clause) {
         ALL.put(
                 name,
                 new MeasureWords(noun, "", clause.isEmpty() ? "the " + noun + " was #" : clause));
