@@ -4,10 +4,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The attempts to send one request, counted from 1. Usually there is only one, and no node refuses
- * it.
- */
+/** Records when a client sent each attempt of one request, and which ones were refused. Attempts count from 1; usually there is only one. */
 final class Attempts {
     private static final long[] NONE = {};
 
@@ -20,7 +17,7 @@ final class Attempts {
     /** The refused attempts; null if there are none. */
     private @Nullable BitSet refused;
 
-    /** Adds one and returns its number. */
+    /** Adds an attempt and returns its number. */
     long add(long nowNanos) {
         if (count == 0) {
             firstNanos = nowNanos;

@@ -10,21 +10,22 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The requests of one client that wait for a node that works, and could use the same one. One of them, the searcher, may
- * ask further nodes. The others set no retry timer, so that a long wait costs nothing.
+ * Queues the requests of one client that are waiting for a working node and could all use the same
+ * one. Only one of them, the <i>searcher</i>, tries further nodes. The others set no retry timer,
+ * so that a long wait costs no events.
  */
 final class Backlog {
-    /** Each request that fails a test puts the next test off by this much, so that a long backlog is rarely searched. */
+    /** Each request that {@link #removeAll} leaves in the queue delays the next scan by this much, so a long backlog is rarely scanned. */
     private static final long PAUSE_PER_REQUEST_NANOS = SimTime.MILLI / 10;
 
     /** A node has served a repeated request, which was sent to it and answered at these times. */
     record Found(NodeId node, long sentNanos, long answeredNanos) {}
 
-    /** The last one searches next. That is the newest, since the oldest would be given up before it got far. */
+    /** The waiting requests by their place. The last one searches next: the newest, since the oldest would be given up before it got far. */
     private final NavigableMap<Long, PendingOperation> waiting = new TreeMap<>();
 
-    private long places;
-    private long nextTestNanos = Long.MIN_VALUE;
+    private long lastPlace;
+    private long nextScanNanos = Long.MIN_VALUE;
 
     @Nullable
     PendingOperation searcher;
@@ -41,12 +42,12 @@ final class Backlog {
     Found found;
 
     void add(PendingOperation request) {
-        put(++places, request);
+        put(++lastPlace, request);
     }
 
     /** Adds a request that has had its turn. */
     void addBehindAll(PendingOperation request) {
-        put(- ++places, request);
+        put(- ++lastPlace, request);
     }
 
     private void put(long place, PendingOperation request) {
@@ -63,18 +64,18 @@ final class Backlog {
         return waiting.isEmpty();
     }
 
-    /** Removes and returns the requests that pass a test; none if the last test was too recent. */
+    /** Removes and returns the requests that pass a test; none if the last scan was too recent. */
     List<PendingOperation> removeAll(Predicate<PendingOperation> test, long nowNanos) {
-        if (nowNanos < nextTestNanos) {
+        if (nowNanos < nextScanNanos) {
             return List.of();
         }
         List<PendingOperation> passed = waiting.values().stream().filter(test).toList();
         passed.forEach(this::remove);
-        nextTestNanos = SimTime.plus(nowNanos, waiting.size() * PAUSE_PER_REQUEST_NANOS);
+        nextScanNanos = SimTime.plus(nowNanos, waiting.size() * PAUSE_PER_REQUEST_NANOS);
         return passed;
     }
 
-    /** The request may ask each of its nodes once. */
+    /** Makes the request the searcher, which may ask each of its nodes once. */
     void giveTurnTo(PendingOperation request) {
         searcher = request;
         movesLeft = request.session.reachable().size();

@@ -11,7 +11,11 @@ import dev.anachron.spi.Response;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What a client has seen and written. All of its connections share this, so their answers may arrive in any order. */
+/**
+ * Remembers what a client has seen and written, and derives from that the least version, timestamp
+ * and version vector of its next request. All connections of a client share it, so answers may
+ * arrive in any order.
+ */
 final class ClientMemory {
     final OptimisticView optimisticView;
 
@@ -19,7 +23,7 @@ final class ClientMemory {
     private final ClientContext context;
     private final Sessions sessions;
 
-    /** A store without a log has no position that covers all objects, so there each object has a marker. */
+    /** By object, the newest versions that the client has read and written. Only for stores without a log position that covers all objects. */
     private final SortedMap<String, Marker> markers = new TreeMap<>();
 
     /** For each object, the versions that the client's next change replaces. */
@@ -45,7 +49,7 @@ final class ClientMemory {
         return settings.insistence().open() ? session.forOneRequest() : session;
     }
 
-    /** With dotted version vectors, all connections count together, so that the store can order the client's writes. */
+    /** The next serial number. With dotted version vectors, all connections count together, so that the store can order the client's writes. */
     long serialAfter(long ofConnection, String key) {
         if (!settings.insistence().open() || !context.service(key).dottedVersions()) {
             return ofConnection + 1;
@@ -117,7 +121,7 @@ final class ClientMemory {
         }
     }
 
-    /** The store has lost what this read demanded. An overlapping read may already have begun a fresh session, which stays. */
+    /** Forgets the version that a read demanded, since the store has lost it. If an overlapping read has already reset it, nothing changes. */
     void onTokenLost(PendingOperation read) {
         Request request = read.request;
         if (request.atLeast().equals(atLeast(request.command(), request.level(), read.session))) {

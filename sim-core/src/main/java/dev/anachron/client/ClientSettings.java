@@ -126,7 +126,7 @@ public record ClientSettings(
          */
         record Rate(double perSecond) implements Pace {}
 
-        /** Closed: this long after the last operation ended. */
+        /** This long after the last operation ended. */
         record Think(long nanos) implements Pace {}
 
         /** Only the operations of the script. */

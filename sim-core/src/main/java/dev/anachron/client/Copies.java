@@ -5,22 +5,22 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The copies of one request that nodes have been sent, and that were neither rejected nor lost on the way. */
+/** Tracks which nodes may still hold a copy of one request: it was sent to them, and neither answered nor lost. A client need not resend such a copy. */
 final class Copies {
     /** The latest copy for one node, with the {@link Tcp#mark} of its sending. */
     record Copy(NodeId node, long attempt, long mark) {}
 
-    private final List<Copy> open = new ArrayList<>(1);
+    private final List<Copy> outstanding = new ArrayList<>(1);
 
     void sent(NodeId node, long attempt, long mark) {
-        if (!open.isEmpty()) {
+        if (!outstanding.isEmpty()) {
             remove(node);
         }
-        open.add(new Copy(node, attempt, mark));
+        outstanding.add(new Copy(node, attempt, mark));
     }
 
     void remove(NodeId node) {
-        open.removeIf(copy -> copy.node.equals(node));
+        outstanding.removeIf(copy -> copy.node.equals(node));
     }
 
     /** The node has answered. If it was sent no copy, it answers for the node that got this attempt. */
@@ -28,17 +28,17 @@ final class Copies {
         if (at(node) != null) {
             remove(node);
         } else {
-            open.removeIf(copy -> copy.attempt == attempt);
+            outstanding.removeIf(copy -> copy.attempt == attempt);
         }
     }
 
     void clear() {
-        open.clear();
+        outstanding.clear();
     }
 
     @Nullable
     Copy at(NodeId node) {
-        for (Copy copy : open) {
+        for (Copy copy : outstanding) {
             if (copy.node.equals(node)) {
                 return copy;
             }
@@ -47,10 +47,10 @@ final class Copies {
     }
 
     List<Copy> all() {
-        return open;
+        return outstanding;
     }
 
     boolean isEmpty() {
-        return open.isEmpty();
+        return outstanding.isEmpty();
     }
 }

@@ -6,7 +6,8 @@ import dev.anachron.base.RandomStream;
 import java.util.List;
 
 /**
- * A policy as in drivers: it leaves a node that does not answer, and applies only to requests that any node can serve.
+ * Chooses the node to ask as database drivers do: it leaves a node that does not answer, and
+ * returns to a better one. It applies only to requests that any node can serve.
  *
  * @param byDistance whether near nodes come first, and not those that the scenario lists first
  * @param spreads whether it draws among the nodes of a region
@@ -29,12 +30,12 @@ record DriverPolicy(String name, String summary, boolean byDistance, boolean spr
     }
 
     @Override
-    public boolean returnsTo(NodeId left, NodeId current, Session session) {
+    public boolean returnsTo(NodeId previous, NodeId current, Session session) {
         if (!byDistance) {
-            return session.reachable().indexOf(left) < session.reachable().indexOf(current);
+            return session.reachable().indexOf(previous) < session.reachable().indexOf(current);
         }
-        Distance there = session.reach().distance(left);
-        Distance here = session.reach().distance(current);
-        return Distance.ORDER.compare(there, here) < 0 || (spreads && there.isBeside(here));
+        Distance toPrevious = session.reach().distance(previous);
+        Distance toCurrent = session.reach().distance(current);
+        return Distance.ORDER.compare(toPrevious, toCurrent) < 0 || (spreads && toPrevious.isBeside(toCurrent));
     }
 }

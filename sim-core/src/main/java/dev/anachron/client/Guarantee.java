@@ -3,10 +3,7 @@ package dev.anachron.client;
 import dev.anachron.base.Version;
 import dev.anachron.spi.Spelling;
 
-/**
- * The guarantees that a session can demand of every read, from any replica (Terry and others,
- * 1994).
- */
+/** The guarantees that a session can demand of every read, from any replica (Terry and others, 1994). */
 public enum Guarantee {
     /** No guarantee. */
     NONE,

@@ -3,14 +3,15 @@ package dev.anachron.client;
 import dev.anachron.base.RandomStream;
 
 /**
- * How a client insists on an answer.
+ * The settings that say how a client waits for an answer and when it repeats a request.
  *
  * @param waits whether it waits until an operation has ended before it begins the next one
  * @param backoffNanos how long it pauses at most before it repeats a request; 0 for no pause
  * @param open whether it sends over a further connection while it waits
  * @param speculates whether a {@link SpeculativeRetry} decides when a read is repeated
  * @param repeatsChanges whether it sends a change again that a node may have received
- * @param defaultRetry whether the scenario leaves {@code retry} open, so that the client waits longer for a distant node
+ * @param defaultRetry whether the scenario does not set {@code retry}, so that the client waits
+ *     longer for a distant node
  * @param patient whether a request stays with a silent node until their connection breaks
  */
 public record Insistence(
@@ -21,12 +22,12 @@ public record Insistence(
         boolean repeatsChanges,
         boolean defaultRetry,
         boolean patient) {
-    /** Of a client that treats reads like writes. */
+    /** For a client that repeats reads and writes alike. */
     public Insistence(boolean waits, long backoffNanos, boolean open) {
         this(waits, backoffNanos, open, false, true, false, false);
     }
 
-    /** Of a client with one connection. */
+    /** For a client with one connection. */
     public Insistence(boolean waits, long backoffNanos) {
         this(waits, backoffNanos, false);
     }

@@ -2,14 +2,17 @@ package dev.anachron.client;
 
 import dev.anachron.base.Version;
 
-/** The latest log entries that a session has read and written, or the latest versions of one object. */
+/**
+ * Remembers the newest versions that a session has read and written, in one log or of one object. A
+ * {@link Guarantee} derives from them the oldest version that a read may return.
+ */
 final class Marker {
-    private final boolean mayFall;
+    private final boolean keepsOnlyLast;
     private Version read = Version.NONE;
     private Version written = Version.NONE;
 
     Marker(Markers rule) {
-        this.mayFall = rule == Markers.ONE;
+        this.keepsOnlyLast = rule == Markers.ONE;
     }
 
     Version read() {
@@ -21,11 +24,11 @@ final class Marker {
     }
 
     void read(Version position) {
-        read = mayFall ? position : read.max(position);
+        read = keepsOnlyLast ? position : read.max(position);
     }
 
     void wrote(Version version) {
-        written = mayFall ? version : written.max(version);
+        written = keepsOnlyLast ? version : written.max(version);
     }
 
     /** Starts again, because the entries that the session has seen are lost. */

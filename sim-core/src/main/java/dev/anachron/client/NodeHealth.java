@@ -84,7 +84,7 @@ final class NodeHealth {
                 .orElse(nodes);
     }
 
-    /** If no healthy node is left, none is worse than another, so the client starts again with all. */
+    /** Suspects the silent nodes. If no healthy node is left, none is worse than another, so the client starts again with all. */
     void suspect(List<NodeId> silent, List<NodeId> all, boolean byRead) {
         for (NodeId node : silent) {
             Suspicion suspicion = suspected.computeIfAbsent(node, _ -> new Suspicion());
@@ -98,7 +98,7 @@ final class NodeHealth {
         }
     }
 
-    /** A node that answers the very first read after a failed write was never silent, so its writes stay suspect. */
+    /** Trusts a node again after an answer. If it answered the first read after a failed write, it was never silent, so its writes stay suspect. */
     void answered(NodeId node) {
         Suspicion suspicion = suspected.get(node);
         if (suspicion != null

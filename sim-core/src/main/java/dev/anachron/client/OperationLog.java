@@ -12,10 +12,7 @@ public interface OperationLog {
     /** Records the beginning of an operation; returns its number. */
     int invoked(NodeId client, int process, Command command);
 
-    /**
-     * Records the end of an operation. {@code done} and {@code servedBy} are null unless the
-     * outcome is {@code OK}.
-     */
+    /** Records the end of an operation. {@code done} and {@code servedBy} are null unless the outcome is {@code OK}. */
     void returned(
             int operation,
             Outcome outcome,

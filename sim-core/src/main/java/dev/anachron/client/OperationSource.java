@@ -44,7 +44,7 @@ final class OperationSource {
     /** Null unless the client is open. */
     private transient @Nullable ConnectionPool pool;
 
-    /** Such a connection has no pace of its own: the pool hands it each operation. */
+    /** Whether this is a further connection of an open client. It has no pace of its own: the pool hands it each operation. */
     private transient boolean isFurtherConnection;
 
     OperationSource(
@@ -90,7 +90,7 @@ final class OperationSource {
                 script.addFirst(new ScriptStep(0, rest, null, ended.asked));
             }
         }
-        follow(ended.ofWorkload ? stepAfter(ended, outcome, done) : ClientStep.REST, out);
+        takeStep(ended.ofWorkload ? stepAfter(ended, outcome, done) : ClientStep.REST, out);
     }
 
     private boolean isIdle() {
@@ -164,7 +164,7 @@ final class OperationSource {
                 .after(new Answer(ended.request.command(), outcome, value, sentNanos));
     }
 
-    private void follow(ClientStep step, Outbox out) {
+    private void takeStep(ClientStep step, Outbox out) {
         switch (step) {
             case ClientStep.Ask ask -> invokeForWorkload(ask.command(), out);
             case ClientStep.Busy busy -> {
@@ -180,7 +180,7 @@ final class OperationSource {
         LongFunction<ClientStep> next = afterWork;
         afterWork = null;
         if (next != null) {
-            follow(next.apply(context.clock().nowNanos()), out);
+            takeStep(next.apply(context.clock().nowNanos()), out);
         }
     }
 

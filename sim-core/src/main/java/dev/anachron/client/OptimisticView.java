@@ -42,30 +42,30 @@ final class OptimisticView {
 
     /** The write is done. */
     void wrote(Command command, Version version, long nowNanos) {
-        Mine mine = byKey.get(command.key());
-        if (mine != null && isShown(command, mine)) {
-            byKey.put(command.key(), new Mine(mine.value(), version, nowNanos));
+        Mine ownWrite = byKey.get(command.key());
+        if (ownWrite != null && isShown(command, ownWrite)) {
+            byKey.put(command.key(), new Mine(ownWrite.value(), version, nowNanos));
         }
     }
 
     /** The write failed, so the view forgets the value. Only a replica knows the one before. */
     void failed(Command command) {
-        Mine mine = byKey.get(command.key());
-        if (mine != null && (isShown(command, mine) || !(command instanceof Command.Write))) {
+        Mine ownWrite = byKey.get(command.key());
+        if (ownWrite != null && (isShown(command, ownWrite) || !(command instanceof Command.Write))) {
             byKey.remove(command.key());
         }
     }
 
-    /** An open client may have sent a newer write before this one ends. */
-    private static boolean isShown(Command command, Mine mine) {
-        return command instanceof Command.Write write && write.value().equals(mine.value());
+    /** Whether the view shows this command's value. A client with several connections may have sent a newer write meanwhile. */
+    private static boolean isShown(Command command, Mine ownWrite) {
+        return command instanceof Command.Write write && write.value().equals(ownWrite.value());
     }
 
     /** The value that a read gets from this view; null if a node must be asked. */
     @Nullable
     Mine of(Command command, long nowNanos) {
-        Mine mine = command instanceof Command.Read ? byKey.get(command.key()) : null;
-        boolean fresh = mine != null && nowNanos - mine.atNanos() < windowNanos;
-        return fresh ? mine : null;
+        Mine ownWrite = command instanceof Command.Read ? byKey.get(command.key()) : null;
+        boolean fresh = ownWrite != null && nowNanos - ownWrite.atNanos() < windowNanos;
+        return fresh ? ownWrite : null;
     }
 }

@@ -28,17 +28,17 @@ public final class Reach {
             boolean nearestFirst) {
         this.distances = distances;
         this.allAlike = distances.values().stream().distinct().count() < 2;
-        List<NodeId> sees = nearestFirst
+        List<NodeId> ordered = nearestFirst
                 ? seen.stream()
                         .sorted(Comparator.comparing(this::distance, Distance.ORDER))
                         .toList()
                 : seen;
-        List<NodeId> routers = sees.stream().filter(shards.routers()::contains).toList();
+        List<NodeId> routers = ordered.stream().filter(shards.routers()::contains).toList();
         for (Shard shard : shards.all()) {
             byShard.put(shard.name(), routers.isEmpty() ? new ArrayList<>() : routers);
         }
         if (routers.isEmpty()) {
-            sees.forEach(node -> add(node, shards.home(node)));
+            ordered.forEach(node -> add(node, shards.home(node)));
             byShard.replaceAll((shard, nodes) -> List.copyOf(nodes));
         }
     }

@@ -6,7 +6,7 @@ import dev.anachron.base.SimTime;
 
 import java.util.List;
 
-/** The catalogue of policies. */
+/** The catalogue of {@link ReadPolicy} values that a scenario can name, each of which decides which node a client asks. */
 public final class ReadPolicies {
     /** The default: the nearest node that can serve the level. */
     public static final ReadPolicy NEAREST = new DriverPolicy(
@@ -144,7 +144,7 @@ public final class ReadPolicies {
         }
 
         @Override
-        public boolean returnsTo(NodeId left, NodeId current, Session session) {
+        public boolean returnsTo(NodeId previous, NodeId current, Session session) {
             return true;
         }
 

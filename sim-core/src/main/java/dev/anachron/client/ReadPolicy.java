@@ -30,7 +30,7 @@ public interface ReadPolicy {
     }
 
     /** Whether a node that the client has left for its silence is worth another try, although the current one answers. */
-    default boolean returnsTo(NodeId left, NodeId current, Session session) {
+    default boolean returnsTo(NodeId previous, NodeId current, Session session) {
         return false;
     }
 }

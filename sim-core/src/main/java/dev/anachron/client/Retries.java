@@ -41,14 +41,14 @@ final class Retries {
     private final @Nullable ConnectionPool pool;
 
     /** Whether the four rules apply. */
-    private final boolean sparing;
+    private final boolean sparesSilentNodes;
 
     private final Map<Destination, Backlog> backlogs = new LinkedHashMap<>();
 
     /** When each node last sent any response. This is kept from the first backlog on. */
     private final Map<NodeId, Long> heardNanos = new LinkedHashMap<>();
 
-    /** Each shard has its own nodes, and a read at a replica need not wait for an election. */
+    /** The key of a backlog. Each shard has its own nodes, and a read at a replica need not wait for an election. */
     private record Destination(String shard, boolean leader) {}
 
     Retries(
@@ -60,7 +60,7 @@ final class Retries {
         this.context = context;
         this.chooser = chooser;
         this.pool = pool;
-        this.sparing = settings.insistence().sparesSilentNodes();
+        this.sparesSilentNodes = settings.insistence().sparesSilentNodes();
     }
 
     void onSent(PendingOperation current, NodeId node, long attempt) {
@@ -69,7 +69,7 @@ final class Retries {
                 insistence.patient() || !(current.isRead() || insistence.repeatsChanges());
         current.overdue = false;
         current.latestAttempt = attempt;
-        if (sparing) {
+        if (sparesSilentNodes) {
             current.turnedAway = false;
             current.copies.sent(node, attempt, context.tcp().mark());
         }
@@ -81,7 +81,7 @@ final class Retries {
         return !current.unrepeatable && (copy == null || isInDoubt(current, copy));
     }
 
-    /** A router passes a second copy on to another node, or ignores it. */
+    /** Whether a copy may be lost. A copy at a router always may, since the router passes a second one to another node or ignores it. */
     private boolean isInDoubt(PendingOperation current, Copy copy) {
         Tcp tcp = context.tcp();
         return (tcp.mayHaveLost(copy.node(), copy.mark())
@@ -99,26 +99,26 @@ final class Retries {
         }
         if (!needsTurn(current) || chooser.hedges(current)) {
             leaveBacklog(current);
-            return next(current, null);
+            return nextNodes(current, null);
         }
         Backlog backlog = current.backlog != null ? current.backlog : backlogOf(current);
         current.backlog = backlog;
         Found found = backlog.found;
-        if (found != null && follows(current, found)) {
-            return next(current, found.node());
+        if (found != null && shouldMoveTo(current, found)) {
+            return nextNodes(current, found.node());
         }
         return takesTurn(current, backlog) ? search(current, backlog, out) : List.of();
     }
 
-    /** A transaction is aborted for reasons of its own, so another one's success says nothing about it. */
+    /** Whether the request must wait for its turn in a backlog. A rejected transaction need not, since its abort has reasons of its own. */
     private boolean needsTurn(PendingOperation current) {
         return !current.copies.isEmpty()
-                || (sparing
+                || (sparesSilentNodes
                         && (current.turnedAway || current.attempts.count() >= ATTEMPTS_WITHOUT_TURN)
                         && !(current.request.command() instanceof Command.Transaction));
     }
 
-    /** If the turn is another request's, this one waits until it is woken. */
+    /** Returns whether this request may search now. Otherwise it waits in the backlog until it is woken. */
     private boolean takesTurn(PendingOperation current, Backlog backlog) {
         boolean hadTurn = current.equals(backlog.searcher) && backlog.movesLeft == 0;
         if (backlog.searcher == null || (hadTurn && backlog.isEmpty())) {
@@ -135,7 +135,7 @@ final class Retries {
     private List<NodeId> search(PendingOperation current, Backlog backlog, Outbox out) {
         List<NodeId> nodes = List.of();
         if (nowNanos() >= backlog.nextMoveNanos) {
-            nodes = next(current, null);
+            nodes = nextNodes(current, null);
             backlog.nextMoveNanos = SimTime.plus(nowNanos(), settings.retryNanos());
             backlog.movesLeft = nodes.isEmpty() ? 0 : backlog.movesLeft - 1;
         }
@@ -145,8 +145,8 @@ final class Retries {
         return nodes;
     }
 
-    /** In PBFT, a retry goes to all replicas, so that they notice a primary that ignores the request. */
-    private List<NodeId> next(PendingOperation current, @Nullable NodeId found) {
+    /** The nodes for the next attempt: one, or in PBFT all replicas, so that they notice a primary that ignores the request. */
+    private List<NodeId> nextNodes(PendingOperation current, @Nullable NodeId found) {
         NodeId next = chooser.afterTimeout(current, node -> maySend(current, node));
         if (next == null) {
             return List.of();
@@ -159,26 +159,26 @@ final class Retries {
                 .toList();
     }
 
-    /** A request stays with a node that is only slow, since moving its backlog would overload the next node, too. */
-    private boolean follows(PendingOperation current, Found found) {
+    /** Whether a request should move to the node that has served another. It stays with a node that is only slow, to avoid overloading the next. */
+    private boolean shouldMoveTo(PendingOperation current, Found found) {
         Attempts attempts = current.attempts;
         if (found.answeredNanos() < attempts.sentNanos(attempts.count())
                 || !chooser.mayAsk(current, found.node())) {
             return false;
         }
-        Copy there = current.copies.at(found.node());
+        Copy copyAtNode = current.copies.at(found.node());
         if (current.replies != null) {
-            return there == null && !drains(current.backlog);
+            return copyAtNode == null && !drains(current.backlog);
         }
-        if (there != null) { // a later request has overtaken this one
-            return attempts.sentNanos(there.attempt()) < found.sentNanos()
-                    && isInDoubt(current, there);
+        if (copyAtNode != null) { // a later request has overtaken this one
+            return attempts.sentNanos(copyAtNode.attempt()) < found.sentNanos()
+                    && isInDoubt(current, copyAtNode);
         }
         return current.copies.all().stream()
                 .allMatch(copy -> !wasHeardLately(copy.node()) || isInDoubt(current, copy));
     }
 
-    /** A PBFT replica passes its requests on to a new primary, and a flood of copies would get that one deposed, too. */
+    /** Whether the backlog shrinks without retries, as when PBFT replicas pass requests to a new primary, which copies would only flood. */
     private boolean drains(@Nullable Backlog backlog) {
         return backlog != null && backlog.servedNanos > nowNanos() - settings.retryNanos();
     }
@@ -198,7 +198,7 @@ final class Retries {
         if (current.backlog != null && done.attempt() == 1) {
             current.backlog.servedNanos = nowNanos();
         }
-        if (pool == null || !sparing || done.attempt() == 1) {
+        if (pool == null || !sparesSilentNodes || done.attempt() == 1) {
             return;
         }
         Backlog backlog = backlogOf(current);
@@ -209,7 +209,7 @@ final class Retries {
         backlog.found = found;
         // In PBFT it takes a moment to see whether the backlog drains by itself.
         long delayNanos = leader == null ? 0 : settings.retryNanos();
-        backlog.removeAll(other -> follows(other, found), nowNanos())
+        backlog.removeAll(other -> shouldMoveTo(other, found), nowNanos())
                 .forEach(other -> wake(other, delayNanos));
     }
 

@@ -9,10 +9,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Lets the clients of a run begin at different ones of their equally near nodes. Clients with workloads take their turns in
- * the order of the scenario, and others when they first have the choice, so a client's first node depends neither on
- * request rates nor on idle clients.
- * Consecutive seeds go through all orders of the nodes, so that none is special.
+ * Spreads the clients of a run over their equally near nodes: the first client prefers one of them,
+ * the second the next, and so on. Clients with workloads take their turns in the order of the
+ * scenario, and others when they first have the choice, so a client's first node depends neither on
+ * request rates nor on idle clients. Consecutive seeds go through all orders of the nodes, so that
+ * none is special.
  */
 public final class RoundRobin {
     private final long seed;
@@ -33,10 +34,10 @@ public final class RoundRobin {
     List<NodeId> order(List<NodeId> nodes, Reach reach, int turn) {
         List<NodeId> order = new ArrayList<>();
         for (List<NodeId> equal : byDistance(nodes, reach)) {
-            List<NodeId> own = permuted(equal);
-            int first = order.isEmpty() ? turn % own.size() : 0;
-            order.addAll(own.subList(first, own.size()));
-            order.addAll(own.subList(0, first));
+            List<NodeId> shuffled = permuted(equal);
+            int first = order.isEmpty() ? turn % shuffled.size() : 0;
+            order.addAll(shuffled.subList(first, shuffled.size()));
+            order.addAll(shuffled.subList(0, first));
         }
         return List.copyOf(order);
     }
@@ -53,11 +54,11 @@ public final class RoundRobin {
         List<NodeId> order = new ArrayList<>(nodes);
         long digits = (seed - 1) & Long.MAX_VALUE;
         for (int place = 0; digits > 0 && place < order.size(); place++) {
-            int left = order.size() - place;
-            for (long step = digits % left; step > 0; step--) {
+            int remaining = order.size() - place;
+            for (long step = digits % remaining; step > 0; step--) {
                 order.add(order.remove(place));
             }
-            digits /= left;
+            digits /= remaining;
         }
         return order;
     }

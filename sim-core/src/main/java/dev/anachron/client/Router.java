@@ -41,6 +41,7 @@ public final class Router implements Node {
     /** The latest request of each client, which has at most one at a time. */
     private final SortedMap<NodeId, Passed> latest = new TreeMap<>();
 
+    /** A request that the router has forwarded, and where. */
     private static final class Passed implements Described {
         final Request request;
         final Session shard;
@@ -135,18 +136,18 @@ public final class Router implements Node {
     }
 
     /** If a client repeats no change, only its next request shows that a node has not answered. */
-    private void leaveIfSilent(Passed given) {
-        if (given.copies.at(given.asked) != null
-                && given.asked.equals(given.shard.lastAsked())
-                && !insistence.apply(given.request.client().owner()).repeatsChanges()) {
-            given.shard.leaderIs(null);
-            given.shard.asked(given.shard.after(given.asked));
+    private void leaveIfSilent(Passed previous) {
+        if (previous.copies.at(previous.asked) != null
+                && previous.asked.equals(previous.shard.lastAsked())
+                && !insistence.apply(previous.request.client().owner()).repeatsChanges()) {
+            previous.shard.leaderIs(null);
+            previous.shard.asked(previous.shard.after(previous.asked));
         }
     }
 
     private void begin(Passed passed, Outbox out) {
         latest.put(passed.request.client(), passed);
-        pass(passed, passed.asked, out);
+        forward(passed, passed.asked, out);
     }
 
     private boolean surelyHas(NodeId node, Passed passed) {
@@ -156,10 +157,7 @@ public final class Router implements Node {
                 && insistence.apply(passed.request.client().owner()).sparesSilentNodes();
     }
 
-    /**
-     * The policy for a request, as in a client's library: operations that a leader must order or
-     * confirm go to the leader.
-     */
+    /** The policy for a request, as in a client's library: operations that a leader must order or confirm go to the leader. */
     private ReadPolicy policyFor(Request request) {
         boolean anyReplica =
                 request.command().readsOnly() && !request.level().equals(ConsistencyLevel.STRONG);
@@ -181,16 +179,16 @@ public final class Router implements Node {
         if (!done && !passed.isRefusedBy(from, response)) {
             return; // another node has been asked since then, and may execute it
         }
-        NodeId next = done ? null : another(passed, response);
+        NodeId next = done ? null : anotherNode(passed, response);
         if (next == null) {
             out.send(answer.beyond(), new Routed(from, response));
         } else if (!surelyHas(next, passed)) {
-            pass(passed, next, out);
+            forward(passed, next, out);
         }
     }
 
     /** Another node that may have newer data; null if the client must wait and try again. */
-    private @Nullable NodeId another(Passed passed, Response response) {
+    private @Nullable NodeId anotherNode(Passed passed, Response response) {
         if (response instanceof Response.Redirect redirect) {
             passed.shard.leaderIs(redirect.leader());
             NodeId leader = passed.shard.leader();
@@ -202,7 +200,7 @@ public final class Router implements Node {
                 : null;
     }
 
-    private void pass(Passed passed, NodeId node, Outbox out) {
+    private void forward(Passed passed, NodeId node, Outbox out) {
         passed.asked = node;
         passed.shard.asked(node);
         passed.copies.sent(node, passed.request.attempt(), tcp.mark());

@@ -43,11 +43,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client that keeps a session with a coordination service, as ZooKeeper's library does, and leaves it to a {@link
- * Recipe} what to do with it. It is connected to one server. After a third of the session's timeout it says that it is
- * alive; after two thirds without an answer it goes to the next server. Only the service ends a session, so the client
- * learns of that when it is connected again. The server answers reads from the server's own copy, after a sync if the
- * client asks for one.
+ * A client that keeps a session with a coordination service, as ZooKeeper's library does, and
+ * leaves it to a {@link Recipe} what to do with it. It is connected to one server. After each third
+ * of the session's timeout it sends a heartbeat; after two thirds without an answer it goes to the
+ * next server. Only the service ends a session, so the client learns of that when it is connected
+ * again. The server answers reads from the server's own copy, after a sync if the client asks for
+ * one.
  */
 public final class SessionClient implements Node {
     private static final Timer JOIN = ClientTimer.NEXT_OPERATION;
@@ -68,12 +69,12 @@ public final class SessionClient implements Node {
     private Link link = Link.NONE;
     private long sessions;
 
-    /** Counts up whenever an earlier request to connect no longer says what the client has seen and watches. */
+    /** Numbers the requests to connect. It grows whenever an earlier request is out of date about what the client has seen and watches. */
     private long connections;
 
     private long timeoutNanos;
     private long heardNanos;
-    /** The latest state that it has seen. */
+    /** The latest state of the service that the client has seen. */
     private Version seen = Version.NONE;
     /** The changes that it was told of on this connection. A duplicate must not make up for one that was lost. */
     private final Set<Changed> told = new LinkedHashSet<>();
@@ -89,7 +90,7 @@ public final class SessionClient implements Node {
 
     private record Question(ZnodeRequest command, boolean synced) {}
 
-    /** How far the client is with its session. */
+    /** The state of the client's session. */
     private enum Link {
         /** The client has no session. */
         NONE,
@@ -143,7 +144,7 @@ public final class SessionClient implements Node {
 
     // Messages
 
-    /** Ignores what an earlier server or an earlier session still says. */
+    /** Ignores messages from an earlier server or for an earlier session. */
     @Override
     public void onMessage(NodeId from, Message message, Outbox out) {
         if (message instanceof Call call && recipe.serves()) {
@@ -222,7 +223,7 @@ public final class SessionClient implements Node {
         }
     }
 
-    /** The client is told of a change before it sees the new state, even if the message about it was lost. */
+    /** Passes an answer to the recipe. If the answer shows a watched change whose notification was lost, the recipe is notified first. */
     private void onAnswer(ZnodeRequest asked, Response.Done done, Outbox out) {
         boolean children = asked.verb() == Verb.CHILDREN;
         if (asked.readsOnly()) {
@@ -261,7 +262,7 @@ public final class SessionClient implements Node {
     }
 
     private void onExpired(Outbox out) {
-        forget(out);
+        dropRequests(out);
         watches.clear();
         link = Link.NONE;
         if (timeoutNanos > 0) { // otherwise it never joined
@@ -360,8 +361,8 @@ public final class SessionClient implements Node {
         out.setTimer(ClientTimer.RETRY_DUE, settings.retryNanos());
     }
 
-    /** What was asked and not answered may have happened. */
-    private void forget(Outbox out) {
+    /** Drops the unanswered requests and their timers. A dropped request may still have taken effect. */
+    private void dropRequests(Outbox out) {
         waiting = null;
         questions.clear();
         out.cancelTimer(ClientTimer.RETRY_DUE);
@@ -370,7 +371,7 @@ public final class SessionClient implements Node {
     }
 
     private void disconnect(Outbox out) {
-        forget(out);
+        dropRequests(out);
         recipe.suspended(context(out));
         server = (server + 1) % settings.sees().size();
         connect(out);

@@ -8,9 +8,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * One session for each shard, since each shard has its own leader and log. They belong to the part
- * that knows the shard of an object: the client's library, as in drivers of sharded stores, or a
- * {@link Router}. With several shards, a session begins with its first use.
+ * Keeps one {@link Session} for each shard, since each shard has its own leader and log. Its owner
+ * is the part that knows the shard of an object: the client's library, as in drivers of sharded
+ * stores, or a {@link Router}. With several shards, a session begins with its first use.
  */
 final class Sessions {
     private final Shards shards;
@@ -44,8 +44,8 @@ final class Sessions {
 
     private Session begin(Shard shard) {
         Marker marker = rule == Markers.PER_SHARD ? new Marker(rule) : common;
-        Session begun = new Session(reach, shard, clock, marker);
-        byShard.put(shard.name(), begun);
-        return begun;
+        Session session = new Session(reach, shard, clock, marker);
+        byShard.put(shard.name(), session);
+        return session;
     }
 }

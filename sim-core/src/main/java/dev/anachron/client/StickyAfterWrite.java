@@ -41,7 +41,7 @@ public record StickyAfterWrite(long windowNanos) implements ReadPolicy {
     }
 
     @Override
-    public boolean returnsTo(NodeId left, NodeId current, Session session) {
+    public boolean returnsTo(NodeId previous, NodeId current, Session session) {
         return !sticks(session);
     }
 

@@ -2,10 +2,7 @@ package dev.anachron.client;
 
 import dev.anachron.spi.Spelling;
 
-/**
- * Decides which node a client asks next if a replica has not applied enough, or its copy is too
- * old.
- */
+/** Which node a client asks next if a replica has not applied enough, or its copy is too old. */
 public enum WhenBehind {
     /** The next node of its policy. */
     ANOTHER,

@@ -57,7 +57,7 @@ final class Kernel implements ProcessContext.Supervisor {
     private final List<NodeException> exceptions = new ArrayList<>();
     private @Nullable Watch watch;
 
-    /** The observer belongs to a search, whose runs need no hash and nothing for pictures. */
+    /** Set only in a search, whose runs need no hash and no data for pictures. */
     private @Nullable Observer observer;
 
     Kernel(Setup setup, long seed, boolean digesting, @Nullable TraceSink sink) {
@@ -209,7 +209,7 @@ final class Kernel implements ProcessContext.Supervisor {
         }
     }
 
-    /** A time without any running node is an outage, so its pauses have an effect even if no request meets them. */
+    /** Tells the sockets of a crash. If no node of a shard runs any more, its pauses count as having an effect, even without a request. */
     @Override
     public void stopped(SimProcess process) {
         if (!process.life.isUp()) {

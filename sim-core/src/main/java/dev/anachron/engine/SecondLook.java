@@ -38,10 +38,7 @@ public final class SecondLook {
         return onDemand(stores, setup, seed, overseer, null);
     }
 
-    /**
-     * As {@link #onDemand}, for a search: an observer sees the run and may end it early. The run has no valid hash, which
-     * saves time.
-     */
+    /** As {@link #onDemand}, for a search: an observer sees the run and may end it early. The run has no valid hash, which saves time. */
     public static Run observed(Setup setup, long seed, LongConsumer overseer, Observer observer) {
         return onDemand(TraceStore::inMemory, setup, seed, overseer, observer);
     }
@@ -98,24 +95,25 @@ public final class SecondLook {
     }
 
     /**
-     * The run of all trials, with the paths of their messages. It continues the given run if that ends too early. Without
-     * a probe it is the given run.
+     * Adds the measured visibility of writes to a run, by repeating it until the set-up's probe has
+     * made all its trials. If the given run ends sooner, it is continued. Without a probe, the run
+     * is returned as it is.
      */
     public static Run probed(Run run, Setup setup) {
         Setup.Probing probing = setup.probing();
         if (probing.clients().isEmpty() || !run.trace().visibility().isEmpty()) {
             return run;
         }
-        WarsLatencies legs = new WarsLatencies(probing.clients(), probing.trials());
+        WarsLatencies latencies = new WarsLatencies(probing.clients(), probing.trials());
         Setup longer = setup.lasting(probing.endNanos());
-        Kernel kernel = new Kernel(longer, run.seed(), false, legs);
-        kernel.runUntil(legs::enough);
+        Kernel kernel = new Kernel(longer, run.seed(), false, latencies);
+        kernel.runUntil(latencies::enough);
         long endNanos = kernel.loop.nowNanos();
         Run whole = endNanos <= run.simulatedNanos()
                 ? run
                 : onDemand(TraceStore::inMemory, setup.lasting(endNanos), run.seed(), _ -> {})
                         .continuing(run);
-        return whole.with(legs.visibility(probing.stepNanos(), endNanos));
+        return whole.with(latencies.visibility(probing.stepNanos(), endNanos));
     }
 
     /**
@@ -150,7 +148,7 @@ public final class SecondLook {
         return run;
     }
 
-    /** Simulates beyond a moment, up to the next hash that the run has, and compares that. */
+    /** Whether the repetition equals the run. It simulates up to the run's first recorded hash after this moment, and compares that hash. */
     private static boolean repeats(Kernel kernel, Run run, long untilNanos) {
         List<PrefixHash> known = run.trace().aftermath().prefixHashes();
         int next = BinarySearch.firstIndex(known, prefix -> prefix.atNanos() > untilNanos);

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 public final class Simulation {
-    private static final int NOW_AND_THEN = 4_096;
+    private static final int EVENTS_PER_REPORT = 4_096;
 
     private final Setup setup;
     private final long seed;
@@ -32,8 +32,8 @@ public final class Simulation {
     private final @Nullable LongConsumer overseer;
     private final @Nullable Turn turn;
     /** The greatest number of events of a run whose nodes are watched; 0 for none. */
-    private final long watched;
-    /** Hears the time that the run has reached; null if nobody wants to know. */
+    private final long maxWatchedEvents;
+    /** Receives the time that the run has reached; null for none. */
     private final @Nullable LongConsumer listener;
 
     /**
@@ -51,14 +51,14 @@ public final class Simulation {
             @Nullable Supplier<TraceStore> stores,
             @Nullable LongConsumer overseer,
             @Nullable Turn turn,
-            long watched,
+            long maxWatchedEvents,
             @Nullable LongConsumer listener) {
         this.setup = setup;
         this.seed = seed;
         this.stores = stores;
         this.overseer = overseer;
         this.turn = turn;
-        this.watched = watched;
+        this.maxWatchedEvents = maxWatchedEvents;
         this.listener = listener;
     }
 
@@ -74,22 +74,22 @@ public final class Simulation {
 
     /** Keeps the trace in this store. */
     public Simulation into(TraceStore store) {
-        return new Simulation(setup, seed, () -> store, overseer, turn, watched, listener);
+        return new Simulation(setup, seed, () -> store, overseer, turn, maxWatchedEvents, listener);
     }
 
     /** Keeps only the history and the hash of the trace. */
     public Simulation withoutTrace() {
-        return new Simulation(setup, seed, null, overseer, turn, watched, listener);
+        return new Simulation(setup, seed, null, overseer, turn, maxWatchedEvents, listener);
     }
 
-    /** Before each event this overseer hears how many events have happened; it stops the run by throwing. It is not asked while a storm builds up. */
+    /** The overseer gets the number of events before each event, and can stop the run by throwing. It is skipped while a storm builds up. */
     public Simulation overseenBy(LongConsumer other) {
-        return new Simulation(setup, seed, stores, other, turn, watched, listener);
+        return new Simulation(setup, seed, stores, other, turn, maxWatchedEvents, listener);
     }
 
     /** Runs as before up to the turn, and differently from then on. A message that is under way still arrives as planned. */
     public Simulation turning(Turn at) {
-        return new Simulation(setup, seed, stores, overseer, at, watched, listener);
+        return new Simulation(setup, seed, stores, overseer, at, maxWatchedEvents, listener);
     }
 
     /**
@@ -102,7 +102,7 @@ public final class Simulation {
 
     /** After each few thousand events this listener hears the time that the run has reached, in nanoseconds. */
     public Simulation telling(LongConsumer other) {
-        return new Simulation(setup, seed, stores, overseer, turn, watched, other);
+        return new Simulation(setup, seed, stores, overseer, turn, maxWatchedEvents, other);
     }
 
     /** Runs the set-up to its end. */
@@ -115,10 +115,10 @@ public final class Simulation {
         TraceStore store = stores == null ? null : stores.get();
         TraceSink sink =
                 store == null ? null : SentAsIs.before(store, setup.cluster().protocol());
-        Patience patience = new Patience(watched);
+        Patience stateBudget = new Patience(maxWatchedEvents);
         Kernel kernel = new Kernel(setup, seed, true, sink);
         kernel.endsAtBrokenRule = endsAtBrokenRule;
-        Watch watch = watched == 0 ? null : kernel.watch(patience);
+        Watch watch = maxWatchedEvents == 0 ? null : kernel.watch(stateBudget);
         if (turn != null) {
             kernel.turn(turn);
         }
@@ -127,37 +127,37 @@ public final class Simulation {
                 hash -> store == null
                         ? Trace.notKept(hash)
                         : new Trace(store.events(), hash, setup.cluster().shards()));
-        if (watch == null || store == null || patience.isOver()) {
+        if (watch == null || store == null || stateBudget.isOver()) {
             return run;
         }
-        return store.events().size() <= watched ? run.with(watch.states(SimTime.NEVER)) : run;
+        return store.events().size() <= maxWatchedEvents ? run.with(watch.states(SimTime.NEVER)) : run;
     }
 
-    private LongConsumer telling(LongConsumer told, Kernel kernel) {
+    private LongConsumer telling(LongConsumer timeListener, Kernel kernel) {
         LongConsumer first = overseer == null ? events -> {} : overseer;
         return events -> {
             first.accept(events);
-            if (events % NOW_AND_THEN == 0) {
-                told.accept(kernel.loop.nowNanos());
+            if (events % EVENTS_PER_REPORT == 0) {
+                timeListener.accept(kernel.loop.nowNanos());
             }
         };
     }
 
-    /** Keeps a long run from filling the memory with states that will not be used. */
+    /** Allows only a limited number of recorded states, so that a long run does not fill the memory. */
     private static final class Patience implements LongPredicate {
-        private long left;
+        private long remaining;
 
-        Patience(long left) {
-            this.left = left;
+        Patience(long remaining) {
+            this.remaining = remaining;
         }
 
         @Override
         public boolean test(long atNanos) {
-            return left-- > 0;
+            return remaining-- > 0;
         }
 
         boolean isOver() {
-            return left < 0;
+            return remaining < 0;
         }
     }
 }

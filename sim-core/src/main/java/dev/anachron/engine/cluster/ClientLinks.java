@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the distances from each client to its nodes. */
+/** Builds the {@link Reach} of each client and router: its nodes with their distances. Consecutive clients with equal links share one. */
 final class ClientLinks {
     private final Setup setup;
     private final Map<NodeId, String> regions = new LinkedHashMap<>();
@@ -70,7 +70,7 @@ final class ClientLinks {
                 && (standardLinks || distances(client).equals(known.distances));
     }
 
-    /** A router is a client of all shards. */
+    /** The reach of a router, which is a client of all shards. */
     Reach ofRouter(NodeId router) {
         Shards shards = setup.cluster().shards();
         List<NodeId> nodes =

@@ -55,7 +55,7 @@ public final class Clients {
         cluster.shards().all().forEach(shard -> services.put(shard.name(), cluster.service(shard)));
     }
 
-    /** Clients are not measured: they answer at once, and only their wall clocks can be wrong, since their timers keep the schedule. */
+    /** Adds a process for each client. Its handlers take no time, and only its wall clock can be wrong, so its timers keep the schedule. */
     public void addProcesses() {
         for (ClientPlan plan : setup.clients()) {
             ClockError error =
@@ -96,11 +96,11 @@ public final class Clients {
         if (workload != null) {
             workload.share(values);
         }
-        RandomStream own = shared.random().child("client").child(settings.id().name());
+        RandomStream clientRandom = shared.random().child("client").child(settings.id().name());
         Setup.Cluster cluster = setup.cluster();
         SimProcess process = processes.get(settings.id());
         ClientContext context = new ClientContext(
-                own,
+                clientRandom,
                 process.clock,
                 history,
                 index,

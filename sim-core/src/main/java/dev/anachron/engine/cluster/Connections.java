@@ -18,7 +18,7 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
-/** Gives each further connection of an open client a process. */
+/** The connection pool of an open client, which sends at its rate without waiting. It reuses idle connections, and creates a process for each new one. */
 final class Connections implements ConnectionPool {
     /** With this many parties in a run, clients skip requests instead. */
     private static final int PARTIES_AT_MOST = 200_000;
@@ -33,7 +33,7 @@ final class Connections implements ConnectionPool {
     private final Queue<SimProcess> idle =
             new PriorityQueue<>(Comparator.comparingInt(process -> process.party.index()));
 
-    private int process;
+    private int lastProcessNumber;
 
     Connections(
             Processes processes,
@@ -45,7 +45,7 @@ final class Connections implements ConnectionPool {
         this.shared = shared;
         this.owner = processes.get(settings.id());
         this.clients = context.clients();
-        this.process = context.number();
+        this.lastProcessNumber = context.number();
         this.first = new Client(settings, workload, context, this);
     }
 
@@ -82,7 +82,7 @@ final class Connections implements ConnectionPool {
 
     @Override
     public int nextProcess() {
-        process += clients;
-        return process;
+        lastProcessNumber += clients;
+        return lastProcessNumber;
     }
 }

@@ -16,15 +16,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** Records what nodes hold of the first objects that clients use. */
+/** Records how each node's own copy of an object changes over time, for the first objects that clients use. */
 public final class LocalValues {
-    /** Each is read after every handler, and more would be too many for a reader. */
-    private static final int OBJECTS = 40;
+    /** Each object is read after every handler, and a report could not show more. */
+    private static final int MAX_OBJECTS = 40;
 
     private final Set<String> keys = new LinkedHashSet<>();
-    private final Map<NodeId, Map<String, Value>> last = new LinkedHashMap<>();
+    private final Map<NodeId, Map<String, Value>> lastValues = new LinkedHashMap<>();
     private final List<States.LocalValue> changes = new ArrayList<>();
-    private int operations;
+    private int operationsSeen;
 
     public void use(Command command) {
         if (command instanceof Command.Transaction transaction) {
@@ -37,22 +37,22 @@ public final class LocalValues {
     }
 
     private void use(String key) {
-        if (keys.size() < OBJECTS) {
+        if (keys.size() < MAX_OBJECTS) {
             keys.add(key);
         }
     }
 
     public void follow(List<Operation> history) {
-        while (operations < history.size()) {
-            use(history.get(operations++).command());
+        while (operationsSeen < history.size()) {
+            use(history.get(operationsSeen++).command());
         }
     }
 
     void look(long atNanos, SimProcess process) {
-        Map<String, Value> own = last.computeIfAbsent(process.id, _ -> new LinkedHashMap<>());
+        Map<String, Value> heldByNode = lastValues.computeIfAbsent(process.id, _ -> new LinkedHashMap<>());
         for (String key : keys) {
             Value value = process.life.isUp() ? process.life.node().localValue(key) : null;
-            if (!Objects.equals(value == null ? own.remove(key) : own.put(key, value), value)) {
+            if (!Objects.equals(value == null ? heldByNode.remove(key) : heldByNode.put(key, value), value)) {
                 changes.add(new States.LocalValue(atNanos, process.id, key, value));
             }
         }

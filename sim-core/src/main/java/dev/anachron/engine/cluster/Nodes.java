@@ -28,7 +28,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Makes and starts the nodes of a run, each in its present version. */
+/** Creates, starts and restarts the nodes of a run, each in the software version that is installed on it. It also opens and closes their protocols. */
 public final class Nodes {
     private final Setup setup;
     private final Setup.Cluster cluster;
@@ -37,7 +37,7 @@ public final class Nodes {
     /** Makes the nodes of this run. */
     private Protocol protocol;
     /** Make the nodes of other versions, by the names of their protocols. */
-    private final SortedMap<String, Protocol> others = new TreeMap<>();
+    private final SortedMap<String, Protocol> otherProtocols = new TreeMap<>();
     /** The versions of nodes that a fault has changed. */
     private final SortedMap<NodeId, Version> installed = new TreeMap<>();
 
@@ -55,16 +55,16 @@ public final class Nodes {
         protocol = protocol.opened();
         for (Version version : cluster.versions().values()) {
             String name = version.protocol().name();
-            if (!name.equals(usual) && !others.containsKey(name)) {
-                others.put(name, version.protocol().opened());
+            if (!name.equals(usual) && !otherProtocols.containsKey(name)) {
+                otherProtocols.put(name, version.protocol().opened());
             }
         }
     }
 
     public void close() {
         protocol.close();
-        others.values().forEach(Protocol::close);
-        others.clear();
+        otherProtocols.values().forEach(Protocol::close);
+        otherProtocols.clear();
     }
 
     public Protocol protocol() {
@@ -72,7 +72,7 @@ public final class Nodes {
     }
 
     public boolean haveOneProtocol() {
-        return others.isEmpty();
+        return otherProtocols.isEmpty();
     }
 
     public void addProcesses() {
@@ -143,11 +143,11 @@ public final class Nodes {
     /** A fresh node with what its disk has kept. */
     Node create(SimProcess process) {
         Version version = version(process.id);
-        List<NodeId> together = cluster.shards().of(process.id).nodes();
+        List<NodeId> shardNodes = cluster.shards().of(process.id).nodes();
         NodeContext context = new NodeContext(
                 process.id,
-                together,
-                cluster.regions().among(together),
+                shardNodes,
+                cluster.regions().among(shardNodes),
                 shared.random().child("node").child(process.id.name()),
                 process.clock,
                 version.settings(),
@@ -169,7 +169,7 @@ public final class Nodes {
         String failure = process.id + " cannot be made: ";
         Node node;
         try {
-            node = others.getOrDefault(version.protocol().name(), protocol).create(context);
+            node = otherProtocols.getOrDefault(version.protocol().name(), protocol).create(context);
         } catch (RuntimeException e) {
             throw new SimulationException(nowNanos, failure + SimulationException.reason(e), e);
         } catch (LinkageError e) {

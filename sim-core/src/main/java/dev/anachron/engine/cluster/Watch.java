@@ -17,8 +17,9 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records how the states of nodes change, after each of their handlers. At moments that are not
- * wanted, it only remembers which nodes were active, and reads their states later.
+ * Records how the roles, fields, leases and timers of nodes change after each handler, for
+ * pictures. At moments that are not wanted, it only remembers which nodes were active, and reads
+ * their states later.
  */
 public final class Watch {
     private static final NodeState DOWN =

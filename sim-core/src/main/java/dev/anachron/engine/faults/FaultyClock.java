@@ -32,7 +32,7 @@ record FaultyClock(FaultWorld fault, SimProcess process, EventLoop loop) impleme
 
     @Override
     public void step() {
-        setWall(right());
+        setWall(correctLine());
     }
 
     @Override
@@ -45,19 +45,19 @@ record FaultyClock(FaultWorld fault, SimProcess process, EventLoop loop) impleme
         long driftPpb = process.clock.monotonic().driftPpb() - Long.signum(error) * ppb;
         ClockLine slewing = process.clock.wall().drifting(now, driftPpb);
         setWall(slewing);
-        boolean nears = Long.signum(driftPpb) == -Long.signum(error);
-        if (nears) {
+        boolean errorShrinks = Long.signum(driftPpb) == -Long.signum(error);
+        if (errorShrinks) {
             long length = timeFor(Math.abs(error), Math.abs(driftPpb));
             fault.later(length, () -> {
                 if (process.clock.wall().equals(slewing)) {
-                    setWall(right());
+                    setWall(correctLine());
                 }
             });
         }
     }
 
     /** A correct clock from now on, at the speed of the monotonic clock. */
-    private ClockLine right() {
+    private ClockLine correctLine() {
         long now = loop.nowNanos();
         return new ClockLine(now, now, process.clock.monotonic().driftPpb());
     }

@@ -16,21 +16,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Finds the nodes for the target words of a fault when it strikes. Random choices are drawn once.
- */
+/** Finds the nodes that a fault's target, such as {@code leader} or {@code minority}, means when it strikes. Random choices are drawn once. */
 final class TargetWords {
     private final Processes processes;
     private final Cluster cluster;
     private final RandomStream random;
-    /**
-     * By group, one random order for all words of a strike, so that the minority and the majority
-     * together are all nodes.
-     */
+    /** By group, one random order for all words of a strike, so that the minority and the majority together are all nodes. */
     private final SortedMap<String, List<NodeId>> shuffled = new TreeMap<>();
 
     /** The node whose event triggered the fault; null if none did. */
-    private @Nullable NodeId it;
+    private @Nullable NodeId triggeringNode;
 
     TargetWords(Cluster cluster, Processes processes, RandomStream random) {
         this.processes = processes;
@@ -39,15 +34,15 @@ final class TargetWords {
     }
 
     void triggeredBy(NodeId node) {
-        it = node;
+        triggeringNode = node;
     }
 
     List<NodeId> resolve(String word) {
         if (isName(word)) {
             return List.of(new NodeId(word));
         }
-        return it != null && word.equals(Targets.IT)
-                ? List.of(it)
+        return triggeringNode != null && word.equals(Targets.IT)
+                ? List.of(triggeringNode)
                 : resolve(Targets.role(word), among(word));
     }
 
@@ -59,7 +54,7 @@ final class TargetWords {
                         word, resolve(word), !leader(among(word).nodes()).isEmpty()));
     }
 
-    /** Scenarios may give these two words to their parties. */
+    /** Whether {@code it} or {@code follower} is the name of a node or client in this scenario, and so no role. */
     private boolean isName(String word) {
         return (word.equals(Targets.IT) || word.equals(Targets.FOLLOWER))
                 && processes.has(new NodeId(word));
@@ -75,8 +70,8 @@ final class TargetWords {
     /** The word for a role in the shard of a node; without the shard if there is only one. */
     String beside(NodeId node, String role) {
         Shards shards = cluster.shards();
-        Shard own = shards.routers().contains(node) ? shards.all().getFirst() : shards.of(node);
-        return shards.divided() ? Targets.of(role, own.name()) : role;
+        Shard shard = shards.routers().contains(node) ? shards.all().getFirst() : shards.of(node);
+        return shards.divided() ? Targets.of(role, shard.name()) : role;
     }
 
     private List<NodeId> resolve(String role, Shard among) {
@@ -98,8 +93,8 @@ final class TargetWords {
 
     private List<NodeId> shuffled(Shard among) {
         String name = among.name();
-        RandomStream own = name.isEmpty() ? random : random.child(name);
-        return shuffled.computeIfAbsent(name, _ -> own.shuffled(among.nodes()));
+        RandomStream shardRandom = name.isEmpty() ? random : random.child(name);
+        return shuffled.computeIfAbsent(name, _ -> shardRandom.shuffled(among.nodes()));
     }
 
     private List<NodeId> leader(List<NodeId> nodes) {
@@ -125,7 +120,7 @@ final class TargetWords {
                 .toList();
     }
 
-    /** The first follower, so that faults of one moment mean the same. While none leads, it spares the node that stores start with. */
+    /** The first follower, so that faults of one moment agree. While no node leads, it skips the first node, which usually becomes leader. */
     private List<NodeId> follower(List<NodeId> nodes) {
         List<NodeId> all = followers(nodes).stream()
                 .filter(node -> !cluster.shards().routers().contains(node))

@@ -19,8 +19,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The faults that wait for an event. One begins or ends by an event of its own, so the handler that triggered it is not
- * interrupted.
+ * Watches the run for the events that faults wait for, such as a restart, and then begins or ends
+ * the fault. That is scheduled as a new event, so the handler that triggered it is not interrupted.
  */
 final class Triggers implements Observer {
 
@@ -104,17 +104,17 @@ final class Triggers implements Observer {
     }
 
     private void see(Cue cue, long atNanos, NodeId party, @Nullable Message message) {
-        List<Waiting> some = waiting.get(cue);
-        if (some == null || some.isEmpty()) {
+        List<Waiting> waiters = waiting.get(cue);
+        if (waiters == null || waiters.isEmpty()) {
             return;
         }
         String type = message == null ? null : message.type();
-        for (int i = 0; i < some.size(); i++) {
-            Waiting waiter = some.get(i);
+        for (int i = 0; i < waiters.size(); i++) {
+            Waiting waiter = waiters.get(i);
             if (atNanos >= waiter.fromNanos
                     && matches(waiter, party, type)
                     && ++waiter.seen == waiter.trigger.nth()) {
-                some.remove(i--);
+                waiters.remove(i--);
                 waiter.world.later(waiter.trigger.afterNanos(), () -> waiter.then.accept(party));
             }
         }

@@ -5,14 +5,14 @@ import dev.anachron.observation.SimulationException;
 
 import java.util.function.BooleanSupplier;
 
-/** Virtual time. It executes one event after the other: by time, and within an instant in the order of scheduling. */
+/** Keeps the virtual time, and executes one event after the other: by time, and within an instant in the order of scheduling. */
 public final class EventLoop {
     static final long NOT_SCHEDULED = -1;
 
-    /** Events that cause each other at one instant soon come to an end; beyond these limits they never do. */
-    private static final int CHAIN_AT_MOST = 1_000_000;
+    /** Limits for events that cause each other without any time passing. Beyond them, the run is taken to be stuck. */
+    private static final int MAX_CHAIN_LENGTH = 1_000_000;
 
-    private static final int EVENTS_AT_ONCE = 2_000_000;
+    private static final int MAX_EVENTS_AT_ONCE = 2_000_000;
 
     private final EventQueue queue = new EventQueue();
     private long endNanos;
@@ -21,8 +21,8 @@ public final class EventLoop {
     private long events;
     private long eventsBeforeInstant;
 
-    /** The length of the chain at this instant, and the first sequence number of its next link. */
-    private int chain;
+    /** How many events in a row have caused each other at this instant, and the least sequence number that continues this chain. */
+    private int chainLength;
 
     private long nextLink;
 
@@ -74,7 +74,7 @@ public final class EventLoop {
         });
     }
 
-    /** True time. */
+    /** The true virtual time, which no clock of a node need show. */
     public long nowNanos() {
         return nowNanos;
     }
@@ -112,15 +112,15 @@ public final class EventLoop {
     private void refuseEndlessInstant(Event event) {
         if (queue.atNanos() != nowNanos) {
             eventsBeforeInstant = events;
-            chain = 0;
+            chainLength = 0;
             nextLink = queue.scheduled();
         } else if (queue.sequence() >= nextLink) {
             nextLink = queue.scheduled();
-            if (++chain > CHAIN_AT_MOST) {
-                throw endless(event, CHAIN_AT_MOST + " events of which each caused the next");
-            } else if (events - eventsBeforeInstant > EVENTS_AT_ONCE) {
+            if (++chainLength > MAX_CHAIN_LENGTH) {
+                throw endless(event, MAX_CHAIN_LENGTH + " events of which each caused the next");
+            } else if (events - eventsBeforeInstant > MAX_EVENTS_AT_ONCE) {
                 throw endless(
-                        event, "more than " + EVENTS_AT_ONCE + " events that caused one another");
+                        event, "more than " + MAX_EVENTS_AT_ONCE + " events that caused one another");
             }
         }
     }

@@ -14,6 +14,7 @@ package dev.anachron.engine.loop;
  */
 final class EventQueue {
     private static final int NEAR_AT_MOST = 1 << 15;
+    /** A bucket is split further while it has more than 1/STRETCHES of the greatest number of near events. */
     private static final int STRETCHES = 32;
 
     private final Tournament near = new Tournament();
@@ -21,10 +22,7 @@ final class EventQueue {
     /** The tournament has at most this many seats, unless all its events are of one instant. */
     private final int nearAtMost;
 
-    /**
-     * The near events are those in the same block of 2 to the power of this many nanoseconds as the
-     * last event.
-     */
+    /** The near events are those in the same block of 2 to the power of this many nanoseconds as the last event. */
     private int nearBits = Tournament.BLOCK_BITS;
     /** The last nanosecond of this block. */
     private long nearUntil = (1L << Tournament.BLOCK_BITS) - 1;
@@ -70,14 +68,11 @@ final class EventQueue {
         return sequence;
     }
 
-    /**
-     * Makes room for more near events: from now on a shorter time is near, or the tournament has
-     * more seats.
-     */
+    /** Makes room for more near events: from now on a shorter time is near, or the tournament has more seats. */
     private void makeRoom() {
         while (near.isFull() && near.seats() >= nearAtMost && nearBits > 0) {
             far.turnTo(near.atNanos(), nearBits - Wheels.DIGIT_BITS);
-            approach(nearBits - Wheels.DIGIT_BITS);
+            setNearBlock(nearBits - Wheels.DIGIT_BITS);
             near.moveLater(nearUntil, far);
         }
         if (near.isFull()) {
@@ -85,7 +80,7 @@ final class EventQueue {
         }
     }
 
-    private void approach(int bits) {
+    private void setNearBlock(int bits) {
         nearBits = bits;
         nearUntil = far.turnedTo() | ((1L << bits) - 1);
     }
@@ -101,24 +96,24 @@ final class EventQueue {
     long nextNanos() {
         near.settle();
         if (near.isEmpty()) {
-            turn();
+            refillNear();
         }
         return near.nextNanos();
     }
 
     /** Moves the next events from the wheels to the tournament. */
-    private void turn() {
+    private void refillNear() {
         far.turn();
         while (far.bits() > Tournament.BLOCK_BITS
                 || (far.bits() > 0 && far.count() > nearAtMost / STRETCHES)) {
             far.dealOut();
             far.turn();
         }
-        approach(far.bits());
+        setNearBlock(far.bits());
         near.open(far.turnedTo(), far.count());
         far.moveTo(near);
         if (size <= nearAtMost / 2) {
-            approach(Tournament.BLOCK_BITS);
+            setNearBlock(Tournament.BLOCK_BITS);
             while (far.isWithin(Tournament.BLOCK_BITS)) {
                 far.moveTo(near);
             }

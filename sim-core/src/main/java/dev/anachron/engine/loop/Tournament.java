@@ -29,16 +29,13 @@ final class Tournament {
 
     private final Entries entries = new Entries(SEATS_AT_LEAST);
     private int seats;
-    /**
-     * Match m is between the winners of matches 2m and 2m + 1. Match 1 is the final, and the seats
-     * come last.
-     */
+    /** Match m is between the winners of matches 2m and 2m + 1. Match 1 is the final, and the seats come last. */
     private long[] winners = new long[2 * SEATS_AT_LEAST];
 
     private int[] freeSeats = new int[SEATS_AT_LEAST];
     private int freeCount;
     /** The seat of the event taken last, until another event takes it or the matches are settled. */
-    private int left;
+    private int vacatedSeat;
 
     private long blockNanos;
 
@@ -55,21 +52,21 @@ final class Tournament {
     /** Starts again without players, in the block of this instant. */
     void open(long at, int players) {
         blockNanos = at & ~IN_BLOCK;
-        left = NO_SEAT;
+        vacatedSeat = NO_SEAT;
         freeCount = 0;
-        provide(Math.max(SEATS_AT_LEAST, 2 * Integer.highestOneBit(players)), 0);
+        resize(Math.max(SEATS_AT_LEAST, 2 * Integer.highestOneBit(players)), 0);
     }
 
-    /** Twice as many seats. */
+    /** Doubles the number of seats. */
     void grow() {
         int before = seats;
-        provide(2 * before, before);
+        resize(2 * before, before);
         System.arraycopy(winners, before, winners, seats, before);
         Arrays.fill(winners, seats + before, 2 * seats, NOBODY);
         playAll();
     }
 
-    private void provide(int wanted, int taken) {
+    private void resize(int wanted, int taken) {
         if (wanted > SEATS_AT_MOST) {
             throw new IllegalStateException(SEATS_AT_MOST + " events at one instant are too many");
         }
@@ -92,7 +89,7 @@ final class Tournament {
     }
 
     boolean isFull() {
-        return freeCount == 0 && left == NO_SEAT;
+        return freeCount == 0 && vacatedSeat == NO_SEAT;
     }
 
     /** Whether there are no players; the matches must be settled. */
@@ -100,14 +97,14 @@ final class Tournament {
         return freeCount == seats;
     }
 
-    // Coming
+    // Adding
 
     void add(long at, long sequence, Event event) {
-        int free = left;
+        int free = vacatedSeat;
         if (free == NO_SEAT) {
             free = freeSeats[--freeCount];
         } else {
-            left = NO_SEAT;
+            vacatedSeat = NO_SEAT;
         }
         entries.set(free, sequence, event);
         play(free, player(at, free));
@@ -131,7 +128,7 @@ final class Tournament {
         return blockNanos | player >>> SEAT_BITS;
     }
 
-    // Leaving
+    // Removing
 
     /**
      * Takes the earliest event; there must be one. The matches are not played again yet. Usually
@@ -142,7 +139,7 @@ final class Tournament {
         long winner = winners[1];
         seat = seatOf(winner);
         atNanos = at(winner);
-        left = seat;
+        vacatedSeat = seat;
         return entries.event(seat);
     }
 
@@ -152,10 +149,10 @@ final class Tournament {
 
     /** Settles the matches of the event taken last, if its seat is still empty. */
     void settle() {
-        if (left != NO_SEAT) {
-            freeSeats[freeCount++] = left;
-            play(left, NOBODY);
-            left = NO_SEAT;
+        if (vacatedSeat != NO_SEAT) {
+            freeSeats[freeCount++] = vacatedSeat;
+            play(vacatedSeat, NOBODY);
+            vacatedSeat = NO_SEAT;
         }
     }
 
@@ -196,7 +193,7 @@ final class Tournament {
         }
     }
 
-    /** All matches, the final last. */
+    /** Plays all matches, the final last. */
     void playAll() {
         for (int match = seats - 1; match > 0; match--) {
             winners[match] = earlier(winners[2 * match], winners[2 * match + 1]);

@@ -3,13 +3,13 @@ package dev.anachron.engine.loop;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events in the far future, on eleven wheels, one for each six bits of a time. Each wheel has
- * 64 buckets. A bucket of the lowest wheel covers one nanosecond, and a bucket of each other wheel
- * covers 64 times as much as one of the wheel below. An event is on the wheel of the highest bits
- * in which its time differs from the current time of the wheels. This is a radix heap of base 64
- * (Ahuja, Mehlhorn, Orlin and Tarjan, 1990), arranged like the hierarchical timing wheels of
- * Varghese and Lauck (1987). Adding an event takes a few instructions, however many there are. The
- * wheels cover all 292 years that a {@code long} of nanoseconds can count.
+ * Holds the far events of the {@link EventQueue} on eleven wheels, one for each six bits of a time.
+ * Each wheel has 64 buckets. A bucket of the lowest wheel covers one nanosecond, and a bucket of
+ * each other wheel covers 64 times as much as one of the wheel below. An event is on the wheel of
+ * the highest bits in which its time differs from the current time of the wheels. This is a radix
+ * heap of base 64 (Ahuja, Mehlhorn, Orlin and Tarjan, 1990), arranged like the hierarchical timing
+ * wheels of Varghese and Lauck (1987). Adding an event takes a few instructions, however many there
+ * are. The wheels cover all 292 years that a {@code long} of nanoseconds can count.
  */
 final class Wheels {
     static final int DIGIT_BITS = 6;
@@ -20,10 +20,7 @@ final class Wheels {
 
     private static final int ROWS = 128;
 
-    /**
-     * A part of a bucket's table. Buckets share their trays, so that memory is only needed for the
-     * pending events.
-     */
+    /** A part of a bucket's table. Buckets share their trays, so that memory is only needed for the pending events. */
     private static final class Tray {
         final long[] atNanos = new long[ROWS];
         final Entries entries = new Entries(ROWS);
@@ -36,10 +33,7 @@ final class Wheels {
     private final @Nullable Tray[] buckets = new Tray[WHEELS * DIGITS];
 
     private final int[] counts = new int[WHEELS * DIGITS];
-    /**
-     * By wheel, a bit for each bucket that is not empty; and a bit for each wheel that is not
-     * empty.
-     */
+    /** By wheel, a bit for each bucket that is not empty; and below, a bit for each wheel that is not empty. */
     private final long[] occupied = new long[WHEELS];
 
     private int occupiedWheels;
@@ -102,12 +96,12 @@ final class Wheels {
         return wheel << DIGIT_BITS | Long.numberOfTrailingZeros(occupied[wheel]);
     }
 
-    /** The width of the bucket, as a power of 2 in nanoseconds. */
+    /** The width of the earliest bucket, as a power of 2 in nanoseconds. */
     int bits() {
         return wheel() * DIGIT_BITS;
     }
 
-    /** The number of its events. */
+    /** The number of events in the earliest bucket. */
     int count() {
         return counts[earliest()];
     }
@@ -177,10 +171,7 @@ final class Wheels {
 
     // Turning
 
-    /**
-     * Turns the wheels to the block of 2 to the power of {@code bits} nanoseconds around this
-     * instant.
-     */
+    /** Turns the wheels to the block of 2 to the power of {@code bits} nanoseconds around this instant. */
     void turnTo(long atNanos, int bits) {
         turnedTo = atNanos >>> bits << bits;
     }

@@ -5,9 +5,9 @@ import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
 /**
- * The faults that do one thing to a process, such as freezing it, by their numbers. It is a value, so all
- * processes without such a fault share one object: with a thousand nodes, an empty set for each would no
- * longer fit the processor's caches.
+ * An immutable set of fault numbers, such as of those that currently pause a process. It is a
+ * value, so all processes without such a fault share one object: with a thousand nodes, an empty
+ * set for each would no longer fit the processor's caches.
  */
 public final class ActiveFaults {
     public static final ActiveFaults NONE = new ActiveFaults(new int[0]);

@@ -5,7 +5,7 @@ import dev.anachron.spi.ParallelFlush;
 
 import org.jspecify.annotations.Nullable;
 
-/** A flush beside the processor, for a node with {@link ParallelFlush}. Meanwhile the processor serves local reads. */
+/** Lets a node with {@link ParallelFlush} flush its disk in the background, while its processor serves local reads that overtake the flush. */
 final class BackgroundFlush {
     final ParallelFlush node;
     final Job job;
@@ -22,7 +22,7 @@ final class BackgroundFlush {
         this.job = new Job(process.id, loop, process::takeWaiting);
     }
 
-    /** A leader sends its entries while it flushes them (Raft dissertation, 10.2.1). */
+    /** Begins the flush, and sends what need not wait for it, as a leader does with its entries (Raft dissertation, 10.2.1). */
     void begin() {
         underWay = true;
         process.handlers.sendEarly(process.pending, node);

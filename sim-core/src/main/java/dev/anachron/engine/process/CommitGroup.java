@@ -18,7 +18,7 @@ final class CommitGroup {
     private boolean open;
 
     /** The number of waiting inputs that may still join. */
-    private int room;
+    private int freePlaces;
 
     /** A message among the effects of a handler. */
     private record Slot(Effects handler, int index) {}
@@ -39,7 +39,7 @@ final class CommitGroup {
     /** Keeps the effects of the latest handler until the flush. A timer that it has reset must not fire meanwhile. */
     void hold(Timers timers, int waiting) {
         if (hasJustOpened()) {
-            room = waiting;
+            freePlaces = waiting;
         }
         Effects latest = handlers.getLast();
         for (int i = 0; i < latest.timerCount; i++) {
@@ -49,7 +49,7 @@ final class CommitGroup {
 
     /** Returns whether one more input may join. */
     boolean admit() {
-        return room-- > 0;
+        return freePlaces-- > 0;
     }
 
     void close() {

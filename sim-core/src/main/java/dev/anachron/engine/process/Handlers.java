@@ -25,20 +25,20 @@ public final class Handlers {
     private final ProcessContext context;
     private final EventLoop loop;
     private final Recorder recorder;
-    private final Deque<Effects> unused;
+    private final Deque<Effects> spareEffects;
     private final ProcessOutbox outbox;
 
     Handlers(
             SimProcess process,
             boolean exceptionsCrash,
             ProcessContext context,
-            Deque<Effects> unused) {
+            Deque<Effects> spareEffects) {
         this.process = process;
         this.exceptionsCrash = exceptionsCrash;
         this.context = context;
         this.loop = context.loop();
         this.recorder = context.recorder();
-        this.unused = unused;
+        this.spareEffects = spareEffects;
         this.outbox = new ProcessOutbox(process.id, context, recorder.causes, recorder.faults);
     }
 
@@ -49,7 +49,7 @@ public final class Handlers {
             return null;
         }
         input.begin(process, recorder, loop.nowNanos());
-        Effects effects = unused.isEmpty() ? new Effects() : unused.pop();
+        Effects effects = spareEffects.isEmpty() ? new Effects() : spareEffects.pop();
         effects.cause = recorder.cause();
         outbox.effects = effects;
         try {
@@ -66,7 +66,7 @@ public final class Handlers {
         return null;
     }
 
-    /** An urgent handler takes no time, and saves nothing. No step ends, since during a write the node's state is ahead of its facts. */
+    /** Runs an input that overtakes a flush. It takes no time, saves nothing and ends no step, since the node is still in the middle of one. */
     void runUrgent(Input input) {
         Effects effects = runWithoutSaves(input);
         if (effects != null) {
@@ -150,7 +150,7 @@ public final class Handlers {
             }
         }
         done.clear();
-        unused.push(done);
+        spareEffects.push(done);
     }
 
     /** A role also leads if the node's state says so, since a protocol may report that in {@code state()} alone. */
@@ -208,9 +208,9 @@ public final class Handlers {
     }
 
     /** The node has thrown: it crashes if the set-up says so; otherwise the simulation ends. */
-    public <T extends Throwable> void crashOrThrow(String doing, Throwable thrown, T end) throws T {
+    public <T extends Throwable> void crashOrThrow(String doing, Throwable thrown, T failure) throws T {
         if (!exceptionsCrash) {
-            throw end;
+            throw failure;
         }
         context.supervisor().threw(process.id, doing, thrown);
     }

@@ -17,7 +17,7 @@ final class Inbox {
     private final Deque<Input> waiting = new ArrayDeque<>(0);
 
     /** Older inputs that {@link #takeFirst} has passed, so that it never searches them again. */
-    private final Deque<Input> passed = new ArrayDeque<>(0);
+    private final Deque<Input> skipped = new ArrayDeque<>(0);
 
     /** The timers that became due during a pause. */
     private final List<Input> overdue = new ArrayList<>();
@@ -32,12 +32,12 @@ final class Inbox {
     }
 
     int size() {
-        return passed.size() + waiting.size();
+        return skipped.size() + waiting.size();
     }
 
     /** When the oldest waiting message arrived; {@link SimTime#NEVER} if there is none. */
     long oldestArrivalNanos() {
-        return Math.min(firstArrivalNanos(passed), firstArrivalNanos(waiting));
+        return Math.min(firstArrivalNanos(skipped), firstArrivalNanos(waiting));
     }
 
     private static long firstArrivalNanos(Deque<Input> inputs) {
@@ -69,9 +69,9 @@ final class Inbox {
     void pauseEnded(boolean timersFirst, Interleaving interleaving) {
         List<Delivery> messages = new ArrayList<>();
         List<Input> timers = new ArrayList<>();
-        passed.addAll(waiting);
-        passed.addAll(overdue);
-        for (Input input : passed) {
+        skipped.addAll(waiting);
+        skipped.addAll(overdue);
+        for (Input input : skipped) {
             if (input instanceof Delivery message) {
                 messages.add(message);
             } else {
@@ -84,7 +84,7 @@ final class Inbox {
             oldestNanos = Math.min(oldestNanos, mixed.get(i).arrivedNanos);
             mixed.get(i).oldestNanos = oldestNanos;
         }
-        passed.clear();
+        skipped.clear();
         waiting.clear();
         overdue.clear();
         waiting.addAll(timersFirst ? timers : mixed);
@@ -92,14 +92,14 @@ final class Inbox {
     }
 
     Input take() {
-        return taken(passed.isEmpty() ? waiting.remove() : passed.remove());
+        return taken(skipped.isEmpty() ? waiting.remove() : skipped.remove());
     }
 
     /** Takes an input out of turn; null if none is wanted. */
     @Nullable
     Input takeFirst(Predicate<Input> wanted) {
         while (!waiting.isEmpty() && !wanted.test(waiting.element())) {
-            passed.add(waiting.remove());
+            skipped.add(waiting.remove());
         }
         return waiting.isEmpty() ? null : taken(waiting.remove());
     }
@@ -111,7 +111,7 @@ final class Inbox {
 
     void clear() {
         waiting.clear();
-        passed.clear();
+        skipped.clear();
         overdue.clear();
         requests = 0;
     }

@@ -7,7 +7,7 @@ import dev.anachron.spi.Outbox;
 
 /** What a node handles in one step. */
 sealed interface Input permits Delivery, Timers.Timeout, LifeCycle.Start {
-    /** Records that the process takes it up. */
+    /** Records that the process begins to handle this input. */
     void begin(SimProcess process, Recorder recorder, long nowNanos);
 
     void handle(Node node, Outbox out);

@@ -10,7 +10,10 @@ import dev.anachron.trace.TraceEvent.ProcessChanged.Change;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A process is up, paused or down. A pause keeps everything; a crash keeps only the disk, and a restart makes a new {@link Node}. */
+/**
+ * Starts, pauses, resumes and crashes one process, and knows which faults keep it stopped. A pause
+ * keeps everything; a crash keeps only the disk, and a restart makes a new {@link Node}.
+ */
 public final class LifeCycle {
     public ActiveFaults downBy = ActiveFaults.NONE;
     public ActiveFaults pausedBy = ActiveFaults.NONE;
@@ -18,10 +21,7 @@ public final class LifeCycle {
     /** The faults that will pause it in the middle of its next handler. */
     public ActiveFaults pausesWithin = ActiveFaults.NONE;
 
-    /**
-     * Whether the machine refuses connections, from a crash until the restart. A machine without
-     * power stays silent.
-     */
+    /** Whether the machine refuses connections, from a crash until the restart. A machine without power stays silent. */
     public boolean refusesConnections;
 
     private final SimProcess process;
@@ -120,7 +120,7 @@ public final class LifeCycle {
         }
     }
 
-    /** The node's state, its disk and its facts agree again. */
+    /** Reports the end of a step, when the node's state, its disk and its facts agree again. */
     void stepEnded() {
         if (starting) {
             ParallelFlush parallel =
@@ -138,7 +138,7 @@ public final class LifeCycle {
         return node != null;
     }
 
-    /** Whether the process has said what its disk had kept; right after a restart it has not. */
+    /** Whether the process is up and has finished its first step, in which it reports what its disk had kept. */
     public boolean hasRecovered() {
         return isUp() && !starting;
     }

@@ -13,7 +13,10 @@ import dev.anachron.storage.Disk;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The disk of a process. A write is under way from its handler until its step ends, and only then survives a crash. */
+/**
+ * Writes the saves of one process to its disk, draws the time of each flush, and applies the faults
+ * that slow, stall or fill the disk. A write survives a crash only once its step has ended.
+ */
 public final class ProcessDisk {
     /** Additional time for flushes, and its fault. */
     private record Slowness(int fault, Latency more, RandomStream random) {}
@@ -31,10 +34,10 @@ public final class ProcessDisk {
     private final FaultCounters faults;
     private final Latency flush;
     private final RandomStream random;
-    private final List<Slowness> slow = new ArrayList<>();
+    private final List<Slowness> slowdowns = new ArrayList<>();
     private long flushNanos;
 
-    /** The time that the latest flush would have taken without faults. */
+    /** The period that the latest flush would have taken without faults. */
     private long normalFromNanos;
 
     private long normalUntilNanos;
@@ -89,8 +92,8 @@ public final class ProcessDisk {
         for (int i = 0; i < waiting.handlers.size(); i++) {
             waiting.handlers.get(i).hop.awaitsFlush(nanos);
         }
-        for (int i = 0; i < slow.size(); i++) {
-            Slowness slowness = slow.get(i);
+        for (int i = 0; i < slowdowns.size(); i++) {
+            Slowness slowness = slowdowns.get(i);
             long more = slowness.more.sampleNanos(slowness.random);
             faults.add(slowness.fault, "writesSlowed", more > 0 ? 1 : 0);
             nanos = SimTime.plus(nanos, more);
@@ -122,13 +125,13 @@ public final class ProcessDisk {
                 : context.loop().nowNanos() - flushSinceNanos;
     }
 
-    public void slow(int fault, Latency more, RandomStream own) {
-        slow.add(new Slowness(fault, more, own));
+    public void slow(int fault, Latency more, RandomStream faultRandom) {
+        slowdowns.add(new Slowness(fault, more, faultRandom));
     }
 
     /** Ends the effects of a fault on later writes. */
     public void mend(int fault) {
-        slow.removeIf(slowness -> slowness.fault == fault);
+        slowdowns.removeIf(slowness -> slowness.fault == fault);
         records.mend(fault);
         stalledBy = stalledBy.without(fault);
         fullBy = fullBy.without(fault);

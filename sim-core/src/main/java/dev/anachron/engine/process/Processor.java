@@ -10,7 +10,7 @@ import dev.anachron.scenario.Setup.Work;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Lets the time of a step pass: that of its handler, and that of waiting for the flush. */
+/** Simulates the CPU of one process: it keeps the process busy for the time of a handler and of the flush, and applies faults that slow or pause it. */
 public final class Processor {
     /** A factor by which work takes longer, and its fault. */
     private record Slowness(int fault, double times) {}
@@ -22,7 +22,7 @@ public final class Processor {
     private final EventLoop loop;
     private final Recorder recorder;
     private final RandomStream random;
-    private final List<Slowness> slow = new ArrayList<>();
+    private final List<Slowness> slowdowns = new ArrayList<>();
     private final Job job;
 
     /** The time of every handler, or {@link #VARIES}. */
@@ -117,10 +117,10 @@ public final class Processor {
 
     private long slowed(long nanos) {
         long longer = nanos;
-        for (int i = 0; i < slow.size(); i++) {
+        for (int i = 0; i < slowdowns.size(); i++) {
             long before = longer;
-            longer = (long) StrictMath.rint(before * slow.get(i).times); // never, at the most
-            recorder.faults.add(slow.get(i).fault, "handlersSlowed", longer > before ? 1 : 0);
+            longer = (long) StrictMath.rint(before * slowdowns.get(i).times); // an overflow becomes "never"
+            recorder.faults.add(slowdowns.get(i).fault, "handlersSlowed", longer > before ? 1 : 0);
         }
         return longer;
     }
@@ -147,10 +147,10 @@ public final class Processor {
     }
 
     public void slow(int fault, double times) {
-        slow.add(new Slowness(fault, times));
+        slowdowns.add(new Slowness(fault, times));
     }
 
     public void slowNoMore(int fault) {
-        slow.removeIf(slowness -> slowness.fault == fault);
+        slowdowns.removeIf(slowness -> slowness.fault == fault);
     }
 }

@@ -11,21 +11,22 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The clocks of one process, which may be wrong and run at the wrong speed. A fault is charged for
- * each reading and timer that would be different without it, but not for the clock's own error.
+ * The monotonic and the wall clock of one process, which may show the wrong time and run at the
+ * wrong speed. It also counts, as effects of a fault, each reading and timer that would be
+ * different without that fault.
  */
 public final class SimClock implements LocalClock {
     /** Smaller differences come from rounding when a clock changes its speed. */
     private static final long NOTICEABLE_NANOS = SimTime.MICRO;
 
     private final EventLoop loop;
-    private final ClockError own;
+    private final ClockError builtInError;
     private ClockLine monotonic;
     private ClockLine wall;
     /** The time that its clocks would show without faults. */
     private final ClockLine untouched;
 
-    private final FaultCounters charges;
+    private final FaultCounters faultCounters;
     /** The last fault that changed a clock. */
     private int setBy = FaultCounters.NOBODY;
 
@@ -38,11 +39,11 @@ public final class SimClock implements LocalClock {
 
     public boolean wallWasRead;
 
-    public SimClock(ClockError own, EventLoop loop, FaultCounters charges) {
-        this.charges = charges;
+    public SimClock(ClockError builtInError, EventLoop loop, FaultCounters faultCounters) {
+        this.faultCounters = faultCounters;
         this.loop = loop;
-        this.own = own;
-        this.untouched = new ClockLine(0, own.offsetNanos(), own.driftPpb());
+        this.builtInError = builtInError;
+        this.untouched = new ClockLine(0, builtInError.offsetNanos(), builtInError.driftPpb());
         this.monotonic = untouched;
         this.wall = untouched;
     }
@@ -68,15 +69,15 @@ public final class SimClock implements LocalClock {
         if (setBy != FaultCounters.NOBODY
                 && !interval.contains(now)
                 && around(untouched.at(now)).contains(now)) {
-            charges.count(setBy, "intervalsWrong");
+            faultCounters.count(setBy, "intervalsWrong");
         }
         return interval;
     }
 
     private Interval around(long shown) {
         long earliest =
-                new ClockLine(0, shown, 0).jumping(0, -own.uncertaintyNanos()).at(0);
-        return new Interval(earliest, SimTime.plus(shown, own.uncertaintyNanos()));
+                new ClockLine(0, shown, 0).jumping(0, -builtInError.uncertaintyNanos()).at(0);
+        return new Interval(earliest, SimTime.plus(shown, builtInError.uncertaintyNanos()));
     }
 
     private long read(ClockLine line) {
@@ -87,17 +88,17 @@ public final class SimClock implements LocalClock {
         return line.at(now);
     }
 
-    /** A reading that is more accurate because of the fault is an effect, too. */
+    /** Counts a changed reading as an effect of the fault, even if the fault made it more accurate. */
     private void charge(int by, long error, long ownError) {
         long added = Math.abs(SimTime.plus(error, -ownError));
         if (added < NOTICEABLE_NANOS) {
             return;
         }
         if (Math.abs(error) < Math.abs(ownError)) {
-            charges.count(by, "clockReadsCorrected");
+            faultCounters.count(by, "clockReadsCorrected");
         } else {
-            charges.count(by, "clockReadsOff");
-            charges.atLeast(by, "clockOffMicros", added / SimTime.MICRO);
+            faultCounters.count(by, "clockReadsOff");
+            faultCounters.atLeast(by, "clockOffMicros", added / SimTime.MICRO);
         }
     }
 
@@ -125,22 +126,19 @@ public final class SimClock implements LocalClock {
         return pacedBy == FaultCounters.NOBODY
                 ? trueNanos
                 : monotonic
-                        .drifting(loop.nowNanos(), own.driftPpb())
+                        .drifting(loop.nowNanos(), builtInError.driftPpb())
                         .whenShows(localNanos, loop.nowNanos());
     }
 
-    /** Charges a fault for a timer that fired at another instant than without the fault. */
+    /** Counts an effect for a timer that fired at another instant than without the fault. */
     void rang(long dueNanos, long properlyDueNanos) {
         if (pacedBy != FaultCounters.NOBODY
                 && Math.abs(dueNanos - properlyDueNanos) >= NOTICEABLE_NANOS) {
-            charges.count(pacedBy, dueNanos > properlyDueNanos ? "timersLate" : "timersEarly");
+            faultCounters.count(pacedBy, dueNanos > properlyDueNanos ? "timersLate" : "timersEarly");
         }
     }
 
-    /**
-     * Charges a fault for a timer that has not fired at the end of the run, although the clock
-     * alone would have let it fire.
-     */
+    /** Counts an effect for a timer that has not fired by the end of the run, although it would have without the fault. */
     void rangNot(long dueNanos, long properlyDueNanos) {
         long now = loop.nowNanos();
         if (properlyDueNanos <= now && dueNanos > now) {
@@ -151,7 +149,7 @@ public final class SimClock implements LocalClock {
     // Changes
 
     ClockError own() {
-        return own;
+        return builtInError;
     }
 
     public ClockLine monotonic() {
@@ -173,17 +171,14 @@ public final class SimClock implements LocalClock {
         setPace(driftPpb, by);
     }
 
-    /**
-     * Ends the effect of a fault on the speed: both clocks run at their own speed, or at that of
-     * another fault.
-     */
+    /** Ends the effect of a fault on the speed: both clocks run at their own speed, or at that of another fault. */
     public void paceNoMore(int by) {
         paces.removeIf(pace -> pace.by() == by);
         if (paces.isEmpty()) {
-            setPace(own.driftPpb(), by);
+            setPace(builtInError.driftPpb(), by);
         } else {
-            Pace left = paces.getLast();
-            setPace(left.driftPpb(), left.by());
+            Pace latest = paces.getLast();
+            setPace(latest.driftPpb(), latest.by());
         }
     }
 

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * rings too early. So a timer that is reset with every message costs the queue nothing.
  */
 public final class Timers {
-    /** More belong to an overloaded node, and are too costly to search after every handler. */
+    /** {@link #longest} gives up beyond this many timers, as on an overloaded node, since it runs after every handler. */
     private static final int SEARCHED_AT_MOST = 768;
 
     private static final Comparator<Timeout> BY_LENGTH = Comparator.comparingLong(
@@ -41,13 +41,13 @@ public final class Timers {
     private @Nullable Timeout latest;
 
     private int pruneAt;
-    private long settings;
+    private long timesSet;
 
     /** One timer: an event while it runs, and an input when it is due. */
     public final class Timeout extends Alarm implements Input {
         public final Timer timer;
 
-        /** The place of its latest setting among all of this process, from 1. */
+        /** Numbers the latest setting of this timer among all settings in the process, from 1. */
         public long generation;
 
         /** Whether the timer is due and waits for its process. */
@@ -159,7 +159,7 @@ public final class Timers {
             timeout = replace(timer);
         }
         latest = timeout;
-        timeout.generation = ++settings;
+        timeout.generation = ++timesSet;
         timeout.armed = true;
         timeout.cause = recorder.cause();
         timeout.setBy = recorder.allowances.current();
@@ -169,7 +169,7 @@ public final class Timers {
         timeout.properlyDueNanos = clock.trueAtOwnPace(localDueNanos, timeout.dueNanos);
     }
 
-    /** An earlier setting that waits in the inbox stays there, disarmed. */
+    /** Creates a new timeout for a timer. An earlier one that waits in the inbox stays there, disarmed. */
     private Timeout replace(Timer timer) {
         if (timeouts.size() > pruneAt) {
             timeouts.values()
@@ -225,7 +225,7 @@ public final class Timers {
         running().forEach(timeout -> timeout.dueAt(clock.trueAt(timeout.localDueNanos)));
     }
 
-    /** In the order of setting. */
+    /** The running timers, in the order in which they were set. */
     private Stream<Timeout> running() {
         return timeouts.values().stream()
                 .filter(timeout -> timeout.armed && !timeout.waiting)

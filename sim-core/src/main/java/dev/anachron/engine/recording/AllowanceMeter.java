@@ -16,7 +16,11 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Follows the hops of a run, and keeps for each answer the time that its {@link AnswerPath} normally needs. */
+/**
+ * Measures each operation's <i>allowance</i>: the time that its answer needs without faults or
+ * retries. It follows the hops (runs of handlers) from call to answer, and lets {@link AnswerPath}
+ * add them up. Availability uses the result to tell a distant store from a slow one.
+ */
 public final class AllowanceMeter {
     private final int nodes;
     private final boolean transactions;
@@ -26,15 +30,15 @@ public final class AllowanceMeter {
     private Hop current = new Hop(Hop.NO_OPERATION, 0);
 
     /** For each node, the latest message of another node. */
-    private final @Nullable Hop[] heard;
+    private final @Nullable Hop[] lastHeard;
 
     /** The latest transaction of each connection. */
     private final Map<NodeId, Hop> calls = new LinkedHashMap<>();
 
     /** For each operation, its call or its latest message that has arrived at a node; null once no answer is awaited. */
-    private @Nullable Hop[] waiting = new Hop[16];
+    private @Nullable Hop[] latestArrival = new Hop[16];
 
-    private long[] nanos = new long[16];
+    private long[] allowedNanos = new long[16];
 
     /** By the index of a connection, its latest operation that a retry has answered. */
     private final Map<Integer, Retried> overtaken = new LinkedHashMap<>();
@@ -42,19 +46,19 @@ public final class AllowanceMeter {
     private record Retried(Operation operation, Response.Done answer) {}
 
     /** A run without clients needs no hops. */
-    private final boolean on;
+    private final boolean enabled;
 
     AllowanceMeter(Setup setup) {
         Setup.Cluster cluster = setup.cluster();
         this.nodes = cluster.nodes().size();
         this.transactions = cluster.protocol().transactions(cluster.settings());
-        this.on = !setup.clients().isEmpty() || setup.endsWithReads();
+        this.enabled = !setup.clients().isEmpty() || setup.endsWithReads();
         this.path = new AnswerPath(nodes);
-        this.heard = new Hop[nodes];
+        this.lastHeard = new Hop[nodes];
     }
 
     public boolean isOn() {
-        return on;
+        return enabled;
     }
 
     public Hop current() {
@@ -75,15 +79,15 @@ public final class AllowanceMeter {
             return;
         }
         if (hop.from < nodes && hop.from != hop.to) {
-            heard[hop.to] = hop;
+            lastHeard[hop.to] = hop;
             path.heard(hop);
         }
         if (transactions && message instanceof OperationStep step) {
             takesStep(step, hop);
         } else if (hop.operation != Hop.NO_OPERATION) {
-            Hop earlier = waiting[hop.operation];
+            Hop earlier = latestArrival[hop.operation];
             if (earlier != null && hop.arrivesAfter(earlier)) {
-                waiting[hop.operation] = hop;
+                latestArrival[hop.operation] = hop;
             }
         }
     }
@@ -97,7 +101,7 @@ public final class AllowanceMeter {
                 && done.attempt() < retried.answer.attempt()) {
             overtaken.remove(hop.to);
             allow(retried.operation, hop);
-            waiting[retried.operation.id()] = null;
+            latestArrival[retried.operation.id()] = null;
         }
     }
 
@@ -107,7 +111,7 @@ public final class AllowanceMeter {
         if (hop.to >= nodes) {
             return;
         }
-        Hop reply = heard[hop.to];
+        Hop reply = lastHeard[hop.to];
         if (transactions && timer instanceof OperationStep step) {
             takesStep(step, hop);
         } else if (reply != null) {
@@ -115,26 +119,26 @@ public final class AllowanceMeter {
         }
     }
 
-    /** Each step has its own round trips, and may have waited for another batch. So the path up to it is added up now. */
+    /** Adds up the path to a step of a transaction now, since each step has its own round trips and may have waited for another batch. */
     private void takesStep(OperationStep step, Hop hop) {
         Hop call = calls.get(step.client());
-        Hop earlier = call == null ? null : waiting[call.operation];
+        Hop earlier = call == null ? null : latestArrival[call.operation];
         if (call != null && earlier != null) {
             current = hop.since(
                     call,
                     earlier,
                     path.normalNanos(call.operation, call.handledNanos, hop, earlier));
-            waiting[call.operation] = current;
+            latestArrival[call.operation] = current;
         }
     }
 
     void invoked(int operation, NodeId client, long atNanos) {
-        if (operation == nanos.length) {
-            nanos = Arrays.copyOf(nanos, 2 * operation);
-            waiting = Arrays.copyOf(waiting, 2 * operation);
+        if (operation == allowedNanos.length) {
+            allowedNanos = Arrays.copyOf(allowedNanos, 2 * operation);
+            latestArrival = Arrays.copyOf(latestArrival, 2 * operation);
         }
         current = new Hop(operation, atNanos);
-        waiting[operation] = current;
+        latestArrival[operation] = current;
         if (transactions) {
             calls.put(client, current);
         }
@@ -145,27 +149,27 @@ public final class AllowanceMeter {
             allow(ended, current);
         }
         if (answer == null || answer.attempt() == 1) {
-            waiting[ended.id()] = null;
+            latestArrival[ended.id()] = null;
             return;
         }
         Retried before = overtaken.put(current.to, new Retried(ended, answer));
         if (before != null) {
-            waiting[before.operation.id()] = null;
+            latestArrival[before.operation.id()] = null;
         }
     }
 
     private void allow(Operation operation, Hop answer) {
-        Hop latest = waiting[operation.id()];
+        Hop latest = latestArrival[operation.id()];
         if (latest != null) {
-            nanos[operation.id()] = Math.max(
-                    nanos[operation.id()],
+            allowedNanos[operation.id()] = Math.max(
+                    allowedNanos[operation.id()],
                     path.normalNanos(operation.id(), operation.invokedNanos(), answer, latest));
         }
     }
 
     /** An operation without an answer gets the largest allowance of its client. */
     Allowances of(List<Operation> operations) {
-        long[] all = Arrays.copyOf(nanos, operations.size());
+        long[] all = Arrays.copyOf(allowedNanos, operations.size());
         Map<NodeId, Long> largest = new LinkedHashMap<>();
         for (Operation operation : operations) {
             NodeId client = operation.client().owner();

@@ -15,8 +15,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds up the normal time of the hops from a call to its answer. Each link counts once per type of message, so retries, duels and
- * catching up add nothing. Neither do pauses, the waits of timers or the extra time of faults, which no hop includes.
+ * Computes the time that an answer normally needs, for {@link AllowanceMeter}, by adding up the
+ * hops (runs of handlers, with their messages) from the call to the answer. Each link counts once
+ * per type of message, so retries, duels and catching up add nothing. Neither do pauses, the waits
+ * of timers or the extra time of faults, which no hop includes.
  */
 @SuppressWarnings("ReferenceEquality") // a hop is one event
 final class AnswerPath {
@@ -29,10 +31,10 @@ final class AnswerPath {
     private final List<Hop> counted = new ArrayList<>();
 
     /** While the request's own way is added up, the hops of the path that it has joined. */
-    private final List<Hop> later = new ArrayList<>();
+    private final List<Hop> joinedPath = new ArrayList<>();
 
     /** For a forwarded request, the hop that told the follower its outcome. It is no repetition of the round before it. */
-    private @Nullable Hop outcome;
+    private @Nullable Hop outcomeHop;
 
     /** For each node that has got a forwarded request, the latest other messages of nodes. */
     private final Map<Integer, Deque<Hop>> heardByLeaders = new LinkedHashMap<>();
@@ -58,24 +60,24 @@ final class AnswerPath {
 
     long normalNanos(int operation, long calledNanos, Hop answer, Hop latestArrival) {
         counted.clear();
-        outcome = latestArrival.isForwarded() ? answer.cause() : null;
+        outcomeHop = latestArrival.isForwarded() ? answer.cause() : null;
         long nanos = sum(answer, null, calledNanos, answer.handledNanos);
         if (answer.to >= nodes && answer.handledNanos - calledNanos - nanos < NEGLIGIBLE_NANOS) {
             return nanos;
         }
         // A timer or another request's batch may have brought the answer. The request has then
         // joined that path at some node.
-        boolean own = answer.operation == operation;
-        if (own && !hasTimerOfNode(answer)) {
+        boolean isOwnPath = answer.operation == operation;
+        if (isOwnPath && !hasTimerOfNode(answer)) {
             return nanos;
         }
-        long sinceNanos = own ? start(answer).handledNanos : calledNanos;
+        long sinceNanos = isOwnPath ? start(answer).handledNanos : calledNanos;
         for (Hop arrival = latestArrival;
                 arrival != null && arrival.handledNanos >= sinceNanos;
                 arrival = arrival.earlier()) {
             Hop next = nextAtSameNode(answer, arrival);
-            if (next != null && (!own || next.isTimer()) && !isSpare(arrival, answer)) {
-                nanos = Math.max(nanos, joined(calledNanos, answer, arrival, next));
+            if (next != null && (!isOwnPath || next.isTimer()) && !isSpare(arrival, answer)) {
+                nanos = Math.max(nanos, joinedNanos(calledNanos, answer, arrival, next));
             }
         }
         return nanos;
@@ -117,14 +119,14 @@ final class AnswerPath {
             boolean ofAnother =
                     hop.message instanceof OperationStep && hop.operation != spare.operation;
             if (hop.to == spare.to && hop.hasTypeOf(spare) && !ofAnother) {
-                return returns(spare);
+                return reachedNodeBefore(spare);
             }
         }
         return false;
     }
 
     /** Whether the operation reached this node before. An often aborted transaction has hundreds of arrivals. */
-    private static boolean returns(Hop arrival) {
+    private static boolean reachedNodeBefore(Hop arrival) {
         for (Hop before = arrival.earlier(); before != null; before = before.earlier()) {
             if (before.to == arrival.to) {
                 return true;
@@ -134,13 +136,13 @@ final class AnswerPath {
     }
 
     /** The request's own way to a node, its wait there, and the answer's path from the next hop on that node. */
-    private long joined(long calledNanos, Hop answer, Hop arrival, Hop next) {
+    private long joinedNanos(long calledNanos, Hop answer, Hop arrival, Hop next) {
         long sinceNanos = arrival.handledNanos;
         counted.clear();
         long after = sum(answer, next, sinceNanos, answer.handledNanos);
-        later.addAll(counted);
+        joinedPath.addAll(counted);
         long before = sum(arrival, null, calledNanos, sinceNanos);
-        later.clear();
+        joinedPath.clear();
         long waiting = Math.min(arrival.workNanos(), next.handledNanos - sinceNanos);
         // The node may have waited for a round that was under way, which is no repetition of the
         // request's own. And a timer that answers may have looked for the end of a round.
@@ -151,7 +153,7 @@ final class AnswerPath {
         }
         // The outcome may have left with the batch of a later request, whose path lacks the round
         // that decided it.
-        if (outcome != null && outcome.from == next.to) {
+        if (outcomeHop != null && outcomeHop.from == next.to) {
             long round = longestRoundNanos(next.to, sinceNanos);
             waiting = Math.max(waiting, Math.min(round, next.handledNanos - sinceNanos));
         }
@@ -195,7 +197,7 @@ final class AnswerPath {
             if (hop == first) {
                 return SimTime.plus(nanos, work);
             }
-            if (hop == outcome || isNew(hop)) {
+            if (hop == outcomeHop || countIfNew(hop)) {
                 long way = partAfter(fromNanos, hop.sentNanos, hop.wayNanos);
                 nanos = SimTime.plus(nanos, SimTime.plus(way, work));
             }
@@ -204,7 +206,7 @@ final class AnswerPath {
         return nanos;
     }
 
-    private boolean isNew(Hop hop) {
+    private boolean countIfNew(Hop hop) {
         if (hop.message instanceof Response.Done && hop.to >= nodes) {
             counted.clear(); // an operation may take several requests, one after the other
         }
@@ -213,8 +215,8 @@ final class AnswerPath {
                 return false;
             }
         }
-        for (int i = 0; i < later.size(); i++) {
-            Hop again = later.get(i);
+        for (int i = 0; i < joinedPath.size(); i++) {
+            Hop again = joinedPath.get(i);
             if ((hop.from == again.from || hop.to == again.to) && hop.hasTypeOf(again)) {
                 return false; // the round was repeated with another node
             }

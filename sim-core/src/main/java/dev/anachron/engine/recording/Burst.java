@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Samples of a burst that may become a storm. */
+/** Counts samples of a burst of messages or timers by node and type, so that it can name the commonest ones if the burst becomes a {@link Storm}. */
 final class Burst {
     private final Storm.Kind kind;
     private final LeakyBucket bucket;

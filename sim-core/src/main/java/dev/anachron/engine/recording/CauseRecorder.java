@@ -20,12 +20,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the causes that a run with a whole trace needs: the faults behind late messages, and the reasons and logs of nodes. */
+/** Keeps the causes that a run with a whole trace needs: the faults behind late messages, the reasons and logs of nodes, and the journal of transactions. */
 public final class CauseRecorder {
     /** The log is in memory, unlike the events of a long run. */
-    private static final int LOG_LINES = 100_000;
+    private static final int MAX_LOG_LINES = 100_000;
 
-    private static final int LINE_LENGTH = 1_000;
+    private static final int MAX_LINE_LENGTH = 1_000;
 
     private final List<LogLine> log = new ArrayList<>();
 
@@ -39,7 +39,7 @@ public final class CauseRecorder {
 
     private final List<Reason> reasons = new ArrayList<>();
 
-    /** Most reasons are given again and again. */
+    /** One shared string for each reason, since most are given again and again. */
     private final Map<String, String> clauses = new LinkedHashMap<>();
 
     /** A rule has affected a message that may still arrive. */
@@ -59,12 +59,12 @@ public final class CauseRecorder {
     /** A message is delivered or lost; returns what it had met on its way. */
     @Nullable
     Disturbance ended(long id) {
-        Disturbance met = underWay.remove(id);
+        Disturbance disturbance = underWay.remove(id);
         Disturbance copy = copies.remove(id);
         if (copy != null) {
             underWay.put(id, copy);
         }
-        return met;
+        return disturbance;
     }
 
     public void reason(
@@ -81,14 +81,14 @@ public final class CauseRecorder {
 
     public void log(LogLine line) {
         String text = line.text();
-        if (log.size() == LOG_LINES) {
-            text = "Later lines of all nodes are not kept: a run keeps " + LOG_LINES + ".";
-        } else if (log.size() > LOG_LINES) {
+        if (log.size() == MAX_LOG_LINES) {
+            text = "Later lines of all nodes are not kept: a run keeps " + MAX_LOG_LINES + ".";
+        } else if (log.size() > MAX_LOG_LINES) {
             return;
-        } else if (text.length() > LINE_LENGTH) {
-            int end = Character.isLowSurrogate(text.charAt(LINE_LENGTH))
-                    ? LINE_LENGTH - 1
-                    : LINE_LENGTH;
+        } else if (text.length() > MAX_LINE_LENGTH) {
+            int end = Character.isLowSurrogate(text.charAt(MAX_LINE_LENGTH))
+                    ? MAX_LINE_LENGTH - 1
+                    : MAX_LINE_LENGTH;
             text = text.substring(0, end) + "…";
         }
         log.add(new LogLine(line.atNanos(), line.node(), line.cause(), line.level(), text));

@@ -6,25 +6,29 @@ import dev.anachron.spi.Fact;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Numbers the events after which a node may never answer a request that it has taken. */
+/**
+ * Counts the events after which a node may never answer a request: crashes, lost messages and
+ * changes of role. A client notes the count when it sends, and later asks whether any such event
+ * has followed.
+ */
 public final class Disturbances {
     private long count;
 
-    /** The number of the last one that concerns the requests at all nodes. */
-    private long ofAll;
+    /** The number of the last event that concerns the requests at all nodes. */
+    private long lastInCluster;
 
-    private final Map<NodeId, Long> byNode = new LinkedHashMap<>();
+    private final Map<NodeId, Long> lastByNode = new LinkedHashMap<>();
 
     /** A node has crashed, or a message between nodes is lost. Any node may have passed a request on to there. */
     public void inCluster() {
-        ofAll = ++count;
+        lastInCluster = ++count;
     }
 
     void noted(NodeId node, Fact.Role role) {
         if (role.leads()) {
             inCluster();
         } else {
-            byNode.put(node, ++count);
+            lastByNode.put(node, ++count);
         }
     }
 
@@ -32,9 +36,9 @@ public final class Disturbances {
         return count;
     }
 
-    /** Whether one concerned this node after there had been this many. */
+    /** Whether an event has concerned this node since {@link #count()} returned {@code earlierCount}. */
     public boolean anyAfter(long earlierCount, NodeId node) {
         return count > earlierCount
-                && (ofAll > earlierCount || byNode.getOrDefault(node, 0L) > earlierCount);
+                && (lastInCluster > earlierCount || lastByNode.getOrDefault(node, 0L) > earlierCount);
     }
 }

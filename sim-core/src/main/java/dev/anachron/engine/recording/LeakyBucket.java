@@ -1,6 +1,9 @@
 package dev.anachron.engine.recording;
 
-/** Measures by how much some events exceed their allowance. A burst lasts until the bucket is empty again. */
+/**
+ * A leaky bucket for {@link StormDetector}: each event adds one, and the level drains at the
+ * allowed rate. A <i>burst</i> lasts until the bucket is empty again.
+ */
 final class LeakyBucket {
     /** A burst that rests for longer has ended, even if its bucket is still nearly full. */
     private static final double PAUSE_NANOS = 2e8;

@@ -27,7 +27,7 @@ final class RepeatedFacts {
     /** For the facts of the present handler; null while it has no long row. */
     private int @Nullable [] marks;
 
-    private int facts;
+    private int factCount;
 
     /**
      * Takes the facts of one handler.
@@ -36,7 +36,7 @@ final class RepeatedFacts {
      */
     int @Nullable [] take(Fact[] all, int count) {
         marks = null;
-        facts = count;
+        factCount = count;
         for (int i = 0; i < count; i++) {
             switch (all[i]) {
                 case Fact.Apply apply -> {
@@ -109,7 +109,7 @@ final class RepeatedFacts {
 
         void endRow() {
             if (length >= ROW_AT_LEAST) {
-                int[] found = marks == null ? new int[facts] : marks;
+                int[] found = marks == null ? new int[factCount] : marks;
                 for (int i = 1; i < length - 1; i++) {
                     found[row[i]] = OMITTED;
                 }

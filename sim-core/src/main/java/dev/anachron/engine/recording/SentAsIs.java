@@ -15,8 +15,8 @@ import java.util.TreeMap;
  * protocols are immutable, and are not compared.
  */
 public final class SentAsIs implements TraceSink {
-    private static final String OURS = "dev.anachron.protocol.";
-    private static final int SHOWN = 120;
+    private static final String BUILT_IN_PACKAGE = "dev.anachron.protocol.";
+    private static final int MAX_SHOWN_LENGTH = 120;
 
     private final TraceSink next;
     /** The watched messages that are under way, by id. */
@@ -30,7 +30,7 @@ public final class SentAsIs implements TraceSink {
 
     /** Compares the messages of this protocol on their way to a sink, if it is not one of ours. */
     public static TraceSink before(TraceSink next, Protocol protocol) {
-        return protocol.getClass().getName().startsWith(OURS) ? next : new SentAsIs(next);
+        return protocol.getClass().getName().startsWith(BUILT_IN_PACKAGE) ? next : new SentAsIs(next);
     }
 
     @Override
@@ -50,7 +50,7 @@ public final class SentAsIs implements TraceSink {
 
     private static boolean isForeign(Message message) {
         String type = message.getClass().getName();
-        return !type.startsWith(OURS) && !type.startsWith("dev.anachron.spi.");
+        return !type.startsWith(BUILT_IN_PACKAGE) && !type.startsWith("dev.anachron.spi.");
     }
 
     @SuppressWarnings("ReferenceEquality") // the very same object is meant
@@ -65,15 +65,15 @@ public final class SentAsIs implements TraceSink {
                     delivered.atNanos(),
                     delivered.to() + " receives a message that has changed since "
                             + delivered.from()
-                            + " sent it:\n  sent      " + begin(original.text()) + "\n  received  "
-                            + begin(now)
+                            + " sent it:\n  sent      " + shortened(original.text()) + "\n  received  "
+                            + shortened(now)
                             + "\n  (a message needs copies of what its sender goes on changing, as"
                             + " List.copyOf makes them)");
         }
     }
 
-    private static String begin(String text) {
-        return text.length() > SHOWN ? text.substring(0, SHOWN) + "…" : text;
+    private static String shortened(String text) {
+        return text.length() > MAX_SHOWN_LENGTH ? text.substring(0, MAX_SHOWN_LENGTH) + "…" : text;
     }
 
     @Override

@@ -17,11 +17,13 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
 /**
- * The start of a run, which lasts until the first leader has answered. Meanwhile clients with a rate hold back their requests,
- * since the backlog would look like an outage. If a fault makes the election fail, the start ends where that election began.
+ * Keeps the start-up of a run out of its measurements: the time until the first leader has
+ * answered. It tells clients with a rate to hold back their requests, whose backlog would look like
+ * an outage, and then moves the measuring window. If a fault makes the election fail, the window
+ * begins with that election.
  */
 final class Start {
-    /** So few requests make no queue worth mentioning. */
+    /** Fewer waiting requests make no queue worth mentioning, so an idle client may send. */
     private static final int WAITING_AT_MOST = 4;
 
     final FirstElection election;
@@ -32,13 +34,13 @@ final class Start {
     private final BooleanSupplier beginWindow;
 
     private final Map<NodeId, Long> heldNanos = new LinkedHashMap<>();
-    private boolean leftOut;
+    private boolean windowMoved;
     private boolean hindered;
-    private long ledNanos = SimTime.NEVER;
+    private long firstLeaderNanos = SimTime.NEVER;
     private int waiting;
 
     /** The requests from before the first leader that are still waiting. */
-    private int early;
+    private int earlyWaiting;
 
     private boolean awaitsAnswer;
     private boolean heldSinceLeader;
@@ -65,8 +67,8 @@ final class Start {
 
     /** A new leader may need further round trips until it can answer, and until all nodes know it. */
     private boolean awaitsAnswer(long atNanos) {
-        if (awaitsAnswer && atNanos - ledNanos > FirstElection.SLACK_NANOS) {
-            awaitsAnswer = atNanos - ledNanos
+        if (awaitsAnswer && atNanos - firstLeaderNanos > FirstElection.SLACK_NANOS) {
+            awaitsAnswer = atNanos - firstLeaderNanos
                     <= FirstElection.SLACK_NANOS + 3 * election.roundTripsNanos();
         }
         return awaitsAnswer;
@@ -78,50 +80,50 @@ final class Start {
 
     void returned(Operation ended) {
         waiting--;
-        early -= ended.invokedNanos() <= ledNanos ? 1 : 0;
+        earlyWaiting -= ended.invokedNanos() <= firstLeaderNanos ? 1 : 0;
         if (!ended.ok()) {
             return;
-        } else if (ledNanos == SimTime.NEVER && !ended.command().readsOnly()) {
+        } else if (firstLeaderNanos == SimTime.NEVER && !ended.command().readsOnly()) {
             election.acknowledged(ended.command().key(), ended.returnedNanos());
-        } else if (early <= 0 && awaitsAnswer(ended.returnedNanos())) {
+        } else if (earlyWaiting <= 0 && awaitsAnswer(ended.returnedNanos())) {
             awaitsAnswer = false;
-            leftOut |= heldSinceLeader && beginWindow.getAsBoolean();
+            windowMoved |= heldSinceLeader && beginWindow.getAsBoolean();
         }
     }
 
     void disturbed(long atNanos) {
         awaitsAnswer &= election.disturbedNanos != SimTime.NEVER;
         election.disturbed(atNanos);
-        follow(atNanos);
+        updateWindow(atNanos);
     }
 
     void changed(NodeId node, boolean runs, long atNanos) {
         awaitsAnswer &= runs;
         election.changed(node, runs, atNanos);
-        follow(atNanos);
+        updateWindow(atNanos);
     }
 
     void noted(NodeId node, Fact.Role role, long atNanos) {
         awaitsAnswer &= !role.leads();
         election.noted(node, role, atNanos);
-        follow(atNanos);
+        updateWindow(atNanos);
     }
 
     void leads(NodeId node, long atNanos) {
         election.leads(node, atNanos);
-        follow(atNanos);
+        updateWindow(atNanos);
     }
 
     /** The window begins with an election that a fault may hinder, and begins again if it succeeds all the same. */
-    private void follow(long atNanos) {
-        if (ledNanos == SimTime.NEVER && election.succeeded()) {
-            ledNanos = atNanos;
-            early = waiting;
+    private void updateWindow(long atNanos) {
+        if (firstLeaderNanos == SimTime.NEVER && election.succeeded()) {
+            firstLeaderNanos = atNanos;
+            earlyWaiting = waiting;
             awaitsAnswer = waiting > 0;
-            leftOut |= beginWindow.getAsBoolean();
+            windowMoved |= beginWindow.getAsBoolean();
         } else if (!hindered && election.hinderedNanos == atNanos) {
             hindered = true;
-            leftOut |= beginWindow.getAsBoolean();
+            windowMoved |= beginWindow.getAsBoolean();
         }
     }
 
@@ -131,7 +133,7 @@ final class Start {
      */
     WarmUp warmUp(long windowNanos, long alwaysNanos, long endNanos) {
         SortedMap<String, Long> earlyNanos = new TreeMap<>();
-        if (leftOut) {
+        if (windowMoved) {
             shards.all()
                     .forEach(shard -> earlyNanos.put(
                             shard.name(),
@@ -139,7 +141,7 @@ final class Start {
                                     windowNanos,
                                     election.leaderNanos.getOrDefault(shard.name(), windowNanos))));
         }
-        long untilNanos = ledNanos > windowNanos
+        long untilNanos = firstLeaderNanos > windowNanos
                 ? windowNanos
                 : Math.max(election.disturbedNanos, windowNanos);
         Map<NodeId, Interval> heldBack = new LinkedHashMap<>();
@@ -149,7 +151,7 @@ final class Start {
                 shards,
                 Collections.unmodifiableSortedMap(earlyNanos),
                 Math.min(untilNanos, alwaysNanos),
-                leftOut && ledNanos > windowNanos,
+                windowMoved && firstLeaderNanos > windowNanos,
                 Collections.unmodifiableMap(heldBack));
     }
 }

@@ -14,14 +14,15 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stops a run whose nodes keep themselves busy. It knows no budget of a search, so every repetition of the run has the same
- * storm.
+ * Stops a run that has a <i>storm</i>: a burst of messages or timers that the requests of clients
+ * do not explain. The test does not depend on the budget of a search, so every repetition of the
+ * run finds the same storm.
  *
  * <p>Treating an exhausted budget as a failure would blame runs that are only long, and could not
  * be replayed.
  */
 public final class StormDetector {
-    /** A node that never rests handles 50,000 inputs per second by default. */
+    /** The rate of events that needs no explanation. A node that never rests handles 50,000 inputs per second by default. */
     private static final int ALLOWED_PER_SECOND = 20_000;
 
     /** Shorter bursts are common, and are not sampled. */
@@ -31,10 +32,10 @@ public final class StormDetector {
     private static final int SAMPLED_EVERY = 61;
 
     /** A burst that lasts to the end of the run is a storm from this size on. */
-    private static final int AT_THE_END = 30_000;
+    private static final int STORM_SIZE_AT_END = 30_000;
 
     /** The most timers, and the most messages, of a node that one answer explains. */
-    private static final int PER_ANSWER = 5_000;
+    private static final int MAX_PER_ANSWER = 5_000;
 
     private static final int RECENT_REQUESTS = 256;
     private static final int EVENTS_BETWEEN_SAMPLES = 2_000;
@@ -137,8 +138,8 @@ public final class StormDetector {
 
     /** An answer explains the node's work since the request, and a few rounds in which each node tells all others. */
     private void answered(Activity node) {
-        node.timers.allow(Math.min(PER_ANSWER, node.timersForAnswer));
-        messages.allow(nodes * (4L * nodes + Math.min(PER_ANSWER, node.messagesForAnswer)));
+        node.timers.allow(Math.min(MAX_PER_ANSWER, node.timersForAnswer));
+        messages.allow(nodes * (4L * nodes + Math.min(MAX_PER_ANSWER, node.messagesForAnswer)));
         node.beginAnswer(false);
     }
 
@@ -186,7 +187,7 @@ public final class StormDetector {
                 ? storm
                 : bursts.values().stream()
                         .filter(burst -> burst.exceeds(
-                                Math.max(AT_THE_END, limit / 10) + answersToCopies,
+                                Math.max(STORM_SIZE_AT_END, limit / 10) + answersToCopies,
                                 loop.nowNanos()))
                         .map(burst -> burst.storm(loop.nowNanos(), false))
                         .findFirst()
