@@ -16,10 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToIntFunction;
 
-/**
- * Records the events of a trace as the columns of {@link Film.Events}, and their messages as those
- * of {@link Film.Messages}. Only events within the film's windows get a row.
- */
+/** Records the events within a film's windows as the columns of {@link Film.Events}, and their messages as those of {@link Film.Messages}. */
 final class EventRows {
     private final WordTable words;
     private final ToIntFunction<NodeId> partyNumber;

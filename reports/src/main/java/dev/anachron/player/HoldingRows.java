@@ -33,10 +33,9 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records for a film which versions and values of each object each node held over time. In a store
- * without a leader, these are the versions that the nodes note as stored; otherwise they follow
- * from the log entries that a node has applied. Copies that a node keeps for another node (hints)
- * are recorded separately.
+ * Records for a film which versions and values of each object each node held over time. In a store without a leader,
+ * these are the versions that the nodes note as stored; otherwise they follow from the log entries that a node has
+ * applied. Copies that a node keeps for another node (hints) are recorded separately.
  */
 final class HoldingRows {
     /** More objects would be too many for a reader. */

@@ -24,10 +24,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.ToIntFunction;
 
-/**
- * Records for a film how each node's log changed, and up to which positions it was committed,
- * applied or replaced by a snapshot. It replays the facts that the nodes noted.
- */
+/** Records for a film, from the noted facts, how each node's log changed and how far it was committed, applied or replaced by a snapshot. */
 final class LogRows implements ClusterTimeline.Observer {
     /** When a window begins, only this many of the last entries are shown. */
     private static final int TAIL = 400;
@@ -91,10 +88,7 @@ final class LogRows implements ClusterTimeline.Observer {
             }
         }
 
-        /**
-         * Takes decisions that the node learned again in one instant. Only the last {@link #TAIL}
-         * can be shown, so earlier ones only advance the commit position.
-         */
+        /** Takes decisions that the node learned again in one instant. All but the last {@link #TAIL} only advance the commit position. */
         void chooseAgain(long atNanos, List<Fact> decisions) {
             int unseen = 0;
             if (decisions.size() > TAIL
@@ -111,10 +105,7 @@ final class LogRows implements ClusterTimeline.Observer {
             forget(atNanos, version.position() - TAIL);
         }
 
-        /**
-         * Forgets an entry that no window has shown. Only the end of the log is kept, for a window
-         * that may begin later.
-         */
+        /** Forgets an entry that no window has shown. Only the end of the log is kept, for a window that may begin later. */
         private void forget(long atNanos, long position) {
             Track old = slots.get(position);
             if (old != null && !old.isSeenUntil(atNanos)) {
@@ -137,9 +128,7 @@ final class LogRows implements ClusterTimeline.Observer {
             commit.step(atNanos, committed);
         }
 
-        /**
-         * The node has a new snapshot: its own, or one that it received because it lacked entries.
-         */
+        /** The node has a new snapshot: its own, or one that it received because it lacked entries. */
         private void take(long atNanos, Fact.Snapshot newSnapshot) {
             long position = newSnapshot.last().position();
             boolean hadIt = newSnapshot.last().equals(entries.get(position));

@@ -17,11 +17,7 @@ import java.util.Map;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Records a row of {@link Film.Messages} for each message that was sent, handled or lost within the
- * film's windows. Later events fill in the row's arrival and fate; a duplicate gets a row of its
- * own.
- */
+/** Records a row of {@link Film.Messages} for each message that was sent, handled or lost within the film's windows. Later events fill in its fate. */
 final class MessageRows {
     private static final int NONE = -1;
     private static final int DELIVERED = 0;
@@ -110,10 +106,7 @@ final class MessageRows {
         };
     }
 
-    /**
-     * The row of a message that ends. If it has already ended, this is a copy, which gets a row of
-     * its own.
-     */
+    /** The row of a message that ends. If it has already ended, this is a copy, which gets a row of its own. */
     private int rowOfEnding(Envelope envelope, boolean inWindow, long arrivedNanos) {
         Begun begin = sendings.get(envelope.id);
         if (begin != null && begin.row >= 0) {

@@ -23,10 +23,7 @@ public record RecordingWindows(List<Window> windows) {
         return false;
     }
 
-    /**
-     * Whether a window begins between two moments. Then a value that was valid all that time is
-     * visible in it.
-     */
+    /** Whether a window begins between two moments. Then a value that was valid all that time is visible in it. */
     boolean beginBetween(long sinceNanos, long untilNanos) {
         for (int i = 0; i < windows.size(); i++) {
             Window window = windows.get(i);

@@ -8,10 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/**
- * Puts a {@link Blame} into sentences: which faults a violation needs, and which messages would
- * have prevented it. Each fault and message is a piece of its own, so that pages can link it.
- */
+/** Words a {@link Blame}: the faults that a violation needs, and the messages that would have prevented it. Each is a piece that pages can link. */
 public final class BlameText {
     private static final int NAMED_AT_MOST = 4;
 

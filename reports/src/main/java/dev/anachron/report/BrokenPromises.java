@@ -23,9 +23,8 @@ public final class BrokenPromises {
     private BrokenPromises() {}
 
     /**
-     * The broken session guarantees, such as read-your-writes. Each counts only if the variant has
-     * an expectation about it or an old answer broke it; a value that no order of the changes
-     * explains is another kind of error.
+     * The broken session guarantees, such as read-your-writes. Each counts only if the variant has an expectation about
+     * it or an old answer broke it; a value that no order of the changes explains is another kind of error.
      */
     public static Stream<Subject> ofSessions(Judged judged) {
         return Harm.OF_SESSIONS.stream()
@@ -48,10 +47,7 @@ public final class BrokenPromises {
                         .anyMatch(read -> read.equals(focus.wrong()));
     }
 
-    /**
-     * The violated promises worth naming, the gravest first. A promise is left out if a weaker one
-     * that it implies is violated too, unless readers always ask about it.
-     */
+    /** The violated promises to name, gravest first. One is left out if a weaker one that it implies is violated too, unless it is always named. */
     public static List<String> named(Collection<String> violated) {
         List<String> all = violated.stream()
                 .filter(name -> !REGISTER_PROMISES.contains(name)

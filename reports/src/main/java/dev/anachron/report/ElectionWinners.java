@@ -26,7 +26,7 @@ public final class ElectionWinners {
                         .add(attempt));
     }
 
-    /** {@code withoutWinner won terms 2 to 3, and P3 won term 4}. */
+    /** {@code nobody won terms 2 to 3, and P3 won term 4}. */
     public String text() {
         if (attempts.isEmpty()) {
             return "no server stood for election"

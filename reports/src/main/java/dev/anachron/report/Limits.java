@@ -12,10 +12,7 @@ import dev.anachron.scenario.Expectation.Relation;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Converts an expectation about a number, such as {@code elections: "< 5"}, into a promise (a
- * limit), so that an exceeded limit is reported like any other violation.
- */
+/** Converts an expectation about a number, such as {@code elections: "< 5"}, into a promise (a limit), which is then reported like any other. */
 public final class Limits {
     private Limits() {}
 

@@ -12,9 +12,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Chooses the main variant of a report, which story, answer and first picture are about. Usually it
- * is the first variant that has the error asked about, or else one that does clearly worse than the
- * scenario as written.
+ * Chooses the main variant of a report, which story, answer and first picture are about. Usually it is the first
+ * variant that has the error asked about, or else one that does clearly worse than the scenario as written.
  */
 record MainVariant(List<TopicTable> variants, List<Optional<TopicTable.Row>> rows, Told told) {
 
@@ -37,10 +36,7 @@ record MainVariant(List<TopicTable> variants, List<Optional<TopicTable.Row>> row
         return variants.get(index).status() == Status.INVALID;
     }
 
-    /**
-     * Chooses the scenario as written (index 0), unless only other variants go wrong or do clearly
-     * worse. Variants that the author's answer names come first.
-     */
+    /** Chooses the scenario as written (index 0), unless only others go wrong or do clearly worse. Those that the author's answer names come first. */
     private int usualIndex() {
         // A reader who changes a setting asks about the variants that the change reaches.
         List<Integer> all = IntStream.range(0, variants.size())

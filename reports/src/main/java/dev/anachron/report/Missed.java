@@ -53,10 +53,7 @@ public record Missed(
             return " from " + from.owner() + " to " + to.owner();
         }
 
-        /**
-         * The fault {@code spare}, in the scenario's notation, that lets this message through.
-         * Until then the run is the same.
-         */
+        /** The fault {@code spare}, in the scenario's notation, that lets this message through. Until then the run is the same. */
         public String spared() {
             long micros = Math.max(0, sentNanos / SimTime.MICRO - 1);
             String within = usualNanos % SimTime.MILLI == 0

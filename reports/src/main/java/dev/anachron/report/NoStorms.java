@@ -14,10 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/**
- * Checks that a run did not end in a storm, in which nodes keep themselves busy with messages or
- * timers. Every run makes this promise, even if its scenario does not name it.
- */
+/** Checks that a run did not end in a storm, in which nodes keep themselves busy with messages or timers. Every run makes this promise, even unnamed. */
 public final class NoStorms extends AbstractChecker {
     public static final Checker CHECKER = new NoStorms();
 

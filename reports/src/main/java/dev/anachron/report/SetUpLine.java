@@ -18,9 +18,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Builds the line under a question that says what was set up, and shortens it to fit. A line can
- * have a variant's values, those that all variants share, or only the differences: "Quorum · 5
- * nodes · N=3, R=2, W=2 · sloppy".
+ * Builds the line under a question that says what was set up, and shortens it to fit. A line can have a variant's
+ * values, those that all variants share, or only the differences: "Quorum · 5 nodes · N=3, R=2, W=2 · sloppy".
  *
  * @param variant the name with which the line begins; often empty
  * @param differing the values in which another variant differs

@@ -21,10 +21,7 @@ import java.util.Set;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Chooses the requests that pictures show if there is no violation to show: a typical request, the
- * one that waited longest, or the counterpart of a request that went wrong in another variant.
- */
+/** Chooses the request to draw if nothing went wrong: a typical one, the one that waited longest, or the counterpart of another variant's wrong one. */
 public final class ShownRequests {
     private static final int READS_AT_MOST = 2;
     /** A typical request's latency is within a tenth of the wanted latency. */
@@ -74,10 +71,7 @@ public final class ShownRequests {
                         .toList();
     }
 
-    /**
-     * The requests that resemble a wrong one: the same change of the same client, or its reads
-     * from then on, one at a time and without a backlog.
-     */
+    /** The requests that resemble a wrong one: the same change of the same client, or its reads from then on, one at a time and without a backlog. */
     private static List<Operation> resembling(Operation wrong, Dossier run) {
         List<Operation> ofClient =
                 run.byClient().getOrDefault(wrong.client().owner(), List.of()).stream()

@@ -21,10 +21,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Finds the messages that a client sent and received during an operation (a step of a script), to
- * tell how it ended. One instance serves many steps, so that the trace is not read for each.
- */
+/** Finds the messages that a client sent and received during an operation (a step). It serves many steps, so that the trace is not read for each. */
 final class StepMessages {
     private final Trace trace;
     private final Set<NodeId> clients;

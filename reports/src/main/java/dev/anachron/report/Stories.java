@@ -50,9 +50,7 @@ public record Stories(Judged judged) {
                 : told;
     }
 
-    /**
-     * Whether a transcript explains the finding. This includes a promise that the variant is about.
-     */
+    /** Whether a transcript explains the finding. This includes a promise that the variant is about. */
     public boolean explains(Finding finding) {
         return finding.verdict().status() == Verdict.Status.INVALID
                 && (EXPLAINED.contains(finding.subject())
@@ -139,10 +137,7 @@ public record Stories(Judged judged) {
         return Stream.concat(steps.stream(), Stream.of(last)).toList();
     }
 
-    /**
-     * What happened to the clients of a coordination service, or to the messages of a run with
-     * logical clocks; empty for others, and if this is already the story of a finding.
-     */
+    /** The events of a coordination service's clients, or of logical clocks, as sentences; empty for other runs, and if a finding's story has them. */
     public List<Verdict.Evidence> chronicle() {
         if (explained().stream()
                 .anyMatch(finding -> Explanation.isAboutSessions(

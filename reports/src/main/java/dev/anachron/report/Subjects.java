@@ -11,10 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * Chooses the measure or promise (the subject) that a scenario's question is about, resolves what
- * it means in one run, and tells whether the run has that error.
- */
+/** Chooses the measure or promise (the subject) that a scenario's question is about, and tells what it means in one run and whether it went wrong. */
 public final class Subjects {
     private Subjects() {}
 

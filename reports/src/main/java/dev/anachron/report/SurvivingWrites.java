@@ -17,9 +17,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Makes warnings that explain why a crash lost no write, although a reader may have expected a
- * loss: a node that stayed down still has it, the page cache survived, or messages outlived their
- * sender.
+ * Makes warnings that explain why a crash lost no write, although a reader may have expected a loss: a node that stayed
+ * down still has it, the page cache survived, or messages outlived their sender.
  */
 record SurvivingWrites(Judged judged) {
 

@@ -26,10 +26,7 @@ public final class Texts {
 
     private Texts() {}
 
-    /**
-     * The first sentences of a text, at least one and usually no more than this many characters. A
-     * heading such as "The remedy." does not count as one.
-     */
+    /** The first sentences of a text, at least one and usually no more than this many characters. A heading such as "The remedy." does not count as one. */
     public static String opening(String text, int longest) {
         Matcher end = SENTENCE_END.matcher(text);
         int kept = 0;
@@ -105,9 +102,7 @@ public final class Texts {
                 .collect(Collectors.joining());
     }
 
-    /**
-     * The text with a full stop at its end. The first letter stays, since it may belong to a name.
-     */
+    /** The text with a full stop at its end. The first letter stays, since it may belong to a name. */
     public static String closed(String text) {
         int last = text.length() - (text.endsWith(".)") ? 2 : 1);
         boolean open = last >= 0 && ".!?".indexOf(text.charAt(last)) < 0;

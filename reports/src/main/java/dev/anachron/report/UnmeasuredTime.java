@@ -12,10 +12,7 @@ import dev.anachron.trace.TraceEvent.FaultChanged;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * Warns of faults and outages that lie outside the measuring window, since they make availability
- * and leader changes look too good. A strike is the time in which one fault was active.
- */
+/** Warns of faults and outages that the numbers leave out, since they lie outside the measuring window. A strike is the time in which a fault was active. */
 public final class UnmeasuredTime {
     private static final String CAME_EARLY =
             " came before measuring began with the first leader. To count that time, set 'measure: { from: 0s }'.";

@@ -7,10 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * Words the explanation for a run that seems to contradict itself: items or additions count as lost
- * because the last read lacks them, yet no write was lost, since another replica has them.
- */
+/** Explains why items or additions count as lost in a run that lost no write: the last read lacks them, but another replica still has them. */
 public final class UnspreadWrites {
     private static final List<Subject> COUNTS = List.of(Known.LOST_ITEMS, Known.LOST_ADDITIONS);
     private static final List<Subject> OF_ALL_REPLICAS =

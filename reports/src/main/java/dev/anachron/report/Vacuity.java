@@ -9,15 +9,9 @@ import dev.anachron.scenario.Expectation;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * Tells whether a run put its promises to the test, and words the reasons if not. A run is vacuous
- * if its faults had no effect, or if no operation could have broken an expected promise.
- */
+/** Tells whether a run tested its promises, and if not, why: its faults had no effect, or no operation could have broken an expected promise. */
 public record Vacuity(Judged judged) {
-    /**
-     * The reasons for which this run proves little or nothing, a clause each; empty if it was a
-     * real test.
-     */
+    /** The reasons for which this run proves little or nothing, a clause each; empty if it was a real test. */
     public List<String> reasons() {
         Stream<String> idle = isUnchallenged()
                 ? Stream.of(allIdle() ? faults().reason() : "the nemesis drew no fault")

@@ -22,9 +22,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Reconstructs the {@link ElectionAttempt}s of a Raft run. It follows each candidate's requests
- * through the trace, to the votes and refusals that they caused. An input is the number of the
- * message or timer that a node was handling.
+ * Reconstructs the {@link ElectionAttempt}s of a Raft run. It follows each candidate's requests through the trace, to
+ * the votes and refusals that they caused. An input is the number of the message or timer that a node was handling.
  */
 final class VoteCounter {
     private final Dossier run;

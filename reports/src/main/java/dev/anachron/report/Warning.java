@@ -9,8 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A warning that a reader needs before believing a result. {@link RunSummary} holds all warnings of
- * a report.
+ * A warning that a reader needs before believing a result. {@link RunSummary} holds all warnings of a report.
  *
  * @param variant the name of the variant that has the warning; empty for the whole report
  * @param text a clause if its kind has a label, and otherwise whole sentences

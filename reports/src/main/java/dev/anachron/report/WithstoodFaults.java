@@ -4,10 +4,7 @@ import dev.anachron.scenario.Setup;
 
 import java.util.List;
 
-/**
- * Tells a design that withstood its faults from a run that tested nothing. If faults had no effect
- * in one variant but the same faults harmed another, the first variant withstood them.
- */
+/** Tells a good design from a run that tested nothing: a variant withstood its faults if they had no effect there, but harmed another variant. */
 public final class WithstoodFaults {
     /** What a sweep keeps of a run whose result is {@link Result#OPEN}. */
     public static final Warning WARNING = Warning.besideAnswer(

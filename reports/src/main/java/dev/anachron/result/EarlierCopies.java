@@ -10,8 +10,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Keeps scenarios and tables of a folder that was stored without checksums, since a user may have edited them. The copy of
- * {@code scenario.yaml} is {@code scenario.earlier.yaml}, with a number if that name is taken.
+ * Saves a copy of a scenario or table before a command replaces it in a folder that was stored
+ * without checksums, where a user's edits cannot be detected. The copy of {@code scenario.yaml} is
+ * {@code scenario.earlier.yaml}, with a number if that name is taken.
  */
 public final class EarlierCopies {
     private static final Pattern COPY = Pattern.compile(".+\\.earlier(-\\d+)?\\.(yaml|csv)");
@@ -32,7 +33,7 @@ public final class EarlierCopies {
         return COPY.matcher(String.valueOf(file.getFileName())).matches();
     }
 
-    /** Copies a scenario or table beside its successor, unless that has the same content. The successor need not exist. */
+    /** Copies an earlier scenario or table to a name derived from {@code place}, unless its successor exists and has the same content. */
     static void keep(Path earlier, Path successor, Path place) throws IOException {
         if (!EDITABLE.matcher(String.valueOf(earlier.getFileName())).matches()
                 || !Files.isRegularFile(earlier)
@@ -41,7 +42,7 @@ public final class EarlierCopies {
         }
         Path copy = place;
         for (int number = 1; copy.equals(place) || Files.exists(copy); number++) {
-            copy = name(place, number);
+            copy = copyPath(place, number);
         }
         Files.createDirectories(copy.resolveSibling(""));
         Files.copy(earlier, copy);
@@ -49,13 +50,13 @@ public final class EarlierCopies {
 
     /** Deletes the first copy of a file if the file now has the same content. */
     static void dropIfEqual(Path file) throws IOException {
-        Path copy = name(file, 1);
+        Path copy = copyPath(file, 1);
         if (Files.exists(copy) && Files.mismatch(copy, file) < 0) {
             Files.delete(copy);
         }
     }
 
-    private static Path name(Path file, int number) {
+    private static Path copyPath(Path file, int number) {
         return file.resolveSibling(EDITABLE.matcher(String.valueOf(file.getFileName()))
                 .replaceFirst("$1.earlier" + (number == 1 ? "" : "-" + number) + ".$2"));
     }

@@ -6,9 +6,9 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 
 /**
- * Keeps the result of another experiment that has the same default folder: {@code 1} becomes {@code 1-earlier}, with a number if
- * that name is taken. A result's <em>origin</em> tells such an experiment from an edited one. It is a checksum of the input's path
- * and of a sweep's options.
+ * Decides whether the result in a default output folder belongs to another experiment, and names the folder to which it
+ * is then moved: {@code 1} becomes {@code 1-earlier}, with a number if that name is taken. Experiments differ in their
+ * <em>origin</em>, a checksum of the input file's path and a sweep's options; editing the file keeps the origin.
  */
 public final class EarlierResults {
     private EarlierResults() {}
@@ -32,7 +32,7 @@ public final class EarlierResults {
         return free;
     }
 
-    /** Whether a default folder holds a finished result that the fresh one neither edits nor repeats. An unknown origin counts as different. */
+    /** Whether a default folder holds a finished result that has another origin than the fresh one, and other content. An unknown origin counts as another. */
     static boolean isOfAnotherOrigin(FolderRule earlier, Path fresh) throws IOException {
         return !InputFiles.origin().isEmpty()
                 && !InputFiles.origin().equals(earlier.written().origin())

@@ -10,11 +10,11 @@ import java.util.stream.IntStream;
 
 /** Makes and writes files on all processors. */
 final class FileQueue {
-    private final Queue<Map.Entry<String, Content>> open;
+    private final Queue<Map.Entry<String, Content>> pending;
     private final FreshFolder folder;
 
     FileQueue(SortedMap<String, Content> files, FreshFolder folder) {
-        this.open = files.entrySet().stream()
+        this.pending = files.entrySet().stream()
                 .sorted(Comparator.comparingInt(file -> rank(file.getKey())))
                 .collect(Collectors.toCollection(ConcurrentLinkedQueue::new));
         this.folder = folder;
@@ -37,11 +37,11 @@ final class FileQueue {
     /** Writes on this processor, until no file is left to begin. */
     void drain() {
         try {
-            for (var file = open.poll(); file != null; file = open.poll()) {
+            for (var file = pending.poll(); file != null; file = pending.poll()) {
                 folder.put(file.getKey(), file.getValue());
             }
         } finally {
-            open.clear(); // after a failure the others stop, too
+            pending.clear(); // after a failure the others stop, too
         }
     }
 }

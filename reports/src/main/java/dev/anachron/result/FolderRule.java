@@ -15,8 +15,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The rule for every folder that a command replaces as a whole: only {@linkplain WrittenFiles Anachron's unchanged files} are deleted. A folder with other files at its
- * top is refused before the work. Other files are kept if they lie in a subfolder that stays, or arrive during the work. The files of file browsers do not count.
+ * Protects a user's files when a command replaces or deletes a whole output folder: only {@linkplain WrittenFiles
+ * Anachron's unchanged files} are deleted. Before the work, it refuses a folder with a user's files at its top level.
+ * After the work, it copies the user's other files into the new folder. Files such as {@code .DS_Store} are ignored.
  *
  * @param target the folder's real path
  * @param possible the paths that Anachron's files can have in the folder, with {@code /}
@@ -30,22 +31,23 @@ record FolderRule(Path target, WrittenFiles written, List<String> possible) {
      * @param kind what the folder is for, such as {@code a result}
      * @param ours the files that the folder can have, if it is not empty
      */
-    static FolderRule of(Path named, String kind, WrittenFiles.Names ours)
+    static FolderRule of(Path givenPath, String kind, WrittenFiles.Names ours)
             throws IOException, CannotWriteException {
-        Leftovers.removeBeside(ResultFolder.resolved(named));
-        Path target = ResultFolder.resolved(named);
+        Leftovers.removeBeside(ResultFolder.resolved(givenPath));
+        Path target = ResultFolder.resolved(givenPath);
         if (Files.exists(target) && !Files.isDirectory(target)) {
-            throw new CannotWriteException(named + " is a file; " + kind + " is a folder");
+            throw new CannotWriteException(givenPath + " is a file; " + kind + " is a folder");
         }
-        WriteProtection.check(named);
-        FolderRule empty = new FolderRule(target, new WrittenFiles(named, kind), List.of());
-        if (empty.firstOfUser().isEmpty()) {
+        WriteProtection.check(givenPath);
+        FolderRule empty = new FolderRule(target, new WrittenFiles(givenPath, kind), List.of());
+        if (empty.firstUserFile().isEmpty()) {
             return empty;
         }
-        WrittenFiles written = WrittenFiles.in(named, kind, ours);
-        // An edited file is named before it can make the folder unrecognisable.
+        WrittenFiles written = WrittenFiles.in(givenPath, kind, ours);
+        // Check for edits first: an edited file could make the folder unrecognisable, which gives a
+        // less helpful error.
         new FolderRule(target, written, List.of()).checkReplaceable(written.paths());
-        List<String> possible = new ArrayList<>(ours.in(named));
+        List<String> possible = new ArrayList<>(ours.in(givenPath));
         possible.addAll(written.paths());
         possible.stream().filter(path -> path.startsWith(UNFINISHED)).forEach(written::addByName);
         FolderRule rule = new FolderRule(target, written, possible);
@@ -56,18 +58,18 @@ record FolderRule(Path target, WrittenFiles written, List<String> possible) {
     }
 
     /** As {@link #of}, but also refuses a folder with a user's files at its top. It is called before the work. */
-    static FolderRule check(Path named, String kind, WrittenFiles.Names ours)
+    static FolderRule check(Path givenPath, String kind, WrittenFiles.Names ours)
             throws CannotWriteException {
         try {
-            FolderRule rule = of(named, kind, ours);
-            Optional<Path> other = rule.firstOfUser();
+            FolderRule rule = of(givenPath, kind, ours);
+            Optional<Path> other = rule.firstUserFile();
             if (other.isPresent()) {
-                throw new CannotWriteException(named + " holds '" + rule.pathOf(other.get())
+                throw new CannotWriteException(givenPath + " holds '" + rule.pathOf(other.get())
                         + "', which is no part of " + kind + "; move it, or choose another --out");
             }
             return rule;
         } catch (IOException e) {
-            throw new CannotWriteException(named, e);
+            throw new CannotWriteException(givenPath, e);
         }
     }
 
@@ -89,8 +91,8 @@ record FolderRule(Path target, WrittenFiles written, List<String> possible) {
         return path.equals(WrittenFiles.LIST) || written.paths().contains(path);
     }
 
-    private Optional<Path> firstOfUser() throws IOException {
-        return others(target).stream()
+    private Optional<Path> firstUserFile() throws IOException {
+        return userFiles(target).stream()
                 .filter(path ->
                         (target.equals(path.getParent()) || pathOf(path).startsWith(UNFINISHED))
                                 && !StoredFolders.isSystemFile(path)
@@ -109,7 +111,7 @@ record FolderRule(Path target, WrittenFiles written, List<String> possible) {
     }
 
     /** The files and whole folders that Anachron did not write. */
-    private List<Path> others(Path folder) throws IOException {
+    private List<Path> userFiles(Path folder) throws IOException {
         List<Path> others = new ArrayList<>();
         for (String name : FreshFolder.names(folder)) {
             Path child = folder.resolve(name);
@@ -117,7 +119,7 @@ record FolderRule(Path target, WrittenFiles written, List<String> possible) {
             boolean isFolder = Files.isDirectory(child, LinkOption.NOFOLLOW_LINKS);
             if (isFolder
                     && possible.stream().anyMatch(possiblePath -> possiblePath.startsWith(below))) {
-                others.addAll(others(child));
+                others.addAll(userFiles(child));
             } else if (isFolder || !isOwn(pathOf(child))) {
                 others.add(child);
             }
@@ -158,7 +160,7 @@ record FolderRule(Path target, WrittenFiles written, List<String> possible) {
 
     /** Copies the user's files into the folder that will replace this one, and fails if one has the name of a new file. */
     void keepOthersIn(Path fresh) throws IOException {
-        for (Path other : others(target)) {
+        for (Path other : userFiles(target)) {
             Path place = fresh.resolve(pathOf(other));
             Path parent = Objects.requireNonNull(place.getParent());
             if (StoredFolders.isSystemFile(other)

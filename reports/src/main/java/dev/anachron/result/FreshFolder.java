@@ -28,15 +28,12 @@ import java.util.stream.Stream;
  */
 final class FreshFolder implements AutoCloseable {
     private final Path target;
-    /** The name after which the hidden folders inside the target are called. */
-    private final Path inside;
+    /** The path from which the names of hidden work folders inside the target are derived, for a target that cannot be renamed. */
+    private final Path stagingBase;
 
     private volatile Path fresh;
     private final ShutdownHook cleaner;
-    /**
-     * All writers have the read lock. The clean-up after an interruption takes the write lock, and
-     * no writer continues after it.
-     */
+    /** All writers have the read lock. The clean-up after an interruption takes the write lock, and no writer continues after it. */
     private final ReadWriteLock writing = new ReentrantReadWriteLock();
 
     private final Queue<String> paths = new ConcurrentLinkedQueue<>();
@@ -51,7 +48,7 @@ final class FreshFolder implements AutoCloseable {
     FreshFolder(Path target) {
         this.target = target;
         this.fresh = Leftovers.fresh(target);
-        this.inside = target.resolve(WrittenFiles.STAGED);
+        this.stagingBase = target.resolve(WrittenFiles.STAGED);
         this.cleaner = ShutdownHook.add(this::end);
     }
 
@@ -72,7 +69,7 @@ final class FreshFolder implements AutoCloseable {
         ended = true;
         writing.writeLock().lock();
         try {
-            Leftovers.removeOwn(inside);
+            Leftovers.removeOwn(stagingBase);
             Leftovers.removeOwn(target);
         } finally {
             writing.writeLock().unlock();
@@ -105,20 +102,20 @@ final class FreshFolder implements AutoCloseable {
     void begin() throws IOException {
         unlessEnded(() -> {
             Leftovers.removeBeside(target);
-            Leftovers.removeOwn(target); // a killed process may have had the same number
-            Leftovers.removeBeside(inside);
-            Leftovers.removeOwn(inside);
+            Leftovers.removeOwn(target); // a killed process may have had the same id
+            Leftovers.removeBeside(stagingBase);
+            Leftovers.removeOwn(stagingBase);
             fresh = Files.exists(target) ? besideIfPossible() : Files.createDirectories(fresh);
         });
     }
 
     /** Creates the new folder beside the target, or inside it if the target is a mount point. Only a rename recognises every mount point, since one may be on the same disk as its parent. */
     private Path besideIfPossible() throws IOException {
-        Path within = Files.createDirectory(Leftovers.fresh(inside));
+        Path inTarget = Files.createDirectory(Leftovers.fresh(stagingBase));
         try {
-            return Files.move(within, fresh, StandardCopyOption.ATOMIC_MOVE);
+            return Files.move(inTarget, fresh, StandardCopyOption.ATOMIC_MOVE);
         } catch (FileSystemException cannotLeave) {
-            return within;
+            return inTarget;
         }
     }
 
@@ -172,7 +169,7 @@ final class FreshFolder implements AutoCloseable {
         return fresh.resolve(path);
     }
 
-    /** Replaces the old folder, and deletes Anachron's files of it unless it is to be {@linkplain EarlierResults moved aside}. */
+    /** Replaces the old folder, keeping the user's files. The old folder is deleted, unless it is to be {@linkplain EarlierResults moved aside}. */
     void swap(FolderRule rule) throws IOException {
         unlessEnded(() -> {
             rule.complete(fresh, List.copyOf(paths));
@@ -197,8 +194,8 @@ final class FreshFolder implements AutoCloseable {
 
     private void replace() throws IOException {
         if (fresh.startsWith(target)) {
-            replace(Leftovers.retired(inside));
-            delete(Leftovers.retired(inside));
+            replace(Leftovers.retired(stagingBase));
+            delete(Leftovers.retired(stagingBase));
         } else {
             replace(Leftovers.retired(target));
         }

@@ -21,8 +21,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * {@code history.edn}: the clients' operations as Jepsen writes them, one map a line, in the order
- * in which they happened. {@code :time} is nanoseconds from the start of the run.
+ * Writes {@code history.edn}: the clients' operations in Jepsen's format, one map per line, in the
+ * order in which they happened. {@code :time} is nanoseconds from the start of the run.
  *
  * <p>Operations have the names that Jepsen's checkers and Knossos' models know ({@code knossos.model}): an insertion
  * into a set is an {@code :add}, a deletion writes {@code nil}, and to put something where nothing is compares with
@@ -32,11 +32,12 @@ import java.util.stream.Collectors;
  * <p>A history of one object has plain values: {@code :value 3}. One of several objects has
  * Jepsen's independent tuples: {@code :value ["x" 3]}. An operation still open at the end has no
  * second line. A compare-and-set that did not match ends as {@code :fail} with {@code :returned
- * false}; what an {@code :add} returned stands under {@code :returned}, too, for Jepsen's counter keeps
- * the summand in {@code :value}. An {@code :acquire} returns its fencing token, as in Jepsen's tests of fenced locks; a
- * {@code :write} under a lock carries it under {@code :token}. If no lock is given back, {@code :token :leased} says that
- * leases end all the same. Faults are {@code :info} lines of the process {@code :nemesis}, and final reads have
- * {@code :final? true}, as in Maelstrom.
+ * false}; what an {@code :add} returned is under {@code :returned}, too, since Jepsen's counter
+ * keeps the summand in {@code :value}. An {@code :acquire} returns its fencing token, as in
+ * Jepsen's tests of fenced locks; a {@code :write} under a lock carries it under {@code :token}. If
+ * no lock is given back, {@code :token :leased} says that leases end all the same. Faults are
+ * {@code :info} lines of the process {@code :nemesis}, and final reads have {@code :final? true},
+ * as in Maelstrom.
  *
  * <p>Beside Jepsen's words, {@code :client} says whose session it is (a client goes on under a new process after an
  * {@code :info}), {@code :version} which write is behind an answer, and {@code :node} who gave it. A first line with
@@ -46,12 +47,9 @@ import java.util.stream.Collectors;
  */
 public final class HistoryEdn {
     private final Run run;
-    private final boolean tuples;
-    /**
-     * The initial values that Jepsen's and Knossos' checkers expect. For counters and sets this is
-     * not {@code nil}.
-     */
-    private final Map<String, String> nothing = new HashMap<>();
+    private final boolean hasSeveralKeys;
+    /** The initial values that Jepsen's and Knossos' checkers expect. For counters and sets this is not {@code nil}. */
+    private final Map<String, String> initialValues = new HashMap<>();
     /** Whether all objects are sets. */
     private final boolean onlySets;
 
@@ -64,7 +62,7 @@ public final class HistoryEdn {
     private HistoryEdn(Run run, Writer out) {
         this.run = run;
         this.out = out;
-        this.tuples = run.history().keys().size() > 1;
+        this.hasSeveralKeys = run.history().keys().size() > 1;
         this.neverReleased = run.history().operations().stream()
                 .noneMatch(operation -> operation.command() instanceof Command.Release release
                         && release.token() > 0);
@@ -77,12 +75,12 @@ public final class HistoryEdn {
             Command command = operation.command();
             if (command instanceof Command.Add add) {
                 // A counter that shrinks can return to 0, which is another answer than nothing.
-                nothing.merge(
+                initialValues.merge(
                         command.key(),
                         add.delta() > 0 ? "0" : "nil",
                         (earlier, later) -> earlier.equals(later) ? earlier : "nil");
             } else if (command instanceof Command.Insert || command instanceof Command.Remove) {
-                nothing.put(command.key(), "#{}");
+                initialValues.put(command.key(), "#{}");
             }
         }
     }
@@ -132,7 +130,7 @@ public final class HistoryEdn {
                 token(command) + lease(command) + client(operation) + finalMark(operation));
     }
 
-    /** A lock that is never given back says that it may end all the same. */
+    /** The mark on an {@code :acquire} which says that leases can expire, for a history in which no lock is released; otherwise empty. */
     private String lease(Command command) {
         return neverReleased && command instanceof Command.Acquire ? ", :token :leased" : "";
     }
@@ -181,10 +179,10 @@ public final class HistoryEdn {
     }
 
     private void line(
-            long atNanos, String process, String type, String function, String value, String more)
+            long atNanos, String process, String type, String function, String value, String extraKeys)
             throws IOException {
         out.write("{:index " + index + ", :time " + atNanos + ", :process " + process + ", :type :"
-                + type + ", :f :" + function + ", :value " + value + more + "}\n");
+                + type + ", :f :" + function + ", :value " + value + extraKeys + "}\n");
         index++;
     }
 
@@ -192,10 +190,7 @@ public final class HistoryEdn {
         return Integer.toString(operation.process());
     }
 
-    /**
-     * The name of a command. If there are also other objects, only the name distinguishes an
-     * insertion into a set from an addition to a counter.
-     */
+    /** The name of a command. If there are also other objects, only the name distinguishes an insertion into a set from an addition to a counter. */
     private String function(Command command) {
         return switch (command) {
             case Command.Insert _ -> onlySets ? "add" : command.function();
@@ -219,12 +214,12 @@ public final class HistoryEdn {
 
     private String answer(Operation operation) {
         return operation.value().equals(Value.NIL)
-                ? nothing.getOrDefault(operation.command().key(), "nil")
+                ? initialValues.getOrDefault(operation.command().key(), "nil")
                 : scalar(operation.value());
     }
 
     private String tupled(Command command, String value) {
-        return tuples ? "[" + Value.Text.quoted(command.key()) + " " + value + "]" : value;
+        return hasSeveralKeys ? "[" + Value.Text.quoted(command.key()) + " " + value + "]" : value;
     }
 
     private static String token(Command command) {

@@ -10,9 +10,13 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The files that the running command has read as its scenario, data or history. No output may change or remove them. */
+/**
+ * Remembers, per thread, which files the running command has read as its scenario, data or history,
+ * so that no output replaces or removes them. It also holds the origin of the command's results, a
+ * checksum that identifies the experiment.
+ */
 public final class InputFiles implements AutoCloseable {
-    private static final ThreadLocal<@Nullable InputFiles> OF_COMMAND = new ThreadLocal<>();
+    private static final ThreadLocal<@Nullable InputFiles> CURRENT = new ThreadLocal<>();
 
     private final Set<Path> read = new LinkedHashSet<>();
     private final Set<Path> repeated = new LinkedHashSet<>();
@@ -23,17 +27,17 @@ public final class InputFiles implements AutoCloseable {
     /** Protects all files that this thread reads, until the returned object is closed. */
     public static InputFiles protect() {
         InputFiles inputs = new InputFiles();
-        OF_COMMAND.set(inputs);
+        CURRENT.set(inputs);
         return inputs;
     }
 
     @Override
     public void close() {
-        OF_COMMAND.remove();
+        CURRENT.remove();
     }
 
     private static InputFiles current() {
-        InputFiles inputs = OF_COMMAND.get();
+        InputFiles inputs = CURRENT.get();
         return inputs == null ? new InputFiles() : inputs;
     }
 

@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 
 /**
- * The files with one JSON object a line.
+ * Writes the history and the trace of a run as files with one JSON object per line.
  *
- * <p>{@code history.jsonl}, one operation a line in order of invocation: {@code id} (from 0),
+ * <p>{@code history.jsonl}, one operation per line in order of invocation: {@code id} (from 0),
  * {@code client}, {@code process} (Jepsen's number), {@code f} ({@code read}, {@code write},
  * {@code add}, {@code cas}, {@code acquire}, {@code release}), {@code key}, {@code argument} (as
  * text, null for a read), {@code token} (for a write under a lock only: its fencing token),
@@ -40,11 +40,12 @@ import tools.jackson.core.JsonGenerator;
  * says what holds for the whole run: {@code leaderless} if versions are no positions in a log, and
  * {@code lastFaultNanos} if there were faults.
  *
- * <p>{@code trace.jsonl}, one event a line in order: {@code atNanos}, {@code kind}, {@code place},
- * {@code text} (see {@link TraceEvent#storedText}); for messages also {@code id}, {@code from} and {@code to}; for the begin and the
- * end of an operation also {@code operation}, its {@code id} in the history; where the place's clocks
- * are not true also {@code believed}, what they show: {@code wallNanos}, {@code monotonicNanos}. After the
- * events of an instant stand the lines that nodes logged in it, with the kind {@code log} and a {@code level}.
+ * <p>{@code trace.jsonl}, one event per line in order: {@code atNanos}, {@code kind}, {@code
+ * place}, {@code text} (see {@link TraceEvent#storedText}); for messages also {@code id}, {@code
+ * from} and {@code to}; for the begin and the end of an operation also {@code operation}, its
+ * {@code id} in the history; where the place's clocks are not true also {@code believed}, what they
+ * show: {@code wallNanos}, {@code monotonicNanos}. The events of an instant are followed by the
+ * lines that nodes logged in it, with the kind {@code log} and a {@code level}.
  */
 public final class JsonLines {
     private JsonLines() {}

@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * A result that is kept as a test, small enough for a repository: {@code scenario.yaml},
- * {@code expected.json} with the verdicts and the hash of each variant, and the compressed events
- * of each variant, which show where another run first differs.
+ * Writes, finds and reads regression tests that are made from results. Such a test is a folder small enough for a
+ * repository: {@code scenario.yaml}, {@code expected.json} with the verdicts and the hash of each variant, and the
+ * compressed events of each variant, which show where another run first differs.
  *
  * @param expected the expected result
  */
@@ -61,7 +61,8 @@ public record KeptTest(StoredResult expected) {
     }
 
     /**
-     * Stores a result as a test. Tests are committed, where checksums would only distract, so the rule for single files applies.
+     * Stores a result as a test. Its folder gets no list of checksums, which would clutter commits,
+     * so a file with other content is replaced only by force.
      *
      * @param force whether the test may replace a different test of the same scenario
      * @throws DamagedResultException if a part of the result is missing
@@ -82,10 +83,7 @@ public record KeptTest(StoredResult expected) {
         write(folder, result.scenario(), files, force);
     }
 
-    /**
-     * The beginning of {@code result.json}, without parts that would only distract in a comparison
-     * of versions.
-     */
+    /** The beginning of {@code result.json}, without parts that would only distract in a comparison of versions. */
     private static JsonObject expected(StoredResult result) {
         JsonObject node = new JsonObject();
         node.put("format", ResultJson.FORMAT);
@@ -132,24 +130,24 @@ public record KeptTest(StoredResult expected) {
     }
 
     private static void write(
-            Path named, String scenario, SortedMap<String, Content> files, boolean force)
+            Path givenPath, String scenario, SortedMap<String, Content> files, boolean force)
             throws CannotWriteException {
-        FolderRule rule = FolderRule.check(named, "a test", _ -> paths(named, scenario));
+        FolderRule rule = FolderRule.check(givenPath, "a test", _ -> paths(givenPath, scenario));
         try (FreshFolder fresh = new FreshFolder(rule.target())) {
             fresh.begin();
             fresh.addAll(files);
             for (String path : force ? List.<String>of() : rule.possible()) {
                 if (rule.written().exists(path)
                         && (!files.containsKey(path)
-                                || !hasSameContent(named.resolve(path), fresh.file(path)))) {
-                    throw new CannotWriteException(named + " holds another test: "
-                            + named.resolve(path)
+                                || !hasSameContent(givenPath.resolve(path), fresh.file(path)))) {
+                    throw new CannotWriteException(givenPath + " holds another test: "
+                            + givenPath.resolve(path)
                             + " differs; choose another --out, or replace it with --force");
                 }
             }
             fresh.swapUnlisted(rule);
         } catch (IOException e) {
-            throw new CannotWriteException(named, e);
+            throw new CannotWriteException(givenPath, e);
         }
     }
 
@@ -159,11 +157,11 @@ public record KeptTest(StoredResult expected) {
         return paths;
     }
 
-    private static List<String> paths(Path named, String scenario) throws CannotWriteException {
+    private static List<String> paths(Path givenPath, String scenario) throws CannotWriteException {
         try {
-            StoredResult older = StoredResult.read(named.resolve(EXPECTED));
+            StoredResult older = StoredResult.read(givenPath.resolve(EXPECTED));
             if (!older.scenario().equals(scenario)) {
-                throw new CannotWriteException(named + " holds a test of '" + older.scenario()
+                throw new CannotWriteException(givenPath + " holds a test of '" + older.scenario()
                         + "', not a test of '" + scenario + "'; choose another --out");
             }
             return paths(older);

@@ -30,9 +30,7 @@ final class Leftovers {
                 "." + target.getFileName() + "." + ProcessHandle.current().pid() + "." + ending);
     }
 
-    /**
-     * Removes what ended processes left of this target. Other targets are left alone, since a process on another machine may be writing them.
-     */
+    /** Removes what ended processes left of this target. Other targets are left alone, since a process on another machine may be writing them. */
     static void removeBeside(Path target) {
         Pattern leftover = Pattern.compile(Pattern.quote("." + target.getFileName() + ".")
                 + "(\\d{1,10})\\.(" + NEW + "|" + OLD + ")");

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** A folder whose files are replaced one by one, by the rule of {@link WrittenFiles}. Users' files may lie among them. */
+/**
+ * Writes and deletes single files in an output folder that may also hold a user's files. It replaces only files that
+ * the folder's {@link WrittenFiles} list shows as Anachron's and unchanged, and keeps that list up to date.
+ */
 public final class ListedFolder {
     private final Path folder;
     private final String kind;
@@ -98,7 +101,7 @@ public final class ListedFolder {
         }
     }
 
-    /** Ends a file that was written in several stages. */
+    /** Call after the last write of a file that is written in several stages. It deletes the file's backup copy if both now have the same content. */
     public void complete(String path) throws CannotWriteException {
         try {
             EarlierCopies.dropIfEqual(folder.resolve(path));

@@ -7,9 +7,9 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The version of Anachron that wrote a file, and the jars that it was given. The program uses one text, such as
- * {@code 0.1.0-SNAPSHOT+3f2a1b9c0d}; files have a separate key for the commit, which follows the
- * plus sign.
+ * Writes and reads the JSON keys that say which version of Anachron made a file, and which jars it
+ * was given. The program uses one text, such as {@code 0.1.0-SNAPSHOT+3f2a1b9c0d}; files have a
+ * separate key for the commit, which follows the plus sign.
  */
 public final class MadeBy {
     private static final String VERSION = "anachron";

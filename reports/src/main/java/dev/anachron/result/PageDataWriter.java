@@ -22,10 +22,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import tools.jackson.core.JsonGenerator;
 
-/**
- * Writes {@code report.json} as {@link ReportJson} reads it. It avoids Jackson's mapper, which fails beside the annotations of a
- * project's own Jackson 2.
- */
+/** Writes {@code report.json} as {@link ReportJson} reads it. It avoids Jackson's mapper, which fails beside the annotations of a project's own Jackson 2. */
 final class PageDataWriter {
     /** Types with thousands of objects, written as arrays of values without keys. */
     static final Set<Class<?>> ROWS = Set.of(

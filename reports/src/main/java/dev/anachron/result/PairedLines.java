@@ -8,8 +8,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads two traces side by side while they agree. One of them may have the stored format that omits nothing, neither a part of a
- * message nor a repeated fact. The hashes of the runs then vouch for the parts that only the complete trace has.
+ * Reads two traces side by side for as long as they agree, to find their first difference. One
+ * trace may be complete while the other shortens long messages and omits repeated facts; such lines
+ * still count as equal. The hashes of the runs then cover the omitted parts.
  */
 public final class PairedLines {
     private static final Pattern AFTER_OMITTED = Pattern.compile(
@@ -36,14 +37,14 @@ public final class PairedLines {
             second.skip(1);
             return line;
         }
-        List<TraceLine> ones = first.factsOfLog();
-        List<TraceLine> others = second.factsOfLog();
-        if (!abbreviates(ones, others) && !abbreviates(others, ones)) {
+        List<TraceLine> firstFacts = first.factsOfLog();
+        List<TraceLine> secondFacts = second.factsOfLog();
+        if (!abbreviates(firstFacts, secondFacts) && !abbreviates(secondFacts, firstFacts)) {
             return null;
         }
-        first.skip(ones.size());
-        second.skip(others.size());
-        return ones.getLast();
+        first.skip(firstFacts.size());
+        second.skip(secondFacts.size());
+        return firstFacts.getLast();
     }
 
     /** The rest of the first trace. */
@@ -56,10 +57,10 @@ public final class PairedLines {
         return second;
     }
 
-    /** Whether the brief facts are the whole ones with some left out, and exactly as many as the brief ones say. */
+    /** Whether {@code brief} is {@code whole} with some facts left out, and its lines state exactly the number of omitted facts. */
     private static boolean abbreviates(List<TraceLine> brief, List<TraceLine> whole) {
         long omitted = 0;
-        int at = 0;
+        int wholeIndex = 0;
         for (TraceLine line : brief) {
             TraceLine plain = line;
             Matcher after = AFTER_OMITTED.matcher(line.text());
@@ -67,12 +68,12 @@ public final class PairedLines {
                 plain = new TraceLine(line.atNanos(), line.place(), after.group(1));
                 omitted += Integer.parseInt(after.group(2));
             }
-            while (at < whole.size() && !plain.isSameEvent(whole.get(at))) {
-                at++;
+            while (wholeIndex < whole.size() && !plain.isSameEvent(whole.get(wholeIndex))) {
+                wholeIndex++;
             }
-            at++;
+            wholeIndex++;
         }
-        return omitted > 0 && at <= whole.size() && brief.size() + omitted == whole.size();
+        return omitted > 0 && wholeIndex <= whole.size() && brief.size() + omitted == whole.size();
     }
 
     /** A trace whose next lines can be read without taking them. */

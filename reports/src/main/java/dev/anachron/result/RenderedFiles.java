@@ -73,25 +73,25 @@ public final class RenderedFiles {
         if (FirstPicture.isIn(page)) {
             common.put(Rendering.WHY, () -> FirstPicture.slide(page).drawing());
         }
-        // An aimed pair has two files, and is painted once.
+        // One slide may be written under two names, and is painted only once.
         Map<Slide, Supplier<Drawing>> slides = new LinkedHashMap<>();
         page.slides()
                 .of("")
                 .forEach(named -> common.put(
-                        named.name(), slides.computeIfAbsent(named.slide(), own -> own::drawing)));
+                        named.name(), slides.computeIfAbsent(named.slide(), ofVariant -> ofVariant::drawing)));
         common.putAll(drawings(page.pictures(), scenario));
         rendered.add("", common);
-        boolean several = page.variants().size() > 1;
+        boolean hasSeveralVariants = page.variants().size() > 1;
         for (VariantView variant : page.variants()) {
-            String folder = several ? variant.row().name() + "/" : "";
-            Map<String, Supplier<Drawing>> own = drawings(variant.charts(), scenario);
+            String folder = hasSeveralVariants ? variant.row().name() + "/" : "";
+            Map<String, Supplier<Drawing>> ofVariant = drawings(variant.charts(), scenario);
             if (variant.steps().kind() == PictureKind.STEPS) {
-                own.put(Rendering.STEPS, () -> FirstPicture.steps(page, variant).drawing());
+                ofVariant.put(Rendering.STEPS, () -> FirstPicture.steps(page, variant).drawing());
             }
             page.slides()
                     .of(variant.row().name())
-                    .forEach(named -> own.put(named.name(), named.slide()::drawing));
-            rendered.add(folder, own);
+                    .forEach(named -> ofVariant.put(named.name(), named.slide()::drawing));
+            rendered.add(folder, ofVariant);
             rendered.add(folder, variant.timeline());
         }
         page.slides().aimed().forEach(rendered::addMermaid);

@@ -90,9 +90,9 @@ final class ReportMigration {
             String family = published.path("family").asString("");
             List<String> names =
                     SweepJson.texts(stored).stream().map(family::concat).toList();
-            List<String> today = names.stream().map(StoredPercentiles::name).toList();
-            if (!today.equals(names)) {
-                today.forEach(published.put("family", "").putArray("measures")::add);
+            List<String> currentNames = names.stream().map(StoredPercentiles::name).toList();
+            if (!currentNames.equals(names)) {
+                currentNames.forEach(published.put("family", "").putArray("measures")::add);
             }
             published
                     .findValues("demanded")

@@ -19,7 +19,7 @@ public final class ResultDraft implements AutoCloseable {
     private final FreshFolder fresh;
     private final List<Started> started = new ArrayList<>();
 
-    /** Why the folder could not be created. The failure is reported at the end, so that the verdicts come first. */
+    /** Why the folder could not be created; null if it was. The failure is reported at the end, so that the verdicts come first. */
     private @Nullable IOException failure;
 
     private record Started(FileQueue queue, ForkJoinTask<?> task) {}

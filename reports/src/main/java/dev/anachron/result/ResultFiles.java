@@ -12,9 +12,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The files of a result as values: their paths within the folder, with {@code /}, and their
- * content. The same report gives the same content on every machine, which
- * may pack pictures and films into other bytes.
+ * Lists the files of a result, as a map from each path within the folder (with {@code /}) to its
+ * content; it writes nothing. The same report gives the same content on every machine, except for
+ * the bytes of compressed pictures and films.
  */
 public final class ResultFiles {
     /** The file by which a folder is recognised as a result. */
@@ -32,9 +32,7 @@ public final class ResultFiles {
 
     private ResultFiles() {}
 
-    /**
-     * The files that need no page. If there are several variants, the files of each are in a folder with its name.
-     */
+    /** The files that need no page. If there are several variants, the files of each are in a folder with its name. */
     public static SortedMap<String, Content> ofRuns(Report report, ScenarioTexts texts) {
         SortedMap<String, Content> files = ofVerdicts(report, texts);
         boolean several = report.variants().size() > 1;

@@ -72,8 +72,8 @@ public final class ResultFolder {
     }
 
     /**
-     * The nearest existing folder above, which is most probably on the same disk. If that is
-     * write-protected, as the root of a container is, an existing folder itself.
+     * The nearest existing ancestor of a folder, which is most probably on the same disk. If the ancestor is
+     * write-protected, as the root of a container is, and the folder exists, this is the folder itself.
      */
     public static Path nearest(Path folder) throws CannotWriteException {
         Path above = nearestAbove(resolved(folder), Files::exists);
@@ -106,34 +106,34 @@ public final class ResultFolder {
         }
     }
 
-    private static List<String> filesOfResult(Path named, String scenario)
+    private static List<String> filesOfResult(Path givenPath, String scenario)
             throws IOException, CannotWriteException {
-        if (WrittenFiles.hasChecksums(named) && !Files.exists(named.resolve(ResultFiles.RESULT))) {
+        if (WrittenFiles.hasChecksums(givenPath) && !Files.exists(givenPath.resolve(ResultFiles.RESULT))) {
             return List.of();
         }
-        StoredResult stored = storedIn(named);
+        StoredResult stored = storedIn(givenPath);
         if (!stored.scenario().equals(scenario)) {
-            throw new CannotWriteException(named + " holds a result of '" + stored.scenario()
+            throw new CannotWriteException(givenPath + " holds a result of '" + stored.scenario()
                     + "', not of '" + scenario + "'; choose another --out");
         }
         return ResultFiles.paths(stored);
     }
 
     /** Checks that the nearest existing folder above allows new folders. */
-    private static void checkWritable(Path named) throws CannotWriteException {
-        Path above = nearest(named);
+    private static void checkWritable(Path givenPath) throws CannotWriteException {
+        Path above = nearest(givenPath);
         if (!(Files.isDirectory(above) && Files.isWritable(above))) {
             String why = Files.isDirectory(above) ? "no permission for " : "not a folder: ";
-            throw new CannotWriteException(named, why + above);
+            throw new CannotWriteException(givenPath, why + above);
         }
     }
 
-    private static StoredResult storedIn(Path named) throws CannotWriteException {
+    private static StoredResult storedIn(Path givenPath) throws CannotWriteException {
         try {
-            return StoredResult.read(resolved(named));
+            return StoredResult.read(resolved(givenPath));
         } catch (DamagedResultException e) {
             throw new CannotWriteException(
-                    named + " is not empty and not a result of Anachron; choose another --out");
+                    givenPath + " is not empty and not a result of Anachron; choose another --out");
         }
     }
 

@@ -15,7 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
-/** The key {@code requests} of a line of {@code sweep.jsonl}. */
+/** Writes and reads the key {@code requests} of a line of {@code sweep.jsonl}: a run's request counts and latency histograms, by clients and phase. */
 final class RunCountsJson {
     private RunCountsJson() {}
 

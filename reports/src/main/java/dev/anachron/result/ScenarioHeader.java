@@ -3,7 +3,7 @@ package dev.anachron.result;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The comment with which a stored scenario names its version and format, so that it can be migrated wherever it lies. */
+/** Adds, removes and reads the header comment of a stored scenario. It names Anachron's version and the format, so that any copy can be migrated. */
 public final class ScenarioHeader {
     /** The format of today's scenarios, in files and in links. */
     public static final int FORMAT = 4;

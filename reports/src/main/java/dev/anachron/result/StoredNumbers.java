@@ -7,9 +7,12 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Up to format 6, a page had numbers in three more places. They move to the parts of its table, without marks. */
+/**
+ * Migrates the page data of a {@code report.json} up to format 6. Those formats kept numbers in each variant's row, in
+ * {@code comparison} and in {@code sides}; this class moves them all into {@code table.parts}.
+ */
 final class StoredNumbers {
-    /** The place of each cell in the row of a variant, with its heading. */
+    /** The JSON pointer of each number within a variant's row, with the heading of its new column. */
     private static final List<Map.Entry<String, String>> CELLS = List.of(
             Map.entry("/asked/word", "asked promise"),
             Map.entry("/linearizable/word", "linearizable"),

@@ -17,7 +17,8 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The content of a {@code result.json} that is needed to repeat the run and compare it.
+ * Reads a stored result: the parts of its {@code result.json} that are needed to repeat the run and
+ * compare it, and the paths of its other files.
  *
  * @param folder the result's folder
  * @param version the version of Anachron that wrote it
@@ -33,10 +34,7 @@ public record StoredResult(
         long seed,
         List<Variant> variants,
         List<JarChecksum> jars) {
-    /**
-     * The names that scenarios allow for variants. No other name is accepted, since it could lead
-     * out of the folder.
-     */
+    /** The names that scenarios allow for variants. No other name is accepted, since it could lead out of the folder. */
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]*");
 
     /**

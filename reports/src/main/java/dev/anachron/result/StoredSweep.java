@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A finished sweep.
+ * Reads the folder of a finished sweep: its design, its scenario, and its runs line by line.
  *
  * @param folder the sweep's folder
  * @param design the scenario, variants and settings

@@ -28,9 +28,10 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 
 /**
- * The folder of a sweep while it runs. Finished runs are stored in {@code unfinished} at once, so
- * that an interrupted sweep can be resumed. The sweep's own files all appear at its end. They may
- * replace an older sweep of the same scenario, and nothing else.
+ * Manages the folder of a running sweep: it locks the folder, stores runs, and resumes or finishes
+ * the sweep. A cell is one variant with one combination of settings. Finished runs are stored in
+ * {@code unfinished} at once, so that an interrupted sweep can be resumed. The sweep's own files
+ * all appear at its end. They may replace an older sweep of the same scenario, and nothing else.
  *
  * <p>Runs arrive seed by seed, and within a seed cell by cell. Each cell has a file of its own.
  * Joined, these files are ordered by cell and seed, without sorting.
@@ -47,8 +48,10 @@ public final class SweepFolder implements AutoCloseable {
     static final String PREVIEW = "an unfinished sweep";
     private static final String KIND = "a sweep";
     private static final String DESIGN = "design.json";
+    /** Runs that finished before those of an earlier seed, saved when the sweep is interrupted. */
     private static final String EARLY = "early.jsonl";
     private static final String RUNNING = "running";
+    /** A temporary file, which is written and then renamed. */
     private static final String CUT = "cut.jsonl";
 
     /** A sweep with more runs reads them from its files again, so that its memory does not grow. */
@@ -58,16 +61,16 @@ public final class SweepFolder implements AutoCloseable {
     private final Path target;
     private final Design design;
     private final Map<Cell, Integer> indexes = new HashMap<>();
-    private final Map<List<Object>, RunLine> early = new HashMap<>();
+    private final Map<List<Object>, RunLine> earlyRuns = new HashMap<>();
 
     /** The runs of each cell, for the summary; empty as soon as some are only in the files. */
-    private final List<List<RunLine>> kept = new ArrayList<>();
+    private final List<List<RunLine>> runsInMemory = new ArrayList<>();
 
-    private long seeds;
+    private long finishedSeeds;
     private boolean wasFinished;
-    private @Nullable String discarded;
+    private @Nullable String discardReason;
     /** Locked while this sweep runs. */
-    private @Nullable FileChannel running;
+    private @Nullable FileChannel lockFile;
 
     private SweepFolder(Path named, Path target, Design design) {
         this.named = named;
@@ -104,19 +107,16 @@ public final class SweepFolder implements AutoCloseable {
         }
     }
 
-    /**
-     * Checks that no other process runs this sweep. The system releases the lock of a process that
-     * has ended in any way.
-     */
+    /** Checks that no other process runs this sweep. The system releases the lock of a process that has ended in any way. */
     private void lock() throws IOException, CannotWriteException {
-        if (running != null) {
+        if (lockFile != null) {
             return;
         }
         FileChannel channel = FileChannel.open(
                 unfinished().resolve(RUNNING), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         try {
             if (channel.tryLock() != null) {
-                running = channel;
+                lockFile = channel;
                 return;
             }
         } catch (OverlappingFileLockException e) {
@@ -135,25 +135,25 @@ public final class SweepFolder implements AutoCloseable {
                     + named.resolve(UNFINISHED));
         }
         if (Files.exists(unfinished().resolve(DESIGN))) {
-            Design begun = StoredSweep.design(named.resolve(UNFINISHED).resolve(DESIGN));
-            Optional<String> changed = begun.inputs().difference(design.inputs());
-            if (isOfThisVersion(begun)
+            Design storedDesign = StoredSweep.design(named.resolve(UNFINISHED).resolve(DESIGN));
+            Optional<String> changed = storedDesign.inputs().difference(design.inputs());
+            if (isOfThisVersion(storedDesign)
                     && changed.isPresent()
-                    && begun.command().equals(design.command())) {
+                    && storedDesign.command().equals(design.command())) {
                 throw new CannotWriteException("cannot resume the sweep in " + named + ": "
                         + changed.get() + " has changed since it began; undo the change, remove "
                         + named.resolve(UNFINISHED) + ", or choose another --out");
             }
             // A migration may change the cells of a sweep whose runs are made again anyway.
-            if (isOfThisVersion(begun)
-                    ? !begun.isLike(design)
-                    : !begun.command().equals(design.command())) {
+            if (isOfThisVersion(storedDesign)
+                    ? !storedDesign.isLike(design)
+                    : !storedDesign.command().equals(design.command())) {
                 throw new CannotWriteException("the unfinished sweep in " + named
-                        + " is another one: " + begun.command() + " of Anachron "
-                        + begun.version() + "; choose another --out");
+                        + " is another one: " + storedDesign.command() + " of Anachron "
+                        + storedDesign.version() + "; choose another --out");
             }
-            if (!isOfThisVersion(begun)) {
-                discardRuns("Anachron " + begun.version() + " began this sweep, this is "
+            if (!isOfThisVersion(storedDesign)) {
+                discardRuns("Anachron " + storedDesign.version() + " began this sweep, this is "
                         + design.version());
             }
         } else if (FreshFolder.names(unfinished()).stream().anyMatch(SweepFolder::hasRuns)) {
@@ -209,7 +209,7 @@ public final class SweepFolder implements AutoCloseable {
 
     /** Runs of another version or an unknown design may differ, so they must not be counted. */
     private void discardRuns(String why) throws IOException, CannotWriteException {
-        discarded = why;
+        discardReason = why;
         List<String> paths = new ArrayList<>(SweepPaths.preview(unfinished()).paths());
         paths.add(WrittenFiles.LIST);
         FreshFolder.names(unfinished()).stream().filter(SweepFolder::hasRuns).forEach(paths::add);
@@ -220,7 +220,7 @@ public final class SweepFolder implements AutoCloseable {
 
     /** Why the runs of the unfinished sweep are made again, if they are. */
     public Optional<String> discarded() {
-        return Optional.ofNullable(discarded);
+        return Optional.ofNullable(discardReason);
     }
 
     /** The folder as the user named it. */
@@ -240,11 +240,11 @@ public final class SweepFolder implements AutoCloseable {
         if (wasFinished) {
             reopen();
         }
-        seeds = wholeSeeds();
+        finishedSeeds = completeSeeds();
         for (int cell = 0; cell < design.cells().size(); cell++) {
-            cut(cell);
-            if (seeds == 0) {
-                kept.add(new ArrayList<>());
+            truncate(cell);
+            if (finishedSeeds == 0) {
+                runsInMemory.add(new ArrayList<>());
             }
         }
         readEarly();
@@ -259,10 +259,10 @@ public final class SweepFolder implements AutoCloseable {
     }
 
     /** The number of seeds that all cells have. */
-    private long wholeSeeds() throws IOException {
+    private long completeSeeds() throws IOException {
         long least = Long.MAX_VALUE;
         for (int cell = 0; cell < design.cells().size(); cell++) {
-            least = Math.min(least, Files.exists(file(cell)) ? wholeLines(file(cell)) : 0);
+            least = Math.min(least, Files.exists(file(cell)) ? validLines(file(cell)) : 0);
         }
         return least;
     }
@@ -271,7 +271,7 @@ public final class SweepFolder implements AutoCloseable {
      * The number of lines before the first one that is damaged, or missing. The last line may be incomplete if the program
      * was killed. All runs from there on are made again.
      */
-    private long wholeLines(Path file) throws IOException {
+    private long validLines(Path file) throws IOException {
         long lines = 0;
         try (BufferedReader in = Files.newBufferedReader(file)) {
             for (String line = in.readLine(); line != null; line = in.readLine()) {
@@ -286,8 +286,8 @@ public final class SweepFolder implements AutoCloseable {
         return lines;
     }
 
-    /** Leaves the cell a file with the seeds that all cells have. */
-    private void cut(int cell) throws IOException {
+    /** Shortens a cell's file to the seeds that all cells have finished, or creates the file. */
+    private void truncate(int cell) throws IOException {
         if (!Files.exists(file(cell))) {
             Files.createFile(file(cell));
             return;
@@ -295,7 +295,7 @@ public final class SweepFolder implements AutoCloseable {
         Path whole = unfinished().resolve(CUT);
         try (BufferedReader in = Files.newBufferedReader(file(cell));
                 Writer out = Files.newBufferedWriter(whole)) {
-            for (long left = seeds; left > 0; left--) {
+            for (long left = finishedSeeds; left > 0; left--) {
                 out.append(in.readLine()).append('\n');
             }
         }
@@ -311,7 +311,7 @@ public final class SweepFolder implements AutoCloseable {
         try (BufferedReader in = Files.newBufferedReader(file)) {
             for (String line = in.readLine(); line != null; line = in.readLine()) {
                 RunLine run = SweepJson.run(line);
-                early.put(List.of(run.variant(), run.sets(), run.seed()), run);
+                earlyRuns.put(List.of(run.variant(), run.sets(), run.seed()), run);
             }
         } catch (JacksonException | IllegalArgumentException | CharacterCodingException e) {
             // The runs from a damaged line on are made again.
@@ -321,20 +321,20 @@ public final class SweepFolder implements AutoCloseable {
 
     /** Drops the runs so far. A merge starts over, since its parts have all runs. */
     public void restart() throws IOException {
-        seeds = 0;
+        finishedSeeds = 0;
         for (int cell = 0; cell < design.cells().size(); cell++) {
-            cut(cell);
+            truncate(cell);
         }
     }
 
     /** The number of finished seeds without a gap, from the first on. */
     public long seeds() {
-        return seeds;
+        return finishedSeeds;
     }
 
     /** A run after the first gap that an interrupted sweep had finished. */
     public Optional<RunLine> early(Cell cell, long seed) {
-        return Optional.ofNullable(early.get(List.of(cell.variant(), cell.sets(), seed)));
+        return Optional.ofNullable(earlyRuns.get(List.of(cell.variant(), cell.sets(), seed)));
     }
 
     /** Adds the runs of the next seed, one for each cell. */
@@ -342,7 +342,7 @@ public final class SweepFolder implements AutoCloseable {
         for (int cell = 0; cell < runs.size(); cell++) {
             add(cell, runs.get(cell));
         }
-        seeds++;
+        finishedSeeds++;
     }
 
     /** Adds the next run of a cell. Its file is closed again, since a system allows fewer open files than a sweep has cells. */
@@ -352,10 +352,10 @@ public final class SweepFolder implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        if (!kept.isEmpty() && kept.get(cell).size() < KEPT_AT_MOST / kept.size()) {
-            kept.get(cell).add(run);
+        if (!runsInMemory.isEmpty() && runsInMemory.get(cell).size() < KEPT_AT_MOST / runsInMemory.size()) {
+            runsInMemory.get(cell).add(run);
         } else {
-            kept.clear();
+            runsInMemory.clear();
         }
     }
 
@@ -373,9 +373,9 @@ public final class SweepFolder implements AutoCloseable {
     public Stream<RunLine> lines(Cell cell) {
         int index = Objects.requireNonNull(indexes.get(cell));
         try {
-            return kept.isEmpty()
+            return runsInMemory.isEmpty()
                     ? Files.lines(file(index)).map(SweepJson::run)
-                    : kept.get(index).stream();
+                    : runsInMemory.get(index).stream();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -420,9 +420,9 @@ public final class SweepFolder implements AutoCloseable {
     }
 
     private void unlock() throws IOException {
-        if (running != null) {
-            running.close();
-            running = null;
+        if (lockFile != null) {
+            lockFile.close();
+            lockFile = null;
         }
     }
 

@@ -40,14 +40,15 @@ import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The files of a sweep for programs.
+ * Writes and reads the JSON files of a sweep, which are meant for programs.
  *
- * <p>{@code sweep.jsonl}, one run a line, ordered by choice of the grid, variant and seed: {@code format}, {@code variant},
- * {@code sets} (the choice, each {@code path=value}), {@code seed}, {@code ended} ({@code ran},
- * {@code crashed}, {@code hung}, {@code out-of-budget}); of those that ran {@code traceHash}, {@code events},
- * {@code vacuous}, {@code violated} and {@code undecided} (names of promises), {@code measures} ({@code
- * "never"} for the time of something that did not come), {@code unmet} (expectations, with what was measured); of the others
- * {@code why}; of all {@code replay}, the command that makes its result.
+ * <p>{@code sweep.jsonl}, one run per line, ordered by choice of the grid, variant and seed: {@code
+ * format}, {@code variant}, {@code sets} (the choice, each {@code path=value}), {@code seed},
+ * {@code ended} ({@code ran}, {@code crashed}, {@code hung}, {@code out-of-budget}); of those that
+ * ran {@code traceHash}, {@code events}, {@code vacuous}, {@code violated} and {@code undecided}
+ * (names of promises), {@code measures} ({@code "never"} for the time of something that did not
+ * come), {@code unmet} (expectations, with what was measured); of the others {@code why}; of all
+ * {@code replay}, the command that makes its result.
  *
  * <p>{@code summary.json}: what was to run, and for each cell the share of runs that broke a promise with
  * its 95 % interval, every measure over the seeds, the expectations, and what differs from the first variant

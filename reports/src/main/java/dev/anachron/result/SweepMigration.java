@@ -47,7 +47,7 @@ final class SweepMigration {
         return line;
     }
 
-    /** Format 1 has the outage of only some requests as a number of its own, and the measure may be shorter than that. */
+    /** Fills in {@code table.outage}. In format 1, an outage of only some requests is a separate number; it is preferred, since the measure may be shorter. */
     private static void addOutage(JsonNode line) {
         String name = Known.OUTAGE.key();
         ObjectNode numbers = line.withObject("/table/numbers");

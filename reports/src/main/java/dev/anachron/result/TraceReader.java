@@ -15,10 +15,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.TokenStreamLocation;
 import tools.jackson.databind.JsonNode;
 
-/**
- * Reads {@code trace.jsonl} line by line, since it may not fit into memory. Errors name file, line
- * and column.
- */
+/** Reads {@code trace.jsonl} line by line, since it may not fit into memory. Errors name file, line and column. */
 public final class TraceReader implements TraceLines, AutoCloseable {
     /** Decoders replace invalid bytes by this character, which Anachron writes only in the logs of nodes. */
     private static final char NOT_UTF_8 = '\ufffd';

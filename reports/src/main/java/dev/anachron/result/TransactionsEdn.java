@@ -43,7 +43,7 @@ import java.util.stream.Stream;
  * <p>An attempt that was retried has {@code :error :aborted}.
  */
 final class TransactionsEdn {
-    private static final String LOOKS = """
+    private static final String CONDITION_NOTE = """
             ; Elle has no reads by a condition, so "read p*" is written as a read of each object whose name begins with p.
             ; :by-condition has their places. A tool that ignores it takes a phantom (G2) for a write skew (G2-item).
             """;
@@ -85,7 +85,7 @@ final class TransactionsEdn {
 
     private void write() throws IOException {
         if (run.history().operations().stream().anyMatch(TransactionsEdn::readsByCondition)) {
-            out.append(LOOKS);
+            out.append(CONDITION_NOTE);
         }
         for (TraceEvent event : run.trace().events()) {
             nowNanos = event.atNanos();
@@ -96,8 +96,8 @@ final class TransactionsEdn {
                         run.history().operations().get(completed.operation()), completed.outcome());
             }
         }
-        for (int open : List.copyOf(aborted)) {
-            completed(run.history().operations().get(open), "info");
+        for (int operationId : List.copyOf(aborted)) {
+            completed(run.history().operations().get(operationId), "info");
         }
     }
 
@@ -133,7 +133,7 @@ final class TransactionsEdn {
                         : failed ? ", :error :no-answer" : "");
     }
 
-    private void line(Attempt attempt, int process, String type, String more) throws IOException {
+    private void line(Attempt attempt, int process, String type, String extraKeys) throws IOException {
         List<MicroOperation> micros = attempt.micros();
         boolean answered = type.equals("ok");
         out.append("{:index ").append(Long.toString(index));
@@ -142,7 +142,7 @@ final class TransactionsEdn {
         out.append(", :type :").append(type).append(", :f :txn, :value ");
         out.append(vector(micros.stream().map(micro -> text(micro, answered))));
         out.append(", :client ").append(Text.quoted(attempt.operation().client().name()));
-        out.append(more).append(", :write-ids ");
+        out.append(extraKeys).append(", :write-ids ");
         out.append(vector(micros.stream().map(micro -> ids(micro, answered))));
         List<String> byCondition = IntStream.range(0, micros.size())
                 .filter(i -> micros.get(i).kind() == Kind.READ_BY_CONDITION)

@@ -12,12 +12,13 @@ import java.util.Arrays;
 import java.util.regex.Pattern;
 
 /**
- * Writes a single file as a whole or not at all. A file with other content is replaced only by force, and an input never. It follows links, writes
- * directly into pipes and devices, and never writes into a result.
+ * Writes a single output file as a whole or not at all. It replaces a file with other content only
+ * by force, and never replaces one of the command's inputs. It follows links, writes directly into
+ * pipes and devices, and never writes into a result folder.
  */
 public final class WholeFile {
     /** More links count as a cycle, as in Linux. */
-    private static final int LINKS = 40;
+    private static final int MAX_LINKS = 40;
 
     private static final Pattern DESCRIPTOR =
             Pattern.compile("/dev/std(out|err)|/(dev|proc/\\w+)/fd/\\d+");
@@ -77,10 +78,7 @@ public final class WholeFile {
                 + " exists and has other content; choose another name, or replace it with --force");
     }
 
-    /**
-     * Whether the path is a pipe, a device or a file that a process has open. {@code /dev/stdout}
-     * may lead to a regular file.
-     */
+    /** Whether the path is a pipe, a device or a file that a process has open. {@code /dev/stdout} may lead to a regular file. */
     private static boolean isStream(Path path) {
         return Files.exists(path)
                 && !Files.isDirectory(path)
@@ -93,7 +91,7 @@ public final class WholeFile {
     /** The target of a link, which may not exist. */
     private static Path behindLinks(Path named) throws IOException {
         Path path = named.toAbsolutePath();
-        for (int i = 0; i < LINKS && Files.isSymbolicLink(path); i++) {
+        for (int i = 0; i < MAX_LINKS && Files.isSymbolicLink(path); i++) {
             path = path.resolveSibling(Files.readSymbolicLink(path));
         }
         if (Files.isSymbolicLink(path)) {

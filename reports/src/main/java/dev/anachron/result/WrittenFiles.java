@@ -19,7 +19,8 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 
 /**
- * The files that Anachron wrote into a folder, with their checksums. They tell its own files from those that a user added or changed.
+ * Reads and stores the list of the files that Anachron wrote into a folder, with their checksums.
+ * By that list it refuses to replace a file that a user added or changed.
  *
  * <p>The list has a heading, and then a line for each file: its CRC-32, its size and its path. A CRC notices edits, and costs far less
  * than writing the file. In a default folder, a last line has the {@linkplain EarlierResults origin}.
@@ -27,7 +28,7 @@ import java.util.zip.CRC32;
 final class WrittenFiles {
     static final String LIST = ".anachron-files";
 
-    /** The target after which files are named before they move to their place. */
+    /** The base name of the hidden files and folders in which content is prepared before it moves to its place. */
     static final String STAGED = "anachron";
 
     private static final String HEADING = "Anachron's files of ";
@@ -42,7 +43,7 @@ final class WrittenFiles {
         List<String> in(Path folder) throws IOException, CannotWriteException;
     }
 
-    private final Path named;
+    private final Path givenPath;
     private final String kind;
     private String origin = "";
 
@@ -50,20 +51,20 @@ final class WrittenFiles {
     private final SortedMap<String, SortedSet<String>> checksums = new TreeMap<>();
 
     /** @param kind what the folder holds, such as {@code a result} */
-    WrittenFiles(Path named, String kind) {
-        this.named = named;
+    WrittenFiles(Path givenPath, String kind) {
+        this.givenPath = givenPath;
         this.kind = kind.replaceAll("\\R", " ");
     }
 
-    /** Reads a folder's list. If it has no checksums, the names decide. */
-    static WrittenFiles in(Path named, String kind, Names names)
+    /** Reads a folder's list. Without checksums, {@code names} says which files are Anachron's. */
+    static WrittenFiles in(Path givenPath, String kind, Names names)
             throws IOException, CannotWriteException {
-        WrittenFiles written = new WrittenFiles(named, kind);
-        Leftovers.removeBeside(named.resolve(LIST));
-        Leftovers.removeBeside(named.resolve(STAGED));
-        List<String> lines = lines(named);
+        WrittenFiles written = new WrittenFiles(givenPath, kind);
+        Leftovers.removeBeside(givenPath.resolve(LIST));
+        Leftovers.removeBeside(givenPath.resolve(STAGED));
+        List<String> lines = lines(givenPath);
         if (!hasChecksums(lines)) {
-            names.in(named).stream().filter(written::exists).forEach(written::addByName);
+            names.in(givenPath).stream().filter(written::exists).forEach(written::addByName);
             return written;
         }
         for (String line : lines) {
@@ -77,7 +78,7 @@ final class WrittenFiles {
         String other = lines.getFirst().substring(HEADING.length());
         if (!other.equals(written.kind) && !written.paths().isEmpty()) {
             throw new CannotWriteException(
-                    named + " holds " + other + ", not " + written.kind + "; choose another --out");
+                    givenPath + " holds " + other + ", not " + written.kind + "; choose another --out");
         }
         return written;
     }
@@ -119,7 +120,7 @@ final class WrittenFiles {
     }
 
     boolean exists(String path) {
-        return Files.exists(named.resolve(path), LinkOption.NOFOLLOW_LINKS);
+        return Files.exists(givenPath.resolve(path), LinkOption.NOFOLLOW_LINKS);
     }
 
     /** Whether only its name says that the file is Anachron's, so that an edit cannot be noticed. */
@@ -129,7 +130,7 @@ final class WrittenFiles {
 
     /** The rule of every folder: a file is replaced only if Anachron wrote it, it is unchanged, and the command does not read it. */
     void checkReplaceable(String path) throws IOException, CannotWriteException {
-        Path file = named.resolve(path);
+        Path file = givenPath.resolve(path);
         WriteProtection.check(file.resolveSibling(""));
         if (!exists(path)) {
             return;
@@ -188,7 +189,7 @@ final class WrittenFiles {
         checksums.forEach((path, all) -> all.forEach(
                 checksum -> text.append(checksum).append(' ').append(path).append('\n')));
         text.append(origin.isEmpty() ? "" : ORIGIN + origin + "\n");
-        Path list = named.resolve(LIST);
+        Path list = givenPath.resolve(LIST);
         Files.move(
                 WholeFile.beside(list, Content.of(text.toString())),
                 list,

@@ -4,12 +4,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * A growing array of bytes. A natural number takes seven bits per byte, the lowest first; the
- * eighth bit means that more follow. A signed number is mapped to a natural one (0, -1, 1, -2 …). A
- * text is the number of its word + 1, or 0 followed by its length and its UTF-8 bytes.
+ * A growing array of bytes into which a stored trace writes numbers and texts. A natural number takes seven bits per
+ * byte, the lowest first; the eighth bit means that more follow. A signed number is mapped to a natural one (0, -1, 1,
+ * -2 …). A text is its index in {@link Words} + 1, or else 0 followed by its length and its UTF-8 bytes.
  */
 final class Bytes {
-    private static final int LONGEST = 10;
+    private static final int MAX_NUMBER_BYTES = 10;
 
     byte[] array;
     int length;
@@ -22,41 +22,41 @@ final class Bytes {
         this.array = new byte[room];
     }
 
-    private void room(int bytes) {
+    private void ensureRoom(int bytes) {
         if (array.length - length < bytes) {
             array = Arrays.copyOf(array, Math.addExact(2 * array.length, bytes));
         }
     }
 
     void oneByte(int code) {
-        room(1);
+        ensureRoom(1);
         array[length++] = (byte) code;
     }
 
     void natural(long number) {
-        room(LONGEST);
+        ensureRoom(MAX_NUMBER_BYTES);
         length = put(array, length, number);
     }
 
     void signed(long number) {
-        natural(folded(number));
+        natural(zigzag(number));
     }
 
     /** Writes a code and a signed number. */
     void signed(int code, long number) {
-        room(1 + LONGEST);
+        ensureRoom(1 + MAX_NUMBER_BYTES);
         array[length] = (byte) code;
-        length = put(array, length + 1, folded(number));
+        length = put(array, length + 1, zigzag(number));
     }
 
     /** Writes a code and two signed numbers. */
     void signed(int code, long number, long other) {
-        room(1 + 2 * LONGEST);
+        ensureRoom(1 + 2 * MAX_NUMBER_BYTES);
         array[length] = (byte) code;
-        length = put(array, put(array, length + 1, folded(number)), folded(other));
+        length = put(array, put(array, length + 1, zigzag(number)), zigzag(other));
     }
 
-    private static long folded(long number) {
+    private static long zigzag(long number) {
         return number << 1 ^ number >> 63;
     }
 
@@ -73,30 +73,30 @@ final class Bytes {
 
     void text(String text) {
         int number = words.number(text);
-        room(LONGEST);
+        ensureRoom(MAX_NUMBER_BYTES);
         length = put(array, length, number + 1L);
         if (number == Words.NONE) {
-            spell(text);
+            writeUtf8(text);
         }
     }
 
     /** Writes a code and a text. */
     void text(int code, String text) {
         int number = words.number(text);
-        room(1 + LONGEST);
+        ensureRoom(1 + MAX_NUMBER_BYTES);
         array[length] = (byte) code;
         length = put(array, length + 1, number + 1L);
         if (number == Words.NONE) {
-            spell(text);
+            writeUtf8(text);
         }
     }
 
-    private void spell(String text) {
-        byte[] spelt = text.getBytes(StandardCharsets.UTF_8);
-        natural(spelt.length);
-        room(spelt.length);
-        System.arraycopy(spelt, 0, array, length, spelt.length);
-        length += spelt.length;
+    private void writeUtf8(String text) {
+        byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
+        natural(utf8.length);
+        ensureRoom(utf8.length);
+        System.arraycopy(utf8, 0, array, length, utf8.length);
+        length += utf8.length;
     }
 
     /** Inserts the number of bytes since {@code start} before them. */
@@ -106,7 +106,7 @@ final class Bytes {
         for (int rest = measured >>> 7; rest != 0; rest >>>= 7) {
             digits++;
         }
-        room(digits);
+        ensureRoom(digits);
         System.arraycopy(array, start, array, start + digits, measured);
         length = start;
         natural(measured);

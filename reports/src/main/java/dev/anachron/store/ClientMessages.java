@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * the fields. All other messages come back as {@link Recorded}.
  */
 final class ClientMessages {
-    /** The text that stands for the type of an answer that passes a router. */
+    /** The type name under which an answer that passes a router is stored. */
     private static final String ROUTED = "Routed";
 
     private static final String REQUEST = "Request";

@@ -12,7 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Reads what {@link Bytes} wrote. */
+/** Reads from a byte array the numbers and texts that {@link Bytes} wrote, and the descriptions that {@link Tokens} wrote, and advances past each. */
 final class Cursor {
     final Words words;
     private byte[] array = {};
@@ -87,7 +87,7 @@ final class Cursor {
         return Collections.unmodifiableList(items);
     }
 
-    /** Reads bytes that follow their number. */
+    /** Reads a length, and then that many bytes. */
     byte[] measured() {
         int length = (int) natural();
         at += length;
@@ -107,12 +107,12 @@ final class Cursor {
 
     /** The counterpart of {@link Tokens#record}. */
     Recorded recorded(String type) {
-        int has = oneByte();
-        if ((has & Tokens.ORDER) != 0) {
-            return new Recorded.Order(type, has, this);
+        int flags = oneByte();
+        if ((flags & Tokens.ORDER) != 0) {
+            return new Recorded.Order(type, flags, this);
         }
-        return (has & Tokens.MEMBERS) != 0
-                ? new Recorded.Members(type, has, this)
-                : new Recorded(type, has, this);
+        return (flags & Tokens.MEMBERS) != 0
+                ? new Recorded.Members(type, flags, this)
+                : new Recorded(type, flags, this);
     }
 }

@@ -27,7 +27,11 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the events that an {@link Encoder} wrote. */
+/**
+ * Reads the events of a stored trace, in the format of {@link Layout}; it mirrors {@link Encoder}.
+ * Each event begins with a head byte of kind and flags, whose meaning depends on the kind. Times
+ * and ids are differences to the previous ones, so events must be read in order.
+ */
 final class Decoder {
     final Cursor in;
     private final CommandDecoder commands;
@@ -75,7 +79,7 @@ final class Decoder {
             case PROCESS ->
                 (head & TRUE) != 0
                         ? new TraceEvent.ClockChanged(
-                                nowNanos, in.party(), line(), line(), in.signed())
+                                nowNanos, in.party(), clockLine(), clockLine(), in.signed())
                         : new TraceEvent.ProcessChanged(
                                 nowNanos,
                                 in.party(),
@@ -108,7 +112,7 @@ final class Decoder {
         return new Disturbance(Disturbance.Effect.valueOf(in.text()), (int) in.signed());
     }
 
-    private ClockLine line() {
+    private ClockLine clockLine() {
         return new ClockLine(in.signed(), in.signed(), in.signed());
     }
 
@@ -144,10 +148,10 @@ final class Decoder {
 
     private TraceEvent delivered(int head) {
         Sent sent = arriving(head);
-        long waited = (head & LATE) == 0 ? 0 : in.signed();
+        long waitedNanos = (head & LATE) == 0 ? 0 : in.signed();
         return new TraceEvent.Delivered(
                 nowNanos,
-                nowNanos - waited,
+                nowNanos - waitedNanos,
                 sent.id(),
                 sent.from(),
                 sent.to(),
@@ -257,9 +261,10 @@ final class Decoder {
 
     private Fact informed() {
         String path = in.text();
-        int about = in.oneByte();
-        Value seen = (about & 2) == 0 ? null : value();
-        return new Fact.Informed(path, (about & 1) != 0, seen, in.version());
+        // Bit 0: about children. Bit 1: a value follows.
+        int presence = in.oneByte();
+        Value seen = (presence & 2) == 0 ? null : value();
+        return new Fact.Informed(path, (presence & 1) != 0, seen, in.version());
     }
 
     private static Stage stage(int head) {
@@ -322,9 +327,10 @@ final class Decoder {
         NodeId client = in.party();
         Command command = command(recent.commands, version.position());
         Value value = value();
-        long made = in.natural();
+        // 0 means null; otherwise the number of versions + 1.
+        long madeOfCode = in.natural();
         List<Version> madeOf = new ArrayList<>();
-        while (madeOf.size() < made - 1) {
+        while (madeOf.size() < madeOfCode - 1) {
             madeOf.add(in.version());
         }
         return new Fact.Written(
@@ -332,13 +338,11 @@ final class Decoder {
                 client,
                 Objects.requireNonNull(command),
                 value,
-                made == 0 ? null : madeOf,
+                madeOfCode == 0 ? null : madeOf,
                 in.natural() == 0 ? null : ClientMessages.context(this));
     }
 
-    /**
-     * Returns the same object for an entry as long as it is remembered, since checkers keep many.
-     */
+    /** Returns the same object for an entry as long as it is remembered, since checkers keep many. */
     private Version entry() {
         Version entry = in.version();
         int slot = Recent.slot(entry.position());

@@ -29,7 +29,11 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Writes events in the format of {@link Layout}. */
+/**
+ * Writes the events of a trace as bytes, in the format of {@link Layout}; {@link Decoder} reads
+ * them. Times and ids are written as differences to the previous ones, and a recent message or
+ * command only as a flag. The meaning of the flags depends on the kind of event.
+ */
 final class Encoder implements TraceSink {
     final Bytes out;
     final Tokens tokens;
@@ -113,8 +117,8 @@ final class Encoder implements TraceSink {
     private void clockChanged(TraceEvent.ClockChanged clock) {
         head(PROCESS, TRUE, clock);
         party(clock.node());
-        line(clock.monotonic());
-        line(clock.wall());
+        clockLine(clock.monotonic());
+        clockLine(clock.wall());
         out.signed(clock.uncertaintyNanos());
     }
 
@@ -153,7 +157,7 @@ final class Encoder implements TraceSink {
         out.signed(disturbance.fault());
     }
 
-    private void line(ClockLine line) {
+    private void clockLine(ClockLine line) {
         out.signed(line.sinceNanos());
         out.signed(line.shownNanos());
         out.signed(line.driftPpb());
@@ -337,17 +341,17 @@ final class Encoder implements TraceSink {
                 out.text(znode.session());
                 out.oneByte(znode.watch() ? 1 : 0);
             }
-            case Command.PutIfAbsent put -> put(PUT_IF_ABSENT, command, put.value());
-            case Command.Insert insert -> put(INSERT, command, insert.item());
-            case Command.Remove remove -> put(REMOVE, command, remove.item());
-            case Command.Append append -> put(APPEND_ITEM, command, append.item());
-            case Command.Enqueue enqueue -> put(ENQUEUE, command, enqueue.item());
+            case Command.PutIfAbsent put -> keyAndValue(PUT_IF_ABSENT, command, put.value());
+            case Command.Insert insert -> keyAndValue(INSERT, command, insert.item());
+            case Command.Remove remove -> keyAndValue(REMOVE, command, remove.item());
+            case Command.Append append -> keyAndValue(APPEND_ITEM, command, append.item());
+            case Command.Enqueue enqueue -> keyAndValue(ENQUEUE, command, enqueue.item());
         }
     }
 
     private void logRequest(LogRequest request) {
         switch (request) {
-            case LogRequest.Send send -> put(SEND, send, send.message());
+            case LogRequest.Send send -> keyAndValue(SEND, send, send.message());
             case LogRequest.AtOffsets at -> {
                 out.text(at instanceof LogRequest.Poll ? POLL : COMMIT_OFFSETS, "");
                 out.signed(at.offsets().size());
@@ -363,7 +367,7 @@ final class Encoder implements TraceSink {
         }
     }
 
-    private void put(int code, Command command, Value value) {
+    private void keyAndValue(int code, Command command, Value value) {
         out.text(code, command.key());
         value(value);
     }
@@ -392,7 +396,7 @@ final class Encoder implements TraceSink {
             out.text(WRITE, write.key());
             out.signed(number.number());
         } else {
-            put(ANY_WRITE, write, write.value());
+            keyAndValue(ANY_WRITE, write, write.value());
             out.signed(write.token());
         }
     }

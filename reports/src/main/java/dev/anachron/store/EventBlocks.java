@@ -11,10 +11,7 @@ import java.util.Iterator;
 import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A series of events in blocks of a file, in the format of {@link Layout}. Several series can share
- * the file, so each knows the places of its own blocks.
- */
+/** Writes a series of events to a file in blocks ({@link Layout}), and reads them back. Series can share a file, so each keeps its blocks' offsets. */
 final class EventBlocks implements TraceSink, Iterable<TraceEvent> {
     private final FileChannel file;
     private final Words words;
@@ -22,8 +19,8 @@ final class EventBlocks implements TraceSink, Iterable<TraceEvent> {
     /** Null when all events are written, since it takes more memory than a block. */
     private @Nullable Encoder encoder;
 
-    private long[] places = new long[8];
-    private int blocks;
+    private long[] blockOffsets = new long[8];
+    private int blockCount;
     private long size;
     private long endNanos;
 
@@ -37,15 +34,15 @@ final class EventBlocks implements TraceSink, Iterable<TraceEvent> {
 
     @Override
     public void take(TraceEvent event) {
-        Encoder open = encoder;
-        if (open == null) {
+        Encoder active = encoder;
+        if (active == null) {
             throw new IllegalStateException("this series of events has ended");
         }
-        open.take(event);
+        active.take(event);
         size++;
         endNanos = event.atNanos();
-        if (open.out.length >= blockSize) {
-            write(open.out);
+        if (active.out.length >= blockSize) {
+            write(active.out);
         }
     }
 
@@ -63,14 +60,14 @@ final class EventBlocks implements TraceSink, Iterable<TraceEvent> {
     }
 
     private void write(Bytes bytes) {
-        if (blocks == places.length) {
-            places = Arrays.copyOf(places, 2 * blocks);
+        if (blockCount == blockOffsets.length) {
+            blockOffsets = Arrays.copyOf(blockOffsets, 2 * blockCount);
         }
         ByteBuffer block = ByteBuffer.wrap(bytes.array, 0, bytes.length);
         block.putInt(0, bytes.length - Integer.BYTES);
         try {
-            places[blocks] = file.position();
-            blocks++;
+            blockOffsets[blockCount] = file.position();
+            blockCount++;
             while (block.hasRemaining()) {
                 file.write(block);
             }
@@ -99,36 +96,36 @@ final class EventBlocks implements TraceSink, Iterable<TraceEvent> {
         private final Decoder decoder = new Decoder(in);
         private byte[] block = new byte[2 * blockSize];
         private int next;
-        private long left = size;
+        private long remaining = size;
 
         @Override
         public boolean hasNext() {
-            return left > 0;
+            return remaining > 0;
         }
 
         @Override
         public TraceEvent next() {
-            if (left == 0) {
+            if (remaining == 0) {
                 throw new NoSuchElementException();
             }
-            left--;
+            remaining--;
             if (in.at == in.end) {
-                long place = places[next];
+                long offset = blockOffsets[next];
                 next++;
-                int length = ByteBuffer.wrap(read(place, Integer.BYTES)).getInt();
-                in.over(read(place + Integer.BYTES, length), length);
+                int length = ByteBuffer.wrap(read(offset, Integer.BYTES)).getInt();
+                in.over(read(offset + Integer.BYTES, length), length);
             }
             return decoder.next();
         }
 
-        private byte[] read(long place, int length) {
+        private byte[] read(long offset, int length) {
             if (block.length < length) {
                 block = new byte[length];
             }
             ByteBuffer into = ByteBuffer.wrap(block, 0, length);
             try {
                 while (into.hasRemaining()) {
-                    int got = file.read(into, place + into.position());
+                    int got = file.read(into, offset + into.position());
                     if (got < 0) {
                         throw new IOException("the file of the trace ends too early");
                     }

@@ -32,21 +32,12 @@ final class Layout {
 
     static final int FAULT = 8;
     // Facts
-    /**
-     * A role, which leads with {@link #LATE}; with {@link #TRUE}, a vote; with {@link #KNOWN}, a
-     * step in a change of the ring.
-     */
+    /** A role, which leads with {@link #LATE}; with {@link #TRUE}, a vote; with {@link #KNOWN}, a step in a change of the ring. */
     static final int ROLE = 9;
-    /**
-     * An entry of a log; with {@link #TRUE}, a proposal that an acceptor accepted; with
-     * {@link #LATE}, a chosen one.
-     */
+    /** An entry of a log; with {@link #TRUE}, a proposal that an acceptor accepted; with {@link #LATE}, a chosen one. */
     static final int APPEND = 10;
 
-    /**
-     * A truncation of a log; with {@link #KNOWN}, a step of a transaction, which has committed with
-     * {@link #LATE} and aborted with {@link #TRUE}.
-     */
+    /** A truncation of a log; with {@link #KNOWN}, a step of a transaction, which has committed with {@link #LATE} and aborted with {@link #TRUE}. */
     static final int TRUNCATE = 11;
 
     static final int COMMIT = 12;
@@ -57,10 +48,7 @@ final class Layout {
      */
     static final int RECOVER = 14;
 
-    /**
-     * An answer to a client; with {@link #TRUE}, a change of a lease; with {@link #KNOWN}, an event
-     * with a logical time.
-     */
+    /** An answer to a client; with {@link #TRUE}, a change of a lease; with {@link #KNOWN}, an event with a logical time. */
     static final int SERVED = 15;
 
     static final int KIND = 0xf;

@@ -93,23 +93,23 @@ sealed class Recorded implements Message, Timer, Durable {
 
     @Override
     public void describe(Description to) {
-        say(tokens, to);
+        replay(tokens, to);
     }
 
     @Override
     public void label(Description to) {
-        say(label, to);
+        replay(label, to);
     }
 
-    private void say(byte[] said, Description to) {
+    private void replay(byte[] bytes, Description to) {
         Cursor in = new Cursor(words);
-        in.over(said, said.length);
+        in.over(bytes, bytes.length);
         while (in.at < in.end) {
-            say(in.oneByte(), in, to);
+            replay(in.oneByte(), in, to);
         }
     }
 
-    private static void say(int token, Cursor in, Description to) {
+    private static void replay(int token, Cursor in, Description to) {
         switch (token) {
             case Tokens.WORD -> to.word(in.text());
             case Tokens.NUMBER -> to.value(in.signed());
@@ -154,7 +154,7 @@ sealed class Recorded implements Message, Timer, Durable {
         return text();
     }
 
-    /** A stored order of a general. */
+    /** A stored message of the Byzantine generals' protocol. */
     static final class Order extends Recorded implements OralMessage {
         private final long instance;
         private final List<NodeId> path;

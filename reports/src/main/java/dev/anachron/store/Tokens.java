@@ -15,8 +15,9 @@ import dev.anachron.spi.Timer;
 import java.util.List;
 
 /**
- * Writes a description as bytes: a code and the arguments for each call. A nested description
- * follows its length.
+ * Writes how a message, timer or value describes itself as bytes of a stored trace: a code (token)
+ * and the arguments for each call of {@link Description}. {@link Recorded} replays these calls. A
+ * nested description is preceded by its length.
  */
 final class Tokens implements Description {
     static final int WORD = 0;

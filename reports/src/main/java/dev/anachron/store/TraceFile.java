@@ -25,11 +25,11 @@ import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events of one run in a file of their own. The system deletes the file when it is closed or
- * when the process ends, in whatever way.
+ * Writes the events of one run to a temporary file, and reads them back. The system deletes the
+ * file when it is closed or when the process ends, in whatever way.
  *
- * <p>Every checker reads the insights, which are a fifth of the events, and those of each shard by
- * themselves. So these are written once more, after all events, when they are first needed.
+ * <p>Checkers often read only the {@link Insight} events, about a fifth of all, or those of one
+ * shard. So these are written once more, after all events, when they are first needed.
  */
 final class TraceFile implements TraceSink, Events, AutoCloseable {
     private static final int BLOCK = 1 << 16;
@@ -37,7 +37,7 @@ final class TraceFile implements TraceSink, Events, AutoCloseable {
     private static final int SHARD_BLOCK = 1 << 13;
 
     /** The shards that are written in one pass, since each needs its own memory. */
-    private static final int TOGETHER = 100;
+    private static final int SHARDS_PER_PASS = 100;
 
     private final FileChannel file;
     private final Words words = new Words();
@@ -48,8 +48,8 @@ final class TraceFile implements TraceSink, Events, AutoCloseable {
     private long sent;
     private @Nullable RoundTrip roundTrip;
     private @Nullable EventBlocks insights;
-    private @Nullable Shards divided;
-    /** The insights of each shard that was asked for, and of those beside it. */
+    private @Nullable Shards indexedShards;
+    /** The insights of each shard that was asked for, and of the others of the same pass. */
     private final Map<String, EventBlocks> byShard = new LinkedHashMap<>();
 
     private TraceFile(FileChannel file) {
@@ -117,19 +117,19 @@ final class TraceFile implements TraceSink, Events, AutoCloseable {
 
     @Override
     public Iterable<Insight> insights() {
-        return cast(written());
+        return cast(storedInsights());
     }
 
     @Override
     public Iterable<Insight> insights(Shards shards, Shard shard) {
-        return cast(written(shards, shard));
+        return cast(storedInsights(shards, shard));
     }
 
     @Override
     public <E extends TraceEvent> Stream<E> of(Class<E> kind) {
-        Iterable<TraceEvent> among =
-                !has(kind) ? List.of() : Insight.includes(kind) ? written() : all;
-        return StreamSupport.stream(among.spliterator(), false)
+        Iterable<TraceEvent> candidates =
+                !has(kind) ? List.of() : Insight.includes(kind) ? storedInsights() : all;
+        return StreamSupport.stream(candidates.spliterator(), false)
                 .filter(kind::isInstance)
                 .map(kind::cast);
     }
@@ -152,7 +152,7 @@ final class TraceFile implements TraceSink, Events, AutoCloseable {
     }
 
     /** The insights, written when they are first needed. Pictures of one run are drawn in parallel. */
-    private synchronized EventBlocks written() {
+    private synchronized EventBlocks storedInsights() {
         if (insights == null) {
             EventBlocks fresh = new EventBlocks(file, words, BLOCK);
             for (TraceEvent event : all) {
@@ -166,14 +166,14 @@ final class TraceFile implements TraceSink, Events, AutoCloseable {
         return insights;
     }
 
-    private synchronized EventBlocks written(Shards shards, Shard shard) {
-        if (divided == null || !shards.equals(divided)) {
+    private synchronized EventBlocks storedInsights(Shards shards, Shard shard) {
+        if (indexedShards == null || !shards.equals(indexedShards)) {
             byShard.clear();
-            divided = shards;
+            indexedShards = shards;
         }
         if (!byShard.containsKey(shard.name())) {
-            int first = shards.all().indexOf(shard) / TOGETHER * TOGETHER;
-            int end = Math.min(first + TOGETHER, shards.all().size());
+            int first = shards.all().indexOf(shard) / SHARDS_PER_PASS * SHARDS_PER_PASS;
+            int end = Math.min(first + SHARDS_PER_PASS, shards.all().size());
             divide(shards, shards.all().subList(first, end));
         }
         return Objects.requireNonNull(byShard.get(shard.name()));

@@ -11,10 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Stores the events of a command's runs: in memory up to a limit, and beyond it in one file for
- * each run. The files are deleted when this object is closed.
- */
+/** Stores the events of a command's runs: in memory up to a limit, and beyond it in one file for each run. The files are deleted when this object is closed. */
 public final class TraceStores implements AutoCloseable {
     /** This many events take tens of megabytes, so there may be such stores on every processor. */
     public static final int IN_MEMORY = 250_000;
@@ -48,7 +45,7 @@ public final class TraceStores implements AutoCloseable {
         this.room = inMemory;
     }
 
-    /** Stores whose files are in the system's folder for temporary files. Each processor may have some, without a page to make. */
+    /** Stores whose files are in the system's folder for temporary files. The limit allows such stores on every processor, and reserves nothing for a page. */
     public static TraceStores temporary() {
         return new TraceStores(Path.of(System.getProperty("java.io.tmpdir")), (int) Math.min(
                 Integer.MAX_VALUE,
@@ -93,7 +90,7 @@ public final class TraceStores implements AutoCloseable {
         extensions = 0;
     }
 
-    /** The heap in use without new objects, which are mostly garbage: only their pools have no threshold. */
+    /** The heap in use without the young generation, which is mostly garbage. Only its pools support no usage threshold. */
     private static long retainedBytes() {
         return ManagementFactory.getMemoryPoolMXBeans().stream()
                 .filter(pool ->
@@ -119,7 +116,7 @@ public final class TraceStores implements AutoCloseable {
         private int kept;
 
         /** The number of events that {@link PartlyInMemory} would keep. */
-        private long few;
+        private long worthKeeping;
 
         private @Nullable TraceFile file;
 
@@ -135,7 +132,7 @@ public final class TraceStores implements AutoCloseable {
         }
 
         private void write(TraceEvent event, TraceFile to) {
-            few += PartlyInMemory.keeps(event) ? 1 : 0;
+            worthKeeping += PartlyInMemory.keeps(event) ? 1 : 0;
             to.take(event);
         }
 
@@ -168,9 +165,9 @@ public final class TraceStores implements AutoCloseable {
                 return memory.events();
             }
             file.flush();
-            if (kept < few) {
+            if (kept < worthKeeping) {
                 release();
-                if (few > room) {
+                if (worthKeeping > room) {
                     return file;
                 }
                 // The events are read back, since an original does not equal its copy in the file.

@@ -28,12 +28,12 @@ final class Words {
     int number(String word) {
         int hash = word.hashCode();
         int slot = (hash ^ hash >>> 16) & (SLOTS - 1);
-        String there = slots[slot];
-        while (there != null && !there.equals(word)) {
+        String occupant = slots[slot];
+        while (occupant != null && !occupant.equals(word)) {
             slot = (slot + 1) & (SLOTS - 1);
-            there = slots[slot];
+            occupant = slots[slot];
         }
-        if (there == null) {
+        if (occupant == null) {
             return add(word, slot);
         }
         return numbers[slot];

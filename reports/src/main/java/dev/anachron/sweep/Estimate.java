@@ -12,7 +12,8 @@ import java.util.DoubleSummaryStatistics;
 import java.util.List;
 
 /**
- * A quantity in one cell. Tables and curves both show its amount.
+ * The value of a quantity in one cell of a sweep (a variant with one combination of settings), estimated from the runs
+ * of all seeds, with its confidence interval. Tables and curves both show it.
  *
  * @param most the largest value of any run
  * @param typical the command of the median run
@@ -40,12 +41,12 @@ public record Estimate(Quantity quantity, Tally tally, Amount amount, double mos
 
     /** The unanswered requests that the amount hides: of its own kind if many failed, or else of the worse kind. An outage hides none. */
     public FailureCount unanswered() {
-        FailureCount own = tally.failures(quantity);
+        FailureCount ownKind = tally.failures(quantity);
         FailureCount worse = tally.failures(true, quantity.clients())
                 .orWorse(tally.failures(false, quantity.clients()));
         return quantity.countsFailures()
                 ? FailureCount.NONE
-                : own.areMany() ? own : own.orWorse(worse);
+                : ownKind.areMany() ? ownKind : ownKind.orWorse(worse);
     }
 
     /** The amount as a text, or else why there is none. */
@@ -68,7 +69,7 @@ public record Estimate(Quantity quantity, Tally tally, Amount amount, double mos
         private final Moments finite = new Moments();
         private final DoubleSummaryStatistics known = new DoubleSummaryStatistics();
         private final List<Candidate> candidates = new ArrayList<>();
-        private String first = "";
+        private String firstReplay = "";
         private boolean atLeast;
 
         /** @param answered the run's answered requests, which rank runs with the same value */
@@ -80,14 +81,14 @@ public record Estimate(Quantity quantity, Tally tally, Amount amount, double mos
         }
 
         void add(RunLine line) {
-            first = first.isEmpty() ? line.replay() : first;
+            firstReplay = firstReplay.isEmpty() ? line.replay() : firstReplay;
             if (!(line.ending() instanceof RunLine.Ran ran)
                     || Double.isNaN(quantity.in(ran, tally))) {
                 return;
             }
             double value = quantity.in(ran, tally);
-            boolean bound = quantity.isLowerBoundIn(ran);
-            atLeast |= bound;
+            boolean isLowerBound = quantity.isLowerBoundIn(ran);
+            atLeast |= isLowerBound;
             known.accept(value);
             if (Double.isFinite(value)) {
                 finite.add(value);
@@ -95,7 +96,7 @@ public record Estimate(Quantity quantity, Tally tally, Amount amount, double mos
             if (candidates.size() < CANDIDATES) {
                 double answered = ran.measures().getOrDefault("requests.answered", 0.0);
                 candidates.add(new Candidate(
-                        bound ? Double.POSITIVE_INFINITY : value, answered, line.replay()));
+                        isLowerBound ? Double.POSITIVE_INFINITY : value, answered, line.replay()));
             }
         }
 
@@ -111,7 +112,7 @@ public record Estimate(Quantity quantity, Tally tally, Amount amount, double mos
                             : tally.total(quantity.subject()).orElseGet(this::mean),
                     known.getCount() == 0 ? Double.NaN : known.getMax(),
                     candidates.isEmpty()
-                            ? first
+                            ? firstReplay
                             : candidates.get((candidates.size() - 1) / 2).replay());
         }
 
@@ -125,24 +126,25 @@ public record Estimate(Quantity quantity, Tally tally, Amount amount, double mos
                     : Amount.NONE;
         }
 
-        /** The mean with Student's interval. If a few runs have no finite value, the mean of the others is a lower bound. If most have none, that would flatter. */
+        /** The mean with Student's interval. If a few runs have no finite value, it is a lower bound from the others. If most have none, it is infinite. */
         private Amount mean() {
             double mean = known.getCount() > 2 * finite.count()
                     ? Double.POSITIVE_INFINITY
                     : finite.mean();
-            // A stored run may not tell timeouts from refusals, whose time is no latency.
+            // If all requests failed there is no latency, since a stored run may count the time of
+            // refusals.
             if (Double.isNaN(mean)
                     || (quantity.latency().isPresent()
                             && tally.failures(quantity).areAll())) {
                 return Amount.NONE;
             }
-            double half = Double.isFinite(mean) && finite.count() > 1 ? finite.half() : 0;
+            double halfWidth = Double.isFinite(mean) && finite.count() > 1 ? finite.half() : 0;
             return new Amount(
                     mean,
                     quantity.unit(),
                     atLeast && Double.isFinite(mean) ? Mark.AT_LEAST : Mark.EXACT,
-                    known.getMin() < 0 ? mean - half : Math.max(0, mean - half),
-                    quantity.unit().equals("%") ? Math.min(100, mean + half) : mean + half);
+                    known.getMin() < 0 ? mean - halfWidth : Math.max(0, mean - halfWidth),
+                    quantity.unit().equals("%") ? Math.min(100, mean + halfWidth) : mean + halfWidth);
         }
     }
 }

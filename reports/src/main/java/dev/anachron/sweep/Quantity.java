@@ -53,7 +53,7 @@ public record Quantity(String name, @Nullable Measure measure, String label) {
         return measure == null || measure.most() == 1 ? "%" : measure.unit();
     }
 
-    /** Gives the run's value in {@link #unit}; NaN if the run does not tell. */
+    /** The run's value in {@link #unit}, or NaN if it has none. For a promise, it is 100 if the run broke it, and otherwise 0. */
     double in(RunLine.Ran run, Tally cell) {
         if (measure == null) {
             return run.violated().contains(name)

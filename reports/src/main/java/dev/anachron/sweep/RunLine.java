@@ -115,10 +115,7 @@ public record RunLine(String variant, List<String> sets, long seed, Ending endin
                     requests);
         }
 
-        /**
-         * Rounds the number as in the file, so that statistics are the same before and after
-         * writing.
-         */
+        /** Rounds the number as in the file, so that statistics are the same before and after writing. */
         static double asWritten(double number) {
             int whole = (int) number;
             if (whole == number) {

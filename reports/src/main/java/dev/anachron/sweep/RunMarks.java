@@ -13,7 +13,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What a run of a sweep keeps beside its numbers, so that each is a {@link Measurement} again.
+ * The marks that a sweep stores beside a run's plain numbers: which are lower bounds, and how many
+ * requests failed. With them each number is a {@link Measurement} again.
  *
  * @param atLeast the measures whose numbers are lower bounds
  * @param failures by {@linkplain #key kind and clients}, or under {@link #TOTAL} alone

@@ -15,12 +15,12 @@ final class Student {
 
     /** The number of standard errors on either side of a 95 % interval. */
     static double quantile(long degrees) {
-        return QUANTILES.computeIfAbsent((int) Math.min(degrees, MOST_DEGREES), known -> {
+        return QUANTILES.computeIfAbsent((int) Math.min(degrees, MOST_DEGREES), cappedDegrees -> {
             double low = 0;
             double high = 16;
             for (int i = 0; i < BISECTIONS; i++) {
                 double middle = (low + high) / 2;
-                if (beyond(middle, known) > Moments.RISK) {
+                if (beyond(middle, cappedDegrees) > Moments.RISK) {
                     low = middle;
                 } else {
                     high = middle;

@@ -15,7 +15,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The result of a sweep.
+ * The result of a sweep: the statistics of each cell (a variant with one combination of settings),
+ * comparisons between cells, curves, tables and the overall outcome.
  *
  * @param design the planned runs
  * @param seeds the number of seeds that ran; fewer than planned if these were enough
@@ -92,7 +93,7 @@ public record Summary(
     }
 
     /**
-     * Cells with the same runs as an earlier cell of the same variant, which is the value. The
+     * Maps the name of each cell that had exactly the runs of an earlier cell of its variant to that cell's name. The
      * setting that distinguishes them has no effect, usually because the variant overrides it.
      */
     public SortedMap<String, String> idle() {
@@ -111,10 +112,7 @@ public record Summary(
         return idle;
     }
 
-    /**
-     * The outcome of all expectations. An unmet one outweighs undecided ones, and a failed run
-     * counts as unmet.
-     */
+    /** The outcome of all expectations. An unmet one outweighs undecided ones, and a failed run counts as unmet. */
     public SearchOutcome outcome() {
         return tallies.stream()
                 .filter(controls().negate())
@@ -122,7 +120,7 @@ public record Summary(
                 .reduce(SearchOutcome.MET, SearchOutcome::and);
     }
 
-    /** A planned curve may have a point at which nothing happens, such as a loss of 0 %. */
+    /** Tests for control cells, in which no fault has an effect on purpose, such as a loss of 0 %. Only a sweep that its scenario describes has them. */
     public Predicate<Tally> controls() {
         Predicate<Tally> idle = tally -> tally.vacuous().count() == tally.runs();
         boolean possible = variables().planned() && !tallies.stream().allMatch(idle);

@@ -28,7 +28,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Makes the two tables of a sweep. */
+/** Makes the two tables of a sweep: one with the counts and latencies of requests, and one with each setting's promises, measures and harms. */
 record SweepTables(List<Tally> tallies, Curves curves) {
     /** The counts of errors that are a harm whatever the workload. */
     private static final List<Subject> ERRORS =
@@ -62,12 +62,12 @@ record SweepTables(List<Tally> tallies, Curves curves) {
         boolean isAsked = !curves.answer().variables().about().isEmpty()
                 || tallies.stream()
                         .anyMatch(tally -> !tally.cell().expectations().isEmpty());
-        List<Subject> asked = asked(isAsked);
+        List<Subject> asked = askedSubjects(isAsked);
         return new ResultTables(
                 tallies.stream().allMatch(Tally::isPooled)
                         ? requests
                         : requests.withMeans(
-                                settings.keySet().stream().flatMap(this::means).toList()),
+                                settings.keySet().stream().flatMap(this::meanRows).toList()),
                 settings.keySet().stream()
                         .map(setting -> outcome(setting, asked))
                         .toList(),
@@ -76,7 +76,7 @@ record SweepTables(List<Tally> tallies, Curves curves) {
     }
 
     /** As in a run, a question without a subject is about the gravest harm, or else about outages, or else about a cost. */
-    private List<Subject> asked(boolean isAsked) {
+    private List<Subject> askedSubjects(boolean isAsked) {
         Stream<Subject> harms = tallies.stream()
                 .flatMap(tally -> harms(tally).stream().limit(1))
                 .sorted(Comparator.comparing(subject -> subject.is(Known.OUTAGE)));
@@ -145,27 +145,27 @@ record SweepTables(List<Tally> tallies, Curves curves) {
                                 Quantity.of(measure.key()).unit()));
     }
 
-    /** The lines of a stored sweep may have only the numbers of each whole run, and the lost writes of all clients together. */
-    private Stream<Row> means(Setting setting) {
+    /** A setting's rows from the means of its runs, for stored sweeps without single requests. Lost writes are known only for all clients together. */
+    private Stream<Row> meanRows(Setting setting) {
         Tally tally = tallies.get(setting.index());
         double lost = number(Known.LOST_WRITES, setting).value();
-        boolean together = tally.clients().equals(List.of(""));
+        boolean oneGroup = tally.clients().equals(List.of(""));
         List<Row> rows = new ArrayList<>();
         for (String clients : tally.clients()) {
-            Function<String, Estimate> of = measure ->
+            Function<String, Estimate> estimateOf = measure ->
                     curves.estimate(TableNumbers.selected(measure, clients), setting.index());
             Row.Stale stale = new Row.Stale(
-                    of.apply("stale-share").amount().value(),
+                    estimateOf.apply("stale-share").amount().value(),
                     Double.NaN,
-                    of.apply("staleness.max").most());
+                    estimateOf.apply("staleness.max").most());
             Requests reads = requests(
                     tally.failures(true, clients),
-                    of.apply("latency.read.p50"),
-                    of.apply("latency.read.p99"));
+                    estimateOf.apply("latency.read.p50"),
+                    estimateOf.apply("latency.read.p99"));
             Requests writes = requests(
                     tally.failures(false, clients),
-                    of.apply("latency.write.p50"),
-                    of.apply("latency.write.p99"));
+                    estimateOf.apply("latency.write.p50"),
+                    estimateOf.apply("latency.write.p99"));
             if (reads.median().exists()
                     || writes.median().exists()
                     || reads.count() + writes.count() > 0) {
@@ -180,10 +180,10 @@ record SweepTables(List<Tally> tallies, Curves curves) {
                         stale,
                         0,
                         0,
-                        together ? lost : Double.NaN));
+                        oneGroup ? lost : Double.NaN));
             }
         }
-        if (!together && lost > 0) {
+        if (!oneGroup && lost > 0) {
             Requests none = Requests.NONE;
             Row.Stale unknown = new Row.Stale(Double.NaN, Double.NaN, Double.NaN);
             long runs = tally.ended();

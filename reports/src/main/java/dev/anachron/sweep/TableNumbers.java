@@ -20,7 +20,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a run contributes to the table of its sweep, beside its measures.
+ * The extra numbers that a sweep's table needs of each run, beside its measures: the measuring window, the deadline,
+ * who was elected, the latencies asked for, and the longest outage. The constants are their keys in {@code numbers}.
  *
  * @param clients the clients, groups or regions that have rows of their own; the empty name stands for all
  * @param numbers by the names of measures; a percentile without an answer has the time for which its request waited, unless it was refused
@@ -34,7 +35,7 @@ public record TableNumbers(
         @Nullable Unserved outage)
         implements Serializable {
     /** The measures of each row of clients in a stored sweep that has no single requests. */
-    private static final List<String> OF_CLIENTS = List.of(
+    private static final List<String> CLIENT_MEASURES = List.of(
             "latency.read.p50",
             "latency.read.p99",
             "latency.write.p50",
@@ -47,7 +48,7 @@ public record TableNumbers(
     public static final String UNTIL = "window.until";
     public static final String LONGEST_DEADLINE = "deadline.max";
 
-    /** 1 if each request has a deadline of its own, and then the one above is left out. */
+    /** 1 if each request has a deadline of its own, and then {@link #LONGEST_DEADLINE} is absent. */
     public static final String OWN_DEADLINES = "deadline.own";
 
     /** 1 if most of a fault came before the window; otherwise it is left out. */
@@ -56,10 +57,10 @@ public record TableNumbers(
     /** Only for a run without clients whose nodes have roles: 1 if no node was elected, otherwise 0. With faults, elections count from the first one on. */
     public static final String NOBODY_ELECTED = "nobody-elected";
 
-    /** For the same runs: 1 if an election before the first fault was left out; otherwise it is absent. */
+    /** For runs with {@link #NOBODY_ELECTED}: 1 if an election before the first fault was left out; otherwise it is absent. */
     static final String EARLY_ELECTION = "election-before-fault";
 
-    /** Before a node's name, for the same runs: 1 if it was elected, otherwise 0. */
+    /** The prefix of a key for each node, in runs with {@link #NOBODY_ELECTED}: 1 if the node was elected, otherwise 0. */
     static final String ELECTED = "elected@";
 
     /**
@@ -132,7 +133,7 @@ public record TableNumbers(
 
     static Stream<String> ofClients(List<String> clients) {
         return clients.stream()
-                .flatMap(group -> OF_CLIENTS.stream().map(name -> selected(name, group)));
+                .flatMap(group -> CLIENT_MEASURES.stream().map(name -> selected(name, group)));
     }
 
     /** The name of a measure for some clients: {@code stale-share@europe}. */

@@ -31,7 +31,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Counts the runs of a cell one by one, and keeps only the statistics. */
+/**
+ * Accumulates the runs of one cell of a sweep (a variant with one combination of settings), seed by
+ * seed, and keeps only statistics: violations, measures, failed requests and elections. From these
+ * it decides whether the cell met its expectations.
+ */
 public final class Tally {
     /** The greatest number of runs that are listed with their seeds. */
     public static final int EXAMPLES = 20;
@@ -41,7 +45,7 @@ public final class Tally {
     private final SortedMap<String, Seeds> undecided = new TreeMap<>();
     private final SortedMap<String, Spread> measures = new TreeMap<>();
     private final Map<String, Seeds> unmet = new LinkedHashMap<>();
-    private final Map<String, Seeds> unsure = new LinkedHashMap<>();
+    private final Map<String, Seeds> undecidedExpectations = new LinkedHashMap<>();
     private final Map<String, Seeds> untested = new LinkedHashMap<>();
     private final SortedMap<String, Seeds> failed = new TreeMap<>();
     private final Seeds vacuous = new Seeds();
@@ -51,10 +55,10 @@ public final class Tally {
     private final Map<String, FailureCount> failures = new TreeMap<>();
     private final Map<String, Long> lowerBounds = new TreeMap<>();
     private final Set<String> clients = new LinkedHashSet<>();
-    private final Map<String, Moments> ofTable = new TreeMap<>();
+    private final Map<String, Moments> tableNumbers = new TreeMap<>();
     private @Nullable Unserved outage;
     private long overloaded;
-    private long pooled;
+    private long pooledRuns;
     private boolean reads;
     /** The runs whose faults had no effect, while a variant that they may harm did not run. */
     private long uncompared;
@@ -101,7 +105,7 @@ public final class Tally {
         this.cell = cell;
         cell.expectations().forEach(expected -> {
             unmet.put(expected.text(), new Seeds());
-            unsure.put(expected.text(), new Seeds());
+            undecidedExpectations.put(expected.text(), new Seeds());
         });
     }
 
@@ -115,7 +119,7 @@ public final class Tally {
             ran.table()
                     .numbers()
                     .forEach((name, number) ->
-                            ofTable.computeIfAbsent(name, _ -> new Moments()).add(number));
+                            tableNumbers.computeIfAbsent(name, _ -> new Moments()).add(number));
             outage = longer(outage, ran.table().outage());
             ran.marks()
                     .failures()
@@ -127,17 +131,17 @@ public final class Tally {
             reads |= ran.latencies().containsKey(Latencies.kind(true));
             if (ran.requests() != null) {
                 requests.add(ran.requests());
-                pooled++;
+                pooledRuns++;
             }
             overloaded += ran.measures().getOrDefault("queue-growth", 0.0) > 0 ? 1 : 0;
             traces = 31 * traces + ran.traceHash().hashCode() + ran.measures().hashCode();
-            ran.violated().forEach(name -> named(violated, name).add(run));
-            ran.undecided().forEach(name -> named(undecided, name).add(run));
+            ran.violated().forEach(name -> seedsOf(violated, name).add(run));
+            ran.undecided().forEach(name -> seedsOf(undecided, name).add(run));
             ran.measures()
                     .forEach((name, number) ->
                             measures.computeIfAbsent(name, _ -> new Spread()).add(number));
             for (Unmet missed : ran.unmet()) {
-                named(missed.undecided() ? unsure : unmet, missed.expect()).add(run);
+                seedsOf(missed.undecided() ? undecidedExpectations : unmet, missed.expect()).add(run);
             }
             if (cell.expectations().isEmpty()
                     && ran.violated().isEmpty()
@@ -147,13 +151,13 @@ public final class Tally {
             cell.expectations().stream()
                     .map(Cell.Expected::text)
                     .filter(ran::leftUntested)
-                    .forEach(expect -> named(untested, expect).add(run));
+                    .forEach(expect -> seedsOf(untested, expect).add(run));
             if (ran.vacuous()) {
                 vacuous.add(run);
                 uncompared += ran.caveats().contains(WithstoodFaults.WARNING) ? 1 : 0;
             }
         } else if (run.ending() instanceof Failed failure) {
-            named(failed, failure.how().text()).add(run);
+            seedsOf(failed, failure.how().text()).add(run);
         }
     }
 
@@ -164,7 +168,7 @@ public final class Tally {
 
     /** The mean of one of the {@link TableNumbers}; NaN if no run has it. */
     public double tableMean(String name) {
-        return ofTable.getOrDefault(name, new Moments()).mean();
+        return tableNumbers.getOrDefault(name, new Moments()).mean();
     }
 
     /** The longest outage of all runs; null if outages mean nothing for these clients. */
@@ -190,23 +194,23 @@ public final class Tally {
 
     /** Whether the cell's runs have elections to show, and no clients. */
     public boolean hasOnlyElections() {
-        return ofTable.containsKey(TableNumbers.NOBODY_ELECTED);
+        return tableNumbers.containsKey(TableNumbers.NOBODY_ELECTED);
     }
 
     /** Whether some of these runs had an election before their first fault, whose winner is left out. */
     public boolean omitsEarlyElections() {
-        return ofTable.containsKey(TableNumbers.EARLY_ELECTION);
+        return tableNumbers.containsKey(TableNumbers.EARLY_ELECTION);
     }
 
-    /** Of such runs, the number in which no node was elected. */
+    /** The number of runs in which no node was elected; only for a cell that {@link #hasOnlyElections}. */
     public long nobodyElected() {
         return Math.round(tableMean(TableNumbers.NOBODY_ELECTED) * ended);
     }
 
-    /** The nodes that were elected in such runs, each with the number of these runs. */
+    /** For each node, the number of runs in which it was elected; only for a cell that {@link #hasOnlyElections}. */
     public SortedMap<String, Long> elected() {
         SortedMap<String, Long> elected = new TreeMap<>();
-        ofTable.forEach((name, share) -> {
+        tableNumbers.forEach((name, share) -> {
             if (name.startsWith(TableNumbers.ELECTED) && share.mean() > 0) {
                 elected.put(
                         name.substring(TableNumbers.ELECTED.length()),
@@ -216,7 +220,7 @@ public final class Tally {
         return elected;
     }
 
-    private static Seeds named(Map<String, Seeds> map, String name) {
+    private static Seeds seedsOf(Map<String, Seeds> map, String name) {
         return map.computeIfAbsent(name, _ -> new Seeds());
     }
 
@@ -281,7 +285,7 @@ public final class Tally {
         return Collections.unmodifiableMap(caveats);
     }
 
-    /** The number of runs that ended before the time that a measure measures. */
+    /** The number of runs in which a measure is only a lower bound, since the run ended first. */
     public long lowerBounds(String measure) {
         return lowerBounds.getOrDefault(measure, 0L);
     }
@@ -315,7 +319,7 @@ public final class Tally {
 
     /** Whether {@link #requests} has those of every run. */
     boolean isPooled() {
-        return pooled == ended;
+        return pooledRuns == ended;
     }
 
     /** A measure of all runs together, if it has one. Errors are summed, and requests pooled, since a mean of the runs would hide a rare harm. */
@@ -347,14 +351,14 @@ public final class Tally {
             result.add(new ExpectationResult(
                     expected,
                     ended,
-                    named(unmet, expected.text()),
-                    named(unsure, expected.text()),
-                    named(untested, expected.text())));
+                    seedsOf(unmet, expected.text()),
+                    seedsOf(undecidedExpectations, expected.text()),
+                    seedsOf(untested, expected.text())));
         }
-        Cell.Expected calm = new Cell.Expected(NoStorms.EXPECTED.written(), false);
-        Seeds storms = unmet.get(calm.text());
-        if (storms != null && !cell.expectations().contains(calm)) {
-            result.add(new ExpectationResult(calm, ended, storms, new Seeds(), new Seeds()));
+        Cell.Expected noStorms = new Cell.Expected(NoStorms.EXPECTED.written(), false);
+        Seeds storms = unmet.get(noStorms.text());
+        if (storms != null && !cell.expectations().contains(noStorms)) {
+            result.add(new ExpectationResult(noStorms, ended, storms, new Seeds(), new Seeds()));
         }
         return result;
     }
@@ -411,8 +415,8 @@ public final class Tally {
             if (expected.sometimes() ? met() > 0 : met() + untested.count() == runs) {
                 return SearchOutcome.MET;
             }
-            boolean open = expected.sometimes() ? undecided.count() > 0 : unmet.count() == 0;
-            return open ? SearchOutcome.UNDECIDED : SearchOutcome.NOT_MET;
+            boolean mayStillBeMet = expected.sometimes() ? undecided.count() > 0 : unmet.count() == 0;
+            return mayStillBeMet ? SearchOutcome.UNDECIDED : SearchOutcome.NOT_MET;
         }
     }
 }

@@ -33,8 +33,9 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers the page of a reader who takes over a run, in JSON. Except in {@code begin}, the request has the scenario
- * that {@code begin} gave, and the reader's settings and actions as its changes.
+ * Answers the page, in JSON, while a reader takes over a run: the reader stops it at a moment and
+ * adds faults or requests. The question {@code begin} gives the scenario to start from. All later
+ * requests have that scenario, with the reader's settings and actions as its changes.
  */
 final class TakeOverAnswers {
     private static final int NODES_AT_MOST = 100;

@@ -36,14 +36,11 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * Answers the requests of a page. Each answer equals the output of the command line for the same
- * scenario, changes and seed.
+ * Runs the simulator for a page in the browser: it validates, migrates and runs scenarios, renders reports, and judges
+ * exercises. Each answer equals the output of the command line for the same scenario, changes and seed.
  */
 public final class Workbench {
-    /**
-     * The limit of events for a page, since a scenario from an untrusted link must not keep a
-     * reader's machine busy for long.
-     */
+    /** The limit of events for a page, since a scenario from an untrusted link must not keep a reader's machine busy for long. */
     public static final long EVENTS_AT_MOST = 20_000_000;
 
     private final long eventsAtMost;

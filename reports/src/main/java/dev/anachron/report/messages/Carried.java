@@ -11,10 +11,7 @@ import dev.anachron.spi.Response;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * Words the additions to a request's arrow labels in a space-time diagram: the version that a read
- * demanded, or what a writer had read before. Each text is empty unless that decided the result.
- */
+/** Words additions to a request's arrow labels: the version that a read demanded, or what a writer had read. Each is empty unless it decided the result. */
 public record Carried(MessageDiagram diagram) {
     /** {@code , at least v4} or {@code , had read "D2"}. */
     public String by(Operation request) {

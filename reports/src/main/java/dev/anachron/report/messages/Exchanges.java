@@ -28,10 +28,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds the messages that belong to a request or an election (a {@link Cause}), for a space-time
- * diagram. It starts from seeds, such as the client's own messages and the chain of messages that
- * led to the answer, and adds all that these caused. Messages that the author asks for ({@code
- * wanted}) count even if a timer sent them.
+ * Finds the messages that belong to a request or an election (a {@link Cause}), for a space-time diagram. It starts
+ * from seeds, such as the client's own messages and the chain of messages that led to the answer, and adds all that
+ * these caused. Messages that the author asks for ({@code wanted}) count even if a timer sent them.
  */
 record Exchanges(
         MessageLog log,

@@ -16,10 +16,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * Words the note beside an answer or a deciding vote in a space-time diagram that names the quorum
- * behind it, such as "confirmed by n2 and n4". There is no note if the quorum's arrows are drawn.
- */
+/** Names the quorum behind an answer or a deciding vote in a space-time diagram, as in "confirmed by n2 and n4", unless the quorum's arrows are drawn. */
 record HiddenQuorums(MessageDiagram diagram, MessageLog log) {
     private static final int NAMED_AT_MOST = 4;
 

@@ -8,11 +8,12 @@ import java.util.List;
 import org.teavm.jso.JSExport;
 
 /**
- * What the page's worker calls. Questions and answers are texts: this takes the fewest bridges between the two
- * languages. The parts of a question are separated by the character 0.
+ * The entry point of the simulator in a browser: the page's JavaScript worker calls {@link #answer}, which passes the
+ * question to a {@link Workbench}. Questions and answers are plain texts, which need the least glue between the two
+ * languages. Their parts are separated by the character 0.
  */
 public final class Answers {
-    /** Where the variants begin. */
+    /** The index of the first variant among the parts of a question. Before it are the kind (0), version (1), name (2), seed (3) and number of variants (4). */
     private static final int VARIANTS = 5;
 
     /** The texts of the last answer that are still to be collected. */

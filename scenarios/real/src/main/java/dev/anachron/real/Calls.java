@@ -27,11 +27,13 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Executes the requests of clients, each on a thread. A real server would apply a retry again, so a change is repeated only after
- * it was refused.
+ * Executes the requests of simulated clients on real servers, each on a thread, and delivers the
+ * answers back into the run. A real server would apply a retry again, so a change is repeated only
+ * after it was refused. In lockstep, the run's clock stops until each statement is done or waits
+ * for a lock, which makes the order of scripted transactions repeatable.
  */
 final class Calls {
-    /** Keeps two waits apart, so that the first one's check for a deadlock comes first on a busy machine, too. */
+    /** The pause after a statement begins to wait for a lock, so that its check for a deadlock comes before that of the next waiter, even on a busy machine. */
     private static final long BETWEEN_WAITS_NANOS = SimTime.millis(30);
 
     private final RealCluster cluster;
@@ -41,12 +43,12 @@ final class Calls {
     /** The changes that may have taken effect, by their ids. */
     private final Map<String, Change> changes = new ConcurrentHashMap<>();
 
-    private final Map<NodeId, Attempts> current = new LinkedHashMap<>();
+    private final Map<NodeId, Attempts> latestAttempts = new LinkedHashMap<>();
     private final SortedMap<String, Integer> errors = new ConcurrentSkipListMap<>();
     /** The calls that wait for their server. */
     private final Set<Call> busy = ConcurrentHashMap.newKeySet();
 
-    private int blocked;
+    private int previouslyBlocked;
 
     private record Change(NodeId node, Response.@Nullable Done answer) {}
 
@@ -80,13 +82,13 @@ final class Calls {
             }
             return;
         }
-        Attempts attempts = current.get(request.client());
+        Attempts attempts = latestAttempts.get(request.client());
         if (attempts == null || attempts.serial() < request.serial()) {
             if (attempts != null) {
                 attempts.calls().forEach(Call::abandon);
             }
             attempts = new Attempts(request.serial(), new ArrayList<>());
-            current.put(request.client(), attempts);
+            latestAttempts.put(request.client(), attempts);
         }
         attempts.calls().add(call);
         busy.add(call);
@@ -109,11 +111,11 @@ final class Calls {
                 return false; // the statements fail, too
             }
         });
-        if (busy.size() > blocked) {
+        if (busy.size() > previouslyBlocked) {
             long untilNanos = System.nanoTime() + BETWEEN_WAITS_NANOS;
             loop.stopUntil(() -> System.nanoTime() - untilNanos > 0);
         }
-        blocked = busy.size();
+        previouslyBlocked = busy.size();
     }
 
     private final class Call implements Runnable, ServerClient.Pacing {

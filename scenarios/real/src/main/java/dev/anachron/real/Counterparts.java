@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the parts of a scenario that real servers cannot have. Whatever is not listed here is refused. */
+/** Checks that a scenario can run on real servers, and reports each setting, client or fault that has no real counterpart. Unlisted ones are refused. */
 final class Counterparts {
     private static final int NODES_AT_MOST = 15;
     private static final int CLIENTS_AT_MOST = 99;
@@ -47,33 +47,33 @@ final class Counterparts {
     }
 
     void check() {
-        cluster(part(plan.written(), "cluster"));
+        checkCluster(part(plan.written(), "cluster"));
         Mapping network = part(plan.written(), "network");
-        only(network, "setting of the network", NETWORK);
+        allowOnly(network, "setting of the network", NETWORK);
         Mapping links = part(network, "links");
         links.entries()
                 .forEach(link ->
-                        only(part(links, link.key()), "setting of a link", List.of("latency")));
+                        allowOnly(part(links, link.key()), "setting of a link", List.of("latency")));
         if (network.find("fifo") != null && !plan.setup().network().topology().fifo()) {
             refuse(place(network, "fifo"), "'fifo: false'", "TCP keeps the order");
         }
-        clients();
-        faults();
+        checkClients();
+        checkFaults();
     }
 
-    private void cluster(Mapping written) {
+    private void checkCluster(Mapping written) {
         Setup.Cluster cluster = plan.setup().cluster();
-        only(written, "setting of the cluster", CLUSTER);
+        allowOnly(written, "setting of the cluster", CLUSTER);
         Mapping settings = part(written, "settings");
-        only(settings, "setting", system.settings(cluster));
+        allowOnly(settings, "setting", system.settings(cluster));
         system.objections(cluster.settings())
                 .forEach((name, why) -> refuse(place(settings, name), "this '" + name + "'", why));
-        atMost(place(written, "nodes"), cluster.nodes().size(), "nodes", NODES_AT_MOST);
+        checkAtMost(place(written, "nodes"), cluster.nodes().size(), "nodes", NODES_AT_MOST);
     }
 
-    private void clients() {
+    private void checkClients() {
         SourcePosition place = place(plan.written(), "clients");
-        atMost(place, plan.setup().clients().size(), "clients", CLIENTS_AT_MOST);
+        checkAtMost(place, plan.setup().clients().size(), "clients", CLIENTS_AT_MOST);
         for (Setup.ClientPlan client : plan.setup().clients()) {
             if (client.settings().rules().guarantee() != Guarantee.NONE) {
                 refuse(
@@ -90,7 +90,7 @@ final class Counterparts {
         }
     }
 
-    private void faults() {
+    private void checkFaults() {
         List<Mapping> written = items(plan.written().value("faults")).stream()
                 .filter(Mapping.class::isInstance)
                 .map(Mapping.class::cast)
@@ -98,49 +98,49 @@ final class Counterparts {
         for (int i = 0; i < written.size(); i++) {
             PlannedFault planned = plan.setup().faults().get(i);
             if (!choosesLeader(planned, plan)) {
-                fault(written.get(i), planned);
+                checkFault(written.get(i), planned);
             }
         }
         Mapping nemesis = part(plan.written(), "nemesis");
-        only(part(nemesis, "kinds"), "fault", FAULTS);
+        allowOnly(part(nemesis, "kinds"), "fault", FAULTS);
         for (Tree kind : items(nemesis.value("kinds"))) {
             if (kind instanceof Tree.Scalar name) {
-                only(kind.place(), "fault", String.valueOf(name.text()), FAULTS);
+                allowOnly(kind.place(), "fault", String.valueOf(name.text()), FAULTS);
             }
         }
     }
 
-    private void fault(Mapping written, PlannedFault planned) {
+    private void checkFault(Mapping written, PlannedFault planned) {
         for (Tree.Entry entry : written.entries()) {
             if (!FaultsReader.TIMES.contains(entry.key())) {
-                only(entry.place(), "fault", entry.key(), FAULTS);
+                allowOnly(entry.place(), "fault", entry.key(), FAULTS);
             }
         }
-        only(part(written, "delay"), "condition", List.of("by", "from", "to"));
-        only(part(written, "jam"), "condition", List.of("from", "to"));
-        only(part(written, "gc"), "condition", List.of("on", "every", "pause"));
-        only(part(written, "pause"), "condition", List.of("on"));
+        allowOnly(part(written, "delay"), "condition", List.of("by", "from", "to"));
+        allowOnly(part(written, "jam"), "condition", List.of("from", "to"));
+        allowOnly(part(written, "gc"), "condition", List.of("on", "every", "pause"));
+        allowOnly(part(written, "pause"), "condition", List.of("on"));
         Stream.concat(Stream.ofNullable(planned.when()), Stream.ofNullable(planned.until()))
-                .forEach(trigger -> only(
+                .forEach(trigger -> allowOnly(
                         written.place(),
                         "event",
                         trigger.cue().text(),
                         CUES.stream().map(Cue::text).toList()));
     }
 
-    private void atMost(SourcePosition place, int count, String what, int most) {
+    private void checkAtMost(SourcePosition place, int count, String what, int most) {
         if (count > most) {
             problems.add(place, count + " " + what + " on real servers; expected at most " + most);
         }
     }
 
-    private void only(Mapping written, String what, List<String> possible) {
+    private void allowOnly(Mapping written, String what, List<String> possible) {
         written.entries().stream()
                 .filter(entry -> !entry.value().isNothing())
-                .forEach(entry -> only(entry.place(), what, entry.key(), possible));
+                .forEach(entry -> allowOnly(entry.place(), what, entry.key(), possible));
     }
 
-    private void only(SourcePosition place, String what, String name, List<String> possible) {
+    private void allowOnly(SourcePosition place, String what, String name, List<String> possible) {
         if (!possible.contains(name)) {
             refuse(
                     place,

@@ -38,7 +38,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** One run on started servers. The simulator's own clients and faults act, and what happens to a gateway happens to its server. */
+/**
+ * Runs a scenario once on real servers that are already started. The simulator's own clients and
+ * faults act on a {@link Gateway} for each server; this class applies each crash, pause and restart
+ * to the real process, polls the servers' roles, and finally finds the lost writes.
+ */
 final class RealRun implements Observer {
     private static final long POLL_MILLIS = 50;
     private static final int WARM_UP_READS = 50;
@@ -56,7 +60,7 @@ final class RealRun implements Observer {
     private final Set<NodeId> stopped = ConcurrentHashMap.newKeySet();
 
     /** The servers that had already ended by themselves when a fault crashed them. */
-    private final Set<NodeId> ended = ConcurrentHashMap.newKeySet();
+    private final Set<NodeId> endedEarly = ConcurrentHashMap.newKeySet();
 
     private @Nullable Calls calls;
 
@@ -76,17 +80,17 @@ final class RealRun implements Observer {
             RealTimeLoop loop =
                     new RealTimeLoop(new SteppedRun(withGateways(), plan.seed(), store, this));
             nodes.forEach(node -> threads.execute(() -> pollRole(node, loop)));
-            Calls made = new Calls(
+            Calls runCalls = new Calls(
                     cluster, loop, threads, node -> plan.isLockstep() && !stopped.contains(node));
-            calls = made;
+            calls = runCalls;
             cluster.proxy().follow(loop::transitNanos);
             Run run = loop.run();
-            SortedMap<String, Integer> errors = made.errors();
+            SortedMap<String, Integer> errors = runCalls.errors();
             SortedMap<String, String> logs = new TreeMap<>();
             for (NodeId node : nodes) {
                 ServerProcess process = cluster.server(node).process();
                 logs.put(node.name(), process.log());
-                if (process.hasFailed() || ended.contains(node)) {
+                if (process.hasFailed() || endedEarly.contains(node)) {
                     errors.put(node + " ended by itself; see its log", 1);
                 }
             }
@@ -177,7 +181,7 @@ final class RealRun implements Observer {
             case CRASHED -> {
                 stopped.add(party);
                 if (server.process().hasFailed()) {
-                    ended.add(party);
+                    endedEarly.add(party);
                 }
                 server.process().kill();
             }

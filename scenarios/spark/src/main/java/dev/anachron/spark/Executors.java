@@ -8,19 +8,19 @@ import org.apache.spark.broadcast.Broadcast;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The executors of a cluster. Each batch is a Spark job of its own with one Spark task, so results come to the
- * driver as they are wanted, and never all at once. A Spark task that fails, or whose machine does, is tried
- * again by Spark; its job has one result nevertheless.
+ * Runs batches of a search's tasks on the executors of a Spark cluster. Each batch is a Spark job of its own with one
+ * Spark task, so results come to the driver as they are wanted, and never all at once. A Spark task that fails, or
+ * whose machine does, is tried again by Spark; its job has one result nevertheless.
  */
 final class Executors<T, R> implements Crew<T, R> {
     /** Enough for an executor to have the next batch at hand when it has done one. */
-    private static final int BATCHES_A_CORE = 2;
+    private static final int BATCHES_PER_CORE = 2;
 
-    /** So much work that Spark's own, some milliseconds a batch, hardly counts. */
+    /** With this many tasks, Spark's overhead of some milliseconds per batch hardly counts. */
     private static final int LARGEST_BATCH = 50;
 
     /** With few tasks, smaller batches: so that all cores are busy until the end. */
-    private static final int BATCHES_A_JOB = 4;
+    private static final int BATCHES_PER_JOB = 4;
 
     private final JavaSparkContext spark;
     private final Broadcast<Baggage<T, R>> baggage;
@@ -29,10 +29,10 @@ final class Executors<T, R> implements Crew<T, R> {
     Executors(JavaSparkContext spark, Baggage<T, R> baggage, @Nullable Integer jobs) {
         this.spark = spark;
         this.baggage = spark.broadcast(baggage);
-        this.jobs = jobs == null ? BATCHES_A_CORE * cores() : jobs;
+        this.jobs = jobs == null ? BATCHES_PER_CORE * cores() : jobs;
     }
 
-    /** How many there are is known when the first executor has come, and so after the first job. */
+    /** The number of cores. Spark knows it only after an executor has joined, so an empty job runs first. */
     private int cores() {
         run(List.of());
         return spark.defaultParallelism();
@@ -45,7 +45,7 @@ final class Executors<T, R> implements Crew<T, R> {
 
     @Override
     public int batch(long tasks) {
-        long share = tasks / jobs / BATCHES_A_JOB;
+        long share = tasks / jobs / BATCHES_PER_JOB;
         return (int) Math.max(1, Math.min(LARGEST_BATCH, share));
     }
 
@@ -61,7 +61,7 @@ final class Executors<T, R> implements Crew<T, R> {
         }
     }
 
-    /** The executors give up what hangs, and Spark the executors that do not answer. */
+    /** Practically unlimited, since executors end tasks that hang, and Spark drops executors that do not answer. */
     @Override
     public long patienceNanos() {
         return Long.MAX_VALUE / 2;

@@ -17,11 +17,12 @@ import java.util.stream.Stream;
 import org.apache.spark.SparkFiles;
 
 /**
- * The files of {@code --with}, for executors on other machines.
+ * Packs the user's protocol files ({@code --with}) on the driver, and unpacks and loads them on
+ * executors on other machines.
  *
  * @param places the name of each file or folder, below a folder of its own
  * @param contents the bytes of all their files, by path
- * @param arguments those of a program
+ * @param arguments the command-line arguments, if the protocol is a program
  */
 record OwnFiles(List<String> places, Map<String, byte[]> contents, List<String> arguments)
         implements Serializable {

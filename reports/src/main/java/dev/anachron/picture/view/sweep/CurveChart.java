@@ -34,9 +34,8 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
 /**
- * Builds one figure from the estimates of a sweep, in one of three forms: a quantity against the
- * varied setting, one quantity against another, or a row per cell (a combination of settings) if no
- * number was varied.
+ * Builds one figure from the estimates of a sweep, in one of three forms: a quantity against the varied setting, one
+ * quantity against another, or a row per cell (a combination of settings) if no number was varied.
  */
 final class CurveChart {
     /** With more points, only the last one of each line names its setting. */

@@ -15,10 +15,7 @@ import java.util.function.Function;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
-/**
- * Makes the axes of a sweep's charts, for a varied setting (a factor) or for results, and places
- * values on them. It chooses range, label, and linear or logarithmic scale.
- */
+/** Makes the axes of a sweep's charts, for a varied setting (a factor) or for results: range, label, and linear or log scale. It also places values. */
 final class SweepAxes {
     private static final double MARGIN = 0.06;
     private static final int TICKS_AT_MOST = 12;
@@ -94,10 +91,7 @@ final class SweepAxes {
         return of(quantity, drawn, compared, WIDE_RATIO);
     }
 
-    /**
-     * The axis of results that are drawn against a factor. It may be logarithmic only if the factor
-     * suits that too, so that proportional results form a straight line.
-     */
+    /** The axis of results against a factor. It is logarithmic only if the factor suits that too, so that proportional results form a straight line. */
     static Axis.Numbers against(Factor factor, Quantity quantity, List<Estimate> estimates) {
         double logRatio = growsByRatio(factor) ? LOG_RATIO / 2 : WIDE_RATIO;
         return of(

@@ -23,10 +23,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.DoubleFunction;
 
-/**
- * Collects the points, lines, bands and legend entries of one sweep chart. A point's colour shows
- * its line, and its shape shows what went wrong there, such as overload.
- */
+/** Collects the points, lines, bands and legend of one sweep chart. A point's colour shows its line, and its shape what went wrong, such as overload. */
 final class SweepMarks {
     /** A chart has no room for more labels, and placing one takes a look at every mark. */
     private static final int LABELS_AT_MOST = 60;

@@ -23,10 +23,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * Draws the clients' lanes in an enlarged part of the operation timeline: a bar per operation with
- * its value, and an arrow from a missed operation to the one that missed it.
- */
+/** Draws the clients' lanes in an enlarged part of the timeline: a bar per operation, and an arrow from a missed operation to the one that missed it. */
 record CloseLanes(Canvas canvas, TimeScale scale, Highlights highlights) {
     private static final double HEIGHT = 76;
 
@@ -141,10 +138,7 @@ record CloseLanes(Canvas canvas, TimeScale scale, Highlights highlights) {
         }
     }
 
-    /**
-     * Draws the arrow from the end of the missed operation to the beginning of the other one; from
-     * the edge if an end is outside.
-     */
+    /** Draws the arrow from the end of the missed operation to the beginning of the other one; from the edge if an end is outside. */
     private void drawArrow(Map<Integer, BarPosition> places, double top) {
         Highlights.Arrow arrow = highlights.missed();
         BarPosition later = arrow == null ? null : places.get(arrow.later());

@@ -18,10 +18,7 @@ public final class CloseUp {
     /** The time shown before and after the proof. */
     private static final long MARGIN_NANOS = 300 * SimTime.MILLI;
 
-    /**
-     * If the missed operation is further away than this, it is left out, since the bars would be
-     * too small.
-     */
+    /** If the missed operation is further away than this, it is left out, since the bars would be too small. */
     private static final long LONGEST_NANOS = 900 * SimTime.MILLI;
 
     private CloseUp() {}

@@ -91,10 +91,7 @@ public final class OperationTimeline {
         return new OperationTimeline(judged, span, highlights).draw(true, null);
     }
 
-    /**
-     * The lanes of all clients, including those without operations, so that two pictures can be
-     * compared.
-     */
+    /** The lanes of all clients, including those without operations, so that two pictures can be compared. */
     private static SortedMap<NodeId, List<Operation>> lanes(Run run, TimeSpan span) {
         SortedMap<NodeId, List<Operation>> lanes = new TreeMap<>();
         for (Operation operation : run.history().operations()) {
@@ -240,9 +237,7 @@ public final class OperationTimeline {
         return Styles.LANE.width(label) + 6 < width;
     }
 
-    /**
-     * Draws the time in which a node believed that it led although another one led a later term.
-     */
+    /** Draws the time in which a node believed that it led although another one led a later term. */
     private void drawOutvoted(LeaderSpan leader, double y) {
         long since = leader.outvotedNanos();
         if (since >= leader.span().toNanos() || since > scale.span().toNanos()) {

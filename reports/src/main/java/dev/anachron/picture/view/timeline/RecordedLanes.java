@@ -15,11 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/**
- * Assigns the operations of a recorded history to the lanes of a timeline. Jepsen starts a new
- * client after each timeout, so there may be hundreds. Then the clients without a labelled
- * operation share lanes.
- */
+/** Assigns a recorded history's operations to lanes. Jepsen starts a new client after each timeout, so clients without a labelled operation share lanes. */
 final class RecordedLanes {
     private static final int LANES = 8;
 

@@ -28,7 +28,11 @@ import org.teavm.model.instructions.InvokeInstruction;
 import org.teavm.vm.spi.TeaVMHost;
 import org.teavm.vm.spi.TeaVMPlugin;
 
-/** Sends calls of the JDK to {@link StandIns}, and puts packaged files into them. */
+/**
+ * A plug-in of TeaVM, the compiler for browsers. It redirects calls of JDK methods to their replacements in {@link
+ * StandIns}, and corrects the equality of records. It also fills two native methods of {@code StandIns}: with the
+ * packaged files that scenarios can name, and with the sealed types of messages.
+ */
 public final class Redirection implements TeaVMPlugin, ClassHolderTransformer {
     private static final String FOLDER = "/dev/anachron/load/";
     private static final List<String> FILES = List.of(

@@ -32,7 +32,10 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.stream.Stream;
 
-/** Methods of the JDK that the compiler for browsers lacks, or gets wrong without a word. */
+/**
+ * Replacements for methods that TeaVM, the compiler for browsers, lacks, gets silently wrong or runs slowly. {@link
+ * Redirection} sends calls to them. In the comments, "theirs" is TeaVM's implementation.
+ */
 public final class StandIns {
     private static final double LOG10_OF_E = 0x1.bcb7b1526e50ep-2;
     private static final double LOG10_OF_2_HIGH = 0x1.34413509f6p-2;
@@ -40,7 +43,7 @@ public final class StandIns {
 
     private StandIns() {}
 
-    // Wrong there
+    // Wrong in TeaVM
 
     /** After {@code Stream.concat}, theirs lets duplicates through. */
     @InsteadOf(type = Stream.class, method = "distinct")
@@ -145,7 +148,7 @@ public final class StandIns {
         return from >= 0 && text.startsWith(prefix, from);
     }
 
-    // Slow there
+    // Slow in TeaVM
 
     private static final char[] DIGITS = new char[20];
 
@@ -173,7 +176,7 @@ public final class StandIns {
         return append(to, (long) number);
     }
 
-    // Missing there
+    // Missing in TeaVM
 
     /** A browser has no files to keep long traces in. */
     @InsteadOf(type = TraceStores.class, method = "temporary", isStatic = true)
@@ -181,13 +184,13 @@ public final class StandIns {
         return new TraceStores(null, 0);
     }
 
-    /** Nor protocols of a reader's own. */
+    /** A browser cannot load a reader's own protocols. */
     @InsteadOf(type = OwnProtocols.class, method = "inUse", isStatic = true)
     public static List<Path> inUse() {
         return List.of();
     }
 
-    /** Nor files that a scenario names, so the engine needs no decoder and no reader of CSV. */
+    /** A browser cannot read the files that a scenario names, so the engine needs no decoder and no reader of CSV. */
     @InsteadOf(type = SavedText.class, method = "read", isStatic = true)
     public static String read(String path, String expected) throws UnreadableFileException {
         throw new UnreadableFileException(path + ": a page cannot read files");

@@ -20,8 +20,9 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries all bytes between servers. It knows a sender by the process that has the socket, so it reads no protocol. A cut link
- * holds bytes until it heals, as TCP's retransmissions would.
+ * A TCP proxy between the real servers, which applies the scenario's delays and partitions to their
+ * bytes. It identifies a sender by the process that owns the socket, so it parses no protocol. A
+ * cut link holds bytes until it heals, as TCP's retransmissions would.
  */
 public final class Proxy implements AutoCloseable {
     private static final int RETRY_MILLIS = 10;

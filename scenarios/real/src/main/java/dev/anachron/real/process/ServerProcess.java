@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One server with its child processes, over all its restarts. */
+/** Starts, pauses, resumes and kills the process of one real server with its children, over all its restarts, and reads its log. */
 public final class ServerProcess {
     private static final int ENDS_WITHIN_MILLIS = 2000;
     private static final int LAST_LINES = 8;

@@ -15,8 +15,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Owns a temporary folder and the servers in it. A shell sends their signals, since Java has no call for that. When its input
- * ends, it kills them and deletes the folder, so nothing remains even if Java is killed.
+ * Starts real servers in a temporary folder, and cleans up after them. A helper shell sends their
+ * signals, since Java has no call for that. When the shell's input ends, it kills the servers and
+ * deletes the folder, so nothing remains even if Java is killed.
  */
 public final class Supervisor implements AutoCloseable {
     private static final String SCRIPT = """
@@ -50,7 +51,7 @@ public final class Supervisor implements AutoCloseable {
         return folder;
     }
 
-    /** Prepares a server, which this signal ends at once without leaving anything behind. */
+    /** Prepares a server without starting it. {@code endSignal} must end it at once and leave nothing behind. */
     public synchronized ServerProcess server(List<String> command, int port, String endSignal) {
         ServerProcess server = new ServerProcess(
                 this, command, port, endSignal, folder.resolve(servers.size() + ".log"));

@@ -31,7 +31,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** jetcd for one member. A follower passes writes and linearizable reads on to its leader. */
+/** Reads, writes and asks for the role at one member of etcd, through the library jetcd. A follower passes writes and linearizable reads on to its leader. */
 final class EtcdClient implements ServerClient {
     private static final String DATA = "data/";
     private static final String CHANGES = "changes/";

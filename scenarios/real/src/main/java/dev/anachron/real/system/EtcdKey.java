@@ -17,8 +17,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The key of one run, without which etcd serves neither client nor peer (its guide "Transport security model"). A password would
- * leave the port for peers open. The run's folder keeps the key from the machine's other users.
+ * Creates the TLS key of one run, without which etcd serves neither client nor peer (see its guide
+ * "Transport security model"). A password would leave the port for peers open. The permissions of
+ * the run's folder hide the key from the machine's other users.
  */
 record EtcdKey(Path certificate, Path key) {
     /** The key's name, and the password that keytool demands. */

@@ -20,7 +20,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/** PostgreSQL's JDBC driver for one server. */
+/**
+ * Executes clients' reads, writes and transactions on one PostgreSQL server, through a pool of JDBC
+ * connections. It also creates the tables, reports the server's role, and sorts SQL errors into
+ * aborts, unknown outcomes and our own bugs.
+ */
 final class PostgreSqlClient implements ServerClient {
     static final String USER = "anachron";
 
@@ -63,7 +67,7 @@ final class PostgreSqlClient implements ServerClient {
         return !rows("select 1 from pg_tables where tablename = 'changes'").isEmpty();
     }
 
-    /** Opens one for each client beforehand, as an application's pool does. */
+    /** Opens a connection for each client beforehand, as an application's pool does. */
     void openConnections() throws IOException {
         for (int i = 0; i < setup.clients().size(); i++) {
             idle.push(connect());
@@ -143,7 +147,7 @@ final class PostgreSqlClient implements ServerClient {
         }
         AtomicBoolean commits = new AtomicBoolean();
         try {
-            return with(connection -> {
+            return withConnection(connection -> {
                 connection.setAutoCommit(false);
                 Value actions =
                         new SqlTransaction(connection, request, setup).run(transaction, pacing);
@@ -160,14 +164,14 @@ final class PostgreSqlClient implements ServerClient {
     }
 
     private List<List<String>> rows(String sql, Object... parameters) throws IOException {
-        return with(connection -> Sql.rows(connection, sql, parameters));
+        return withConnection(connection -> Sql.rows(connection, sql, parameters));
     }
 
     private interface Work<T, E extends Exception> {
         T on(Connection connection) throws SQLException, E;
     }
 
-    private <T, E extends Exception> T with(Work<T, E> work) throws IOException, E {
+    private <T, E extends Exception> T withConnection(Work<T, E> work) throws IOException, E {
         Connection pooled = idle.poll();
         Connection connection = pooled == null ? connect() : pooled;
         try {

@@ -19,7 +19,10 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 
-/** A master, its replicas and Sentinels. All announce the proxy's ports ("Sentinel, Docker, NAT, and possible issues"). */
+/**
+ * Configures and starts real Redis for a scenario: a master, its replicas and Sentinels. All announce the proxy's
+ * ports, so that faults reach their traffic (see "Sentinel, Docker, NAT, and possible issues" in Redis's manual).
+ */
 final class Redis implements RealSystem {
     /** The name under which Sentinels know the master. */
     static final String GROUP = "anachron";

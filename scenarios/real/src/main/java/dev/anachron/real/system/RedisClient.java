@@ -20,7 +20,10 @@ import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** Jedis for one server or Sentinel. As the Sentinel client specification demands, it checks the role of a master. */
+/**
+ * Reads, writes and asks for the role at one Redis server or Sentinel, through the library Jedis. Before a write or
+ * strong read it checks that the server is the master, as the Sentinel client specification demands.
+ */
 final class RedisClient implements ServerClient {
     private static final String DATA = "data:";
     private static final String CHANGES = "changes";
@@ -34,7 +37,7 @@ final class RedisClient implements ServerClient {
             return 1
             """;
 
-    /** The error codes with which a server refuses a right command. Before Redis 7, a script wraps them in its own error. */
+    /** The error codes with which a server refuses a valid command. Before Redis 7, a script wraps them in its own error. */
     private static final Pattern REFUSALS =
             Pattern.compile("(^|-)(READONLY|LOADING|NOREPLICAS|MASTERDOWN|BUSY|MISCONF|OOM) ");
 
@@ -150,7 +153,7 @@ final class RedisClient implements ServerClient {
         }
     }
 
-    /** Any other error is ours, and may have ended a script after its first write. */
+    /** Converts a refusal. Any other error is our bug and is thrown, since it may have ended a script after its first write. */
     static RefusedException refusal(JedisDataException e) {
         String reply = String.valueOf(e.getMessage());
         if (!REFUSALS.matcher(reply).find()) {

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** One attempt at a transaction, in SQL. A row also holds its version and its writer, which tell equal values apart. */
+/** Executes one attempt at a transaction as SQL, and records what it read and wrote. A row holds its version and writer, to tell equal values apart. */
 final class SqlTransaction {
     private static final String SELECT = "select key, value, version, writer from objects where ";
 
@@ -26,8 +26,8 @@ final class SqlTransaction {
     private final Value initially;
     private final long statementNanos;
     private final List<Action> actions = new ArrayList<>();
-    /** The last number that it has read or written, by key. */
-    private final Map<String, Long> numbers = new LinkedHashMap<>();
+    /** The last number that the transaction has read or written, by key. */
+    private final Map<String, Long> lastNumbers = new LinkedHashMap<>();
 
     SqlTransaction(Connection connection, Request request, Setup setup) {
         this.connection = connection;
@@ -69,7 +69,7 @@ final class SqlTransaction {
                 execute(statement, statement.target());
                 pacing.sleep(statementNanos);
             } else if (!only.allows(
-                    numbers.values().stream().mapToLong(number -> number).sum())) {
+                    lastNumbers.values().stream().mapToLong(number -> number).sum())) {
                 break;
             }
         }
@@ -95,7 +95,7 @@ final class SqlTransaction {
                 write(key, write.value());
             }
             case Statement.Change change -> {
-                write(key, numbers.getOrDefault(key, 0L) + change.by());
+                write(key, lastNumbers.getOrDefault(key, 0L) + change.by());
             }
             case Statement.Add add -> {
                 // Locks the row as UPDATE does, and returns the version that the sum is made from.
@@ -165,7 +165,7 @@ final class SqlTransaction {
     private void note(Action action) {
         actions.add(action);
         if (action.value() instanceof Value.Int number) {
-            numbers.put(action.key(), number.number());
+            lastNumbers.put(action.key(), number.number());
         }
     }
 }

@@ -26,7 +26,11 @@ import java.util.Locale;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** One CP member with one group. It creates and ends its Raft node as Hazelcast's {@code RaftService} does. */
+/**
+ * Runs Hazelcast's Raft as one simulated node: it passes messages, client requests and operators'
+ * instructions to the library, and reports its role. Like Hazelcast's {@code RaftService} for a CP
+ * member with one group, it creates and ends the library's Raft node.
+ */
 @SuppressWarnings("FutureReturnValueIgnored") // operators get no answer
 final class HazelcastNode extends HostedNode {
     private static final CPGroupId GROUP = new RaftGroupId("group", 0, 0);
@@ -119,7 +123,7 @@ final class HazelcastNode extends HostedNode {
                 ConcurrencyUtil.CALLER_RUNS);
     }
 
-    /** Null if the outcome is unknown. Hazelcast repeats any operation after these three exceptions. */
+    /** The response to a failed request; null if its outcome is unknown. Hazelcast repeats any operation after these three exceptions. */
     private @Nullable Response refusal(Request request, Throwable failure) {
         if (failure instanceof NotLeaderException other) {
             return redirect(request, other.getLeaderUuid());
@@ -155,9 +159,8 @@ final class HazelcastNode extends HostedNode {
         Endpoint node = Endpoint.of(instruction.node());
         int size = raft.getAppliedMembers().size();
         long membersIndex = raft.state().committedGroupMembers().index();
-        // Hazelcast leaves a group two members, fills it only up to its first size, and never takes
-        // an
-        // identity back. So only initial members leave here, and only spare nodes join.
+        // Hazelcast keeps at least two members, fills a group only up to its first size, and never
+        // readmits an identity. So only initial members leave here, and only spare nodes join.
         boolean isInitial = initialMembers.contains(node);
         if (instruction instanceof Administer.TransferLeadership) {
             raft.transferLeadership(node);

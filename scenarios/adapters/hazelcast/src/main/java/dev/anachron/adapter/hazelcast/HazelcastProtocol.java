@@ -17,12 +17,11 @@ import dev.anachron.spi.Settings;
 
 import java.util.List;
 
-/** The Raft of Hazelcast 5.4.0, unmodified. The defaults of the settings are those of its {@code RaftAlgorithmConfig}. */
+/** Offers Hazelcast 5.4.0's unmodified Raft as the protocol {@code hazelcast}. The settings' defaults are those of its {@code RaftAlgorithmConfig}. */
 public final class HazelcastProtocol implements Protocol {
     static {
         // The library catches a failed assert and goes on, so with asserts it would not behave as
-        // in
-        // production.
+        // in production.
         HazelcastProtocol.class.getClassLoader().setPackageAssertionStatus("com.hazelcast", false);
     }
 

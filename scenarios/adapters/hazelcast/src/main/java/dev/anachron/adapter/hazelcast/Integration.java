@@ -27,7 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** The thread, network and state machine of a Raft node. It follows Hazelcast's {@code NodeEngineRaftIntegration}. */
+/** Gives Hazelcast's Raft node the simulator's thread, network and state machine. It follows Hazelcast's {@code NodeEngineRaftIntegration}. */
 @SuppressWarnings("FutureReturnValueIgnored") // the library cancels no task
 record Integration(
         ScheduledExecutorService executor,
@@ -75,7 +75,7 @@ record Integration(
         executor.execute(() -> execute(task));
     }
 
-    /** The second step keeps an exception from ending in the future of the first. */
+    /** The timer only submits the task, since a scheduled task's exception would be hidden in its future. */
     @Override
     public void schedule(Runnable task, long delay, TimeUnit unit) {
         executor.schedule(() -> submit(task), delay, unit);
@@ -83,7 +83,8 @@ record Integration(
 
     @Override
     public Object runOperation(Object operation, long commitIndex) {
-        // A query gets the commit index too, but it must not apply what the library has not.
+        // A query (a Request) also comes with the commit index, but must not advance the registers,
+        // since the library may not have applied that far.
         if (!(operation instanceof Request)) {
             registers.apply(commitIndex, (Described) operation);
         }

@@ -18,12 +18,12 @@ final class Connection {
     private final Member peer;
     private final Consumer<Packet> network;
     private final NavigableMap<Long, Body> unacknowledged = new TreeMap<>();
-    private final NavigableMap<Long, Body> early = new TreeMap<>();
-    private long sent;
-    private long overdue;
+    private final NavigableMap<Long, Body> outOfOrder = new TreeMap<>();
+    private long lastSent;
+    private long resendUpTo;
     private long delivered;
 
-    /** A message of the library, for the protocol with this id. */
+    /** A message of the library; {@code protocol} is the id of the JGroups protocol that it is for. */
     record Body(short protocol, RaftHeader header, List<Entry> entries) {}
 
     /** The sender will not repeat the packets before {@code oldest}. */
@@ -52,8 +52,8 @@ final class Connection {
     }
 
     void send(Body body) {
-        unacknowledged.put(++sent, body);
-        transmit(sent, body);
+        unacknowledged.put(++lastSent, body);
+        transmit(lastSent, body);
     }
 
     private void transmit(long number, Body body) {
@@ -63,26 +63,26 @@ final class Connection {
     /** Repeats the packets that were already missing in the previous acknowledgement. */
     void acknowledge(long upTo) {
         unacknowledged.headMap(upTo, true).clear();
-        unacknowledged.headMap(overdue, true).forEach(this::transmit);
-        overdue = sent;
+        unacknowledged.headMap(resendUpTo, true).forEach(this::transmit);
+        resendUpTo = lastSent;
     }
 
     void receive(Packet packet, Consumer<Body> library) {
         delivered = Math.max(delivered, packet.oldest() - 1);
-        early.put(packet.number(), packet.body());
-        while (early.containsKey(delivered + 1)) {
-            library.accept(early.get(++delivered));
+        outOfOrder.put(packet.number(), packet.body());
+        while (outOfOrder.containsKey(delivered + 1)) {
+            library.accept(outOfOrder.get(++delivered));
         }
-        early.headMap(delivered, true).clear();
+        outOfOrder.headMap(delivered, true).clear();
     }
 
     long delivered() {
         return delivered;
     }
 
-    /** The peer has left the view. */
+    /** Drops all pending packets, after the peer has left the view. */
     void clear() {
         unacknowledged.clear();
-        early.clear();
+        outOfOrder.clear();
     }
 }

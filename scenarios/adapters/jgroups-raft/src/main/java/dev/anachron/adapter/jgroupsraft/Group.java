@@ -12,13 +12,14 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Decides views by the rules of JGroups, whose own protocols need threads. The first member is the coordinator. It removes silent
- * members, admits new ones and merges views. If it is silent itself, the next member takes over.
+ * Keeps one process's view, its list of the group's members, from the heartbeats that it hears. It follows the rules of
+ * JGroups, whose own membership protocols need threads. The first member is the coordinator: it removes silent members,
+ * admits new ones and merges views. If the coordinator is silent, the next member takes over.
  */
 final class Group {
     private static final int SILENT_ROUNDS = 4;
 
-    /** JGroups orders by the random addresses. With names first, a scenario knows its coordinator. */
+    /** JGroups orders members by their random addresses. Ordering by node name first makes the coordinator predictable for a scenario. */
     private static final Comparator<Member> ORDER =
             Comparator.comparing(Member::node).thenComparing(Comparator.naturalOrder());
 
@@ -28,7 +29,7 @@ final class Group {
     private View view = new View(0, List.of());
     private long round;
 
-    /** It is empty until the process has joined. */
+    /** The members, with the coordinator first. A process that has not joined yet has the empty view 0. */
     record View(long id, List<Member> members) {
         boolean isLedBy(Member member) {
             return members.indexOf(member) == 0;
@@ -46,12 +47,12 @@ final class Group {
         return view;
     }
 
-    void hear(Member peer, View its) {
-        if (its.id() >= viewOf(peer).id()) {
-            heard.put(peer, new Heard(its, round));
+    void hear(Member peer, View peerView) {
+        if (peerView.id() >= viewOf(peer).id()) {
+            heard.put(peer, new Heard(peerView, round));
         }
-        if (its.id() > view.id() && its.isLedBy(peer) && its.members().contains(self)) {
-            install(its);
+        if (peerView.id() > view.id() && peerView.isLedBy(peer) && peerView.members().contains(self)) {
+            install(peerView);
         }
     }
 
@@ -80,10 +81,10 @@ final class Group {
     }
 
     private boolean hasLeft(Member member) {
-        View its = viewOf(member);
+        View peerView = viewOf(member);
         return !member.equals(self)
                 && (!heard.containsKey(member)
-                        || (its.id() >= view.id() && !its.members().contains(self)));
+                        || (peerView.id() >= view.id() && !peerView.members().contains(self)));
     }
 
     private boolean allHeard(Predicate<Member> test) {
@@ -94,7 +95,7 @@ final class Group {
         return ORDER.compare(self, peer) < 0;
     }
 
-    /** Like {@code NO_DUPES}, it admits no second process of a node. */
+    /** Adds joining peers and the views of later coordinators. Like JGroups' {@code NO_DUPES}, it admits no second process of a node. */
     private List<Member> withNewMembers(List<Member> members) {
         heard.forEach((peer, last) -> {
             List<Member> others =

@@ -24,7 +24,10 @@ import org.jgroups.raft.StateMachine;
 import org.jgroups.stack.Protocol;
 import org.jspecify.annotations.Nullable;
 
-/** One node of JGroups-raft: a stack of transport, {@code ELECTION} and {@code RAFT}, and the application above it. */
+/**
+ * Runs JGroups-raft as one simulated node. It builds the stack of transport, {@code ELECTION} and {@code RAFT}, passes
+ * client requests and operators' instructions to it, and applies committed commands to the registers.
+ */
 @SuppressWarnings("FutureReturnValueIgnored") // operators get no answer, and heartbeats never end
 final class JGroupsRaftNode extends HostedNode implements StateMachine {
     private final Commands commands = new Commands();

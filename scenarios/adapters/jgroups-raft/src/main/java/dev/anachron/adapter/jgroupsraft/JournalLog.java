@@ -13,7 +13,10 @@ import org.jgroups.protocols.raft.LogEntries;
 import org.jgroups.protocols.raft.LogEntry;
 import org.jspecify.annotations.Nullable;
 
-/** Writes and flushes where the library's {@code FileBasedLog} does with {@code log_use_fsync}. It has no snapshots. */
+/**
+ * The library's log, kept in the node's simulated journal; it also reports each change to the checkers. It writes and
+ * flushes when the library's {@code FileBasedLog} does with {@code log_use_fsync}, and has no snapshots.
+ */
 final class JournalLog extends InMemoryLog {
     private final Journal journal;
     private final LogWatcher watcher;

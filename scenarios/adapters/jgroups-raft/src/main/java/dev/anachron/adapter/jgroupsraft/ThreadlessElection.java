@@ -20,10 +20,11 @@ import org.jspecify.annotations.Nullable;
 final class ThreadlessElection extends ELECTION {
     private final ScheduledExecutorService executor;
     private final ThreadlessRaft host;
-    private @Nullable Future<?> waiting;
+    private @Nullable Future<?> voteTimeoutTask;
     private long term;
     private boolean stopAsked;
 
+    /** Thrown in place of blocking, to end the first call of a round. */
     private static final class Waiting extends RuntimeException {}
 
     ThreadlessElection(ScheduledExecutorService executor, ThreadlessRaft host) {
@@ -33,7 +34,7 @@ final class ThreadlessElection extends ELECTION {
         replace("votes", new Votes());
     }
 
-    /** Returns the old value. The library has no other way to these fields. */
+    /** Sets a field of the library by reflection, since it has no setter, and returns the old value. */
     private Object replace(String name, Object value) {
         return Unchecked.call(() -> {
             Field field = BaseElection.class.getDeclaredField(name);
@@ -48,7 +49,7 @@ final class ThreadlessElection extends ELECTION {
         try {
             runVotingProcess();
         } catch (Waiting e) {
-            waiting = executor.schedule(
+            voteTimeoutTask = executor.schedule(
                     () -> executor.execute(this::resume),
                     getVotes().hasAllResponses() ? 0 : vote_timeout,
                     TimeUnit.MILLISECONDS);
@@ -115,7 +116,7 @@ final class ThreadlessElection extends ELECTION {
         @Override
         public boolean add(Address member, VoteResponse vote) {
             boolean added = super.add(member, vote);
-            if (hasAllResponses() && waiting != null && waiting.cancel(false)) {
+            if (hasAllResponses() && voteTimeoutTask != null && voteTimeoutTask.cancel(false)) {
                 executor.execute(ThreadlessElection.this::resume);
             }
             return added;

@@ -20,7 +20,11 @@ import org.jgroups.protocols.raft.RaftHeader;
 import org.jgroups.stack.Protocol;
 import org.jspecify.annotations.Nullable;
 
-/** Replaces the protocols of JGroups below {@code ELECTION}. Messages pass only between members of a view. */
+/**
+ * Carries the library's messages over the simulated network, in place of the JGroups protocols
+ * below {@code ELECTION}. Its heartbeats maintain the view (the list of members) and acknowledge
+ * packets. Messages pass only between members of a view.
+ */
 final class Transport extends Protocol {
     private final Member self;
     private final List<NodeId> peers;

@@ -11,7 +11,7 @@ import org.apache.kafka.common.protocol.Writable;
 import org.apache.kafka.server.common.serialization.RecordSerde;
 import org.jspecify.annotations.Nullable;
 
-/** A client's command as a record of the log: client, serial, function, numbers and key, with a space between them. */
+/** Converts a client's command to and from a record of KRaft's log: client, serial, function, expected value, new value and key, separated by spaces. */
 enum ChangeSerde implements RecordSerde<Change> {
     INSTANCE;
 
@@ -21,7 +21,7 @@ enum ChangeSerde implements RecordSerde<Change> {
         return numbers(command) != null;
     }
 
-    /** Always two, so that the key comes last and may have spaces. */
+    /** The expected and the new value; null for an unsupported command. There are always two, so that the key comes last and may have spaces. */
     private static @Nullable String numbers(Command command) {
         if (command instanceof Command.Read) {
             return numbers(Value.NIL, Value.NIL);

@@ -127,7 +127,7 @@ final class KRaftNode extends HostedNode implements ExpirationService {
         return executor().schedule(task, delayMillis, TimeUnit.MILLISECONDS);
     }
 
-    /** The class gives the timer its name. */
+    /** The next poll. It is a named class, since the trace names a timer after the class of its task. */
     private final class Poll implements Runnable {
         @Override
         public void run() {

@@ -18,7 +18,10 @@ import org.apache.kafka.raft.RaftRequest;
 import org.apache.kafka.raft.RaftResponse;
 import org.apache.kafka.raft.RaftUtil;
 
-/** KRaft's {@code NetworkChannel}. As in {@code KafkaNetworkChannel}, a request without a response in time fails. */
+/**
+ * KRaft's {@code NetworkChannel} on the simulated network: it sends requests as packets, and matches responses to them
+ * by correlation id. As in {@code KafkaNetworkChannel}, a request fails if no response comes in time.
+ */
 abstract class Network {
     static final ListenerName LISTENER = new ListenerName("CONTROLLER");
 
@@ -30,7 +33,8 @@ abstract class Network {
      * What the node provides.
      *
      * @param poll lets the library handle its inbox
-     * @param process differs after each restart, since a response cannot outlive its connection
+     * @param process an id that differs after each restart, so that responses to an earlier process
+     *     are ignored
      */
     record Host(
             BiConsumer<NodeId, Packet> sender,
@@ -44,7 +48,7 @@ abstract class Network {
             CompletableFuture<RaftResponse.Inbound> response,
             Future<?> timeout) {}
 
-    /** The class gives the timer its name. */
+    /** Fails a request. It is a named class, since the trace names a timer after the class of its task. */
     private final class RequestTimeout implements Runnable {
         private final RaftRequest.Outbound request;
 

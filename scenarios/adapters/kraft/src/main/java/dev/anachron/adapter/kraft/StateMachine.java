@@ -19,7 +19,10 @@ import org.apache.kafka.raft.errors.NotLeaderException;
 import org.apache.kafka.snapshot.SnapshotReader;
 import org.jspecify.annotations.Nullable;
 
-/** Serves clients as Kafka's controller does: it appends once it is told that it leads, and answers at the commit. */
+/**
+ * Serves clients' requests on a KRaft node, as Kafka's controller does: the leader appends each request to the log, and
+ * answers when it is committed and applied to the registers. Eventual reads are answered at once.
+ */
 final class StateMachine implements RaftClient.Listener<Change> {
     private final RaftClient<Change> client;
     private final List<NodeId> nodes;
@@ -55,7 +58,7 @@ final class StateMachine implements RaftClient.Listener<Change> {
         }
     }
 
-    /** False if the node has resigned, of which a listener is not told. */
+    /** Appends the request to the log; false if the node has resigned, which KRaft does not tell its listeners. */
     private boolean append(Request request) {
         try {
             client.prepareAppend(leader.epoch(), List.of(Change.of(request)));

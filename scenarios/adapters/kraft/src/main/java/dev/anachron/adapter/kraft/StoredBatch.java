@@ -33,7 +33,7 @@ record StoredBatch(long baseOffset, long endOffset, int epoch, byte[] bytes) imp
                 baseOffset, baseOffset + header.getInt(COUNT_AT), header.getInt(EPOCH_AT), bytes);
     }
 
-    /** One for each offset. */
+    /** The content of each record, in the order of offsets. */
     List<Described> contents() {
         ByteBuffer buffer = ByteBuffer.wrap(bytes);
         int count = buffer.getInt(COUNT_AT);

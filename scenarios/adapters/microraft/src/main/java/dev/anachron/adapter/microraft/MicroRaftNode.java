@@ -37,7 +37,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** One node of MicroRaft. This class is its executor, its transport and its state machine. */
+/** Runs MicroRaft as one simulated node: it passes messages and requests to the library, and is the library's executor, transport and state machine. */
 @SuppressWarnings(
         "FutureReturnValueIgnored") // operators get no answer, and the library cancels no task
 final class MicroRaftNode extends HostedNode implements RaftNodeExecutor, Transport, StateMachine {
@@ -130,7 +130,7 @@ final class MicroRaftNode extends HostedNode implements RaftNodeExecutor, Transp
         });
     }
 
-    /** Null if the outcome is unknown. */
+    /** The response to a failed request; null if its outcome is unknown. */
     private static @Nullable Response refusal(Request request, Throwable failure) {
         if (failure instanceof NotLeaderException other) {
             RaftEndpoint leader = other.getLeader();
@@ -178,7 +178,7 @@ final class MicroRaftNode extends HostedNode implements RaftNodeExecutor, Transp
         executor().schedule(task, delay, unit);
     }
 
-    /** The library answers a snapshot to its leader even when it knows none. */
+    /** The receiver is null if the library acknowledges a snapshot while it knows no leader. */
     @Override
     public void send(@Nullable RaftEndpoint to, RaftMessage message) {
         if (to != null) {
@@ -194,7 +194,8 @@ final class MicroRaftNode extends HostedNode implements RaftNodeExecutor, Transp
     @Override
     public Object runOperation(long index, Object operation) {
         if (operation instanceof Request) {
-            // A query gets the commit index, but it must not apply what the library has not.
+            // A query comes with the commit index, but may see only the entries that the library
+            // has applied.
             registers().applyUpTo(Objects.requireNonNull(raft).state().lastApplied());
         } else {
             registers().apply(index, (Described) operation);
